@@ -57,7 +57,7 @@ export async function awaitGates(execution: Execution, node: Node, options: Gate
   const attempt = async () => {
     observation ??= await observer.around([node]);
     const checked = observation;
-    refusals = errorsOf(gateCurrentNode(checked, node, { ...intent, underWay: batch.underWay() }, batch));
+    refusals = errorsOf(gateCurrentNode(checked, node, { ...intent, underWay: batch.underWay(node) }, batch));
     const mayClear = refusals.length > 0 && refusals.every(({ code }) => transientCodes.has(code));
     if (!mayClear) return checked;
 

@@ -38,9 +38,14 @@ export class Batch {
     return this.#reached.has(name);
   }
 
-  /** Names the nodes that may be out of service at any moment. */
-  underWay(): readonly string[] {
-    return this.#before("back");
+  /**
+   * Names the nodes that may be out of service beside the given one.
+   *
+   * The revert of an earlier node ends the operation, so the nodes that still wait for their gates never start.
+   */
+  underWay({ name }: Node): readonly string[] {
+    const waiting = this.has(name) ? [] : this.#before("gated");
+    return this.#before("back").filter((other) => !waiting.includes(other));
   }
 
   /** Tells the other nodes that they needn't wait for this one, here or at an earlier milestone. */
@@ -56,6 +61,8 @@ export class Batch {
   /** Passes a milestone, and waits until all other nodes have passed it too. It has no timeout: their steps have. */
   async meet(node: Node, milestone: Milestone): Promise<void> {
     this.pass(node, milestone);
+    // The batch may be waiting for the revert of an earlier node.
+    if (!this.has(node.name)) return;
     while (this.#before(milestone).length > 0) await this.#changed.promise;
   }
 

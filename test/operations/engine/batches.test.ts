@@ -279,6 +279,21 @@ describe("a batch ends the operation", () => {
     expect(scene.world.at("w4")).toMatchObject({ runs: { version: "v1.13.8" }, cordon: undefined });
   });
 
+  it("before it starts if an earlier node has failed, which is reverted once", async () => {
+    const scene = await fleet("-------", "maxUnavailable: 4", upgrade);
+    const { world } = scene;
+    const breakCanary = () => {
+      world.defects = ({ node, runs }) =>
+        node.name === "w1" && runs.version === "v1.13.9" ? [{ part: "kubelet" }] : [];
+      world.follow(world.at("w1"));
+    };
+    const result = await run(scene, "upgrade workers", afterWrite(scene, "uncordon w3", breakCanary));
+
+    expect(result.reason?.code).toBe("canary_failed");
+    expect(inState(result, "not-started")).toEqual(["w4", "w5", "w6", "w7"]);
+    expect(writes(scene, /^rollback/)).toEqual(["rollback w1"]);
+  });
+
   it("before any write if one of its nodes fails its gates", async () => {
     const scene = await fleet("---", "maxUnavailable: 3", sysctl);
     const edit = () => Object.assign(scene.world.at("w3"), { config: Buffer.from(`${sysctl.config}# by hand\n`) });
