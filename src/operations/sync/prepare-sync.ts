@@ -24,10 +24,16 @@ import {
   extraParts,
   unread,
 } from "../engine/planning/choose-tasks.ts";
-import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
+import {
+  type ExecutablePlan,
+  intentOf,
+  type Pass,
+  type PlanInputs,
+  toPrepared,
+} from "../engine/planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../engine/planning/operation-spec.ts";
 import { orderNodes } from "../engine/planning/order-nodes.ts";
-import { batchParts, type Pass } from "../engine/planning/plan-batches.ts";
+import { batchParts } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
 import type { PlannedTask } from "../execution/node-task.ts";
 import type { TaskKind } from "../state/durations.ts";

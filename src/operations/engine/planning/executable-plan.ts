@@ -14,7 +14,6 @@ import type { Round } from "../../state/operation-record.ts";
 import type { BoundPlan } from "./bind-plan.ts";
 import type { OperationPlan } from "./operation-spec.ts";
 import type { RunnerNode } from "./order-nodes.ts";
-import type { Pass } from "./plan-batches.ts";
 
 export interface ExecutablePlan {
   readonly prepared: OperationPlan;
@@ -38,6 +37,13 @@ export interface ExecutablePlan {
   /** Why nothing may be disrupted at this time. */
   readonly closedWindow?: (now: number) => Reason | undefined;
   changeNodes(execution: Execution): Promise<ExecutionResult>;
+}
+
+/** One walk through some nodes, such as a round of a sync. */
+export interface Pass {
+  /** In execution order. */
+  readonly tasks: readonly PlannedTask[];
+  readonly isKubernetes?: boolean;
 }
 
 /** What was read from the repository and the cluster. */

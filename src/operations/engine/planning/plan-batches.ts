@@ -4,20 +4,12 @@ import type { Node, WorkerLimit } from "../../../cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { countMaxUnavailable, surveyWorkers, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { UserError } from "../../../shared/errors.ts";
-import type { PlannedTask } from "../../execution/node-task.ts";
 import { estimateMinutes, type TaskKind } from "../../state/durations.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type Candidate, chooseBatch, interruptedFirst, isOneByOne, toCandidate } from "../rollout/choose-batch.ts";
-import type { ExecutablePlan } from "./executable-plan.ts";
+import type { ExecutablePlan, Pass } from "./executable-plan.ts";
 import type { OperationPlan, OperationSpec, PreparePorts } from "./operation-spec.ts";
-
-/** One walk through some nodes, such as a round of a sync. */
-export interface Pass {
-  /** In execution order. */
-  readonly tasks: readonly PlannedTask[];
-  readonly isKubernetes?: boolean;
-}
 
 /** Binds an approval to the settings that decide which workers go together. */
 export function batchParts(limit: WorkerLimit): readonly (readonly [name: string, text: string])[] {
