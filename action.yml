@@ -70,6 +70,10 @@ inputs:
     description: Fail the step if a node is unreachable.
     required: false
     default: "false"
+  timeout-minutes:
+    description: "The `timeout-minutes` of the job that executes operations. A longer operation pauses in time, and continues in a new run."
+    required: false
+    default: "360"
 
 outputs:
   changed:

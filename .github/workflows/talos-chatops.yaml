@@ -36,6 +36,10 @@ on:
         description: Path of the settings file on the default branch.
         type: string
         default: .github/talos-chatops.yaml
+      timeout-minutes:
+        description: The time limit of a job that changes the cluster. A longer operation continues in a new run.
+        type: number
+        default: 360
     outputs:
       report:
         description: Whether the cluster in the input `cluster` has passed the commit.
@@ -143,6 +147,7 @@ jobs:
           check: ${{ inputs.mode != 'drift' }}
           fail-on-unreachable: ${{ inputs.mode == 'drift' }}
           reports: ${{ inputs.reports }}
+          timeout-minutes: ${{ inputs.timeout-minutes }}
           cluster: ${{ inputs.cluster }}
           config-path: ${{ inputs.config-path }}
           talosconfig: ${{ secrets.TALOSCONFIG }}
@@ -225,7 +230,7 @@ jobs:
     environment: ${{ matrix.operation.environment || inputs.environment }}
     # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
     runs-on: ${{ matrix.operation.runner || inputs.operate-runner || inputs.runner }}
-    timeout-minutes: 360
+    timeout-minutes: ${{ inputs.timeout-minutes }}
     permissions:
       contents: read
       pull-requests: write
@@ -233,7 +238,7 @@ jobs:
       # To read the bot's request and its approval, and to record the outcome of a merge.
       checks: write
       issues: write
-      # To read reviews, and to hand over to a new run before this runner's node goes down.
+      # To read reviews, and to start a new run before the time limit, or before this runner's node goes down.
       actions: write
       # To log in to a secret store with `accessType: github`.
       id-token: write
@@ -253,6 +258,7 @@ jobs:
           phase: operate
           operation: ${{ toJSON(matrix.operation) }}
           plan-digest: ${{ matrix.operation.digest }}
+          timeout-minutes: ${{ inputs.timeout-minutes }}
           cluster: ${{ inputs.cluster }}
           config-path: ${{ inputs.config-path }}
           talosconfig: ${{ secrets.TALOSCONFIG }}

@@ -15,7 +15,7 @@ on:
       pull-request: { description: Use the head of this pull request }
       sha: { description: "A commit on the default branch, or the expected head of the pull request" }
       cluster: { description: Name of the cluster in the settings }
-      operation: { description: Leave empty. Set by a handover. }
+      operation: { description: Leave empty. Set by an earlier run. }
 
 permissions: {}
 

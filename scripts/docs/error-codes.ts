@@ -192,6 +192,14 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "A new commit paused the sync of a merge.",
     "Wait for [the next run](../guides/on-merge.md#what-happens-next).",
   ],
+  time_limit: [
+    "The operation paused before its job's time limit.",
+    "Wait for [the next run](../guides/fleets.md#run-longer-than-a-job).",
+  ],
+  next_run_missing: [
+    "The operation paused before its job's time limit, and couldn't start the next run.",
+    "Fix what the message names, then run `continue`.",
+  ],
   talosconfig_invalid: [
     "The talosconfig is missing or malformed, or lacks the context.",
     "Check `TALOSCONFIG` and the setting `context`.",

@@ -137,7 +137,11 @@ function chooseCommand(inputs: DispatchInputs, sender: unknown): Task | undefine
   const pullRequest = pull === undefined ? undefined : Number(pull);
   const event = { author, lines: [command], cluster, sha, pullRequest };
   if (!isBot(sender)) return { kind: "command", event };
-  return { kind: "command", event: { ...event, handOver: { operation }, admitted: true } };
+
+  const [id, ticket] = operation?.split("/") ?? [];
+  // A run with a ticket needs no approval, and only `continue` verifies the ticket.
+  if (ticket !== undefined && command !== "continue") return ignored("the input operation needs the command continue");
+  return { kind: "command", event: { ...event, handOver: { operation: id, ticket }, admitted: true } };
 }
 
 function readAuthor(user: unknown): Identity | undefined {

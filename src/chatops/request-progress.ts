@@ -19,7 +19,7 @@ export type RequestProgress =
   | { readonly kind: "approved"; readonly approval: ApprovalRecord }
   | { readonly kind: "operating" }
   /** Another run resumes the operation and has to be bound. */
-  | { readonly kind: "handed-over"; readonly operation: string }
+  | { readonly kind: "handed-over"; readonly operation: string; readonly nextRun?: number }
   /** The job has ended, but its note isn't available yet. */
   | { readonly kind: "finishing" }
   | RequestEnd;
@@ -71,12 +71,13 @@ function isWaiting({ kind }: RequestProgress): boolean {
 }
 
 /**
- * Checks whether the run took over from another one.
+ * Checks whether the run took over from another one, or has started one after a pause for its time limit.
  *
  * An operation that started in time doesn't expire during a handover.
  */
-function isHandover({ run }: RequestSnapshot): boolean {
-  return run?.kind === "found" && run.isHandover;
+function isHandover(snapshot: RequestSnapshot): boolean {
+  const { run } = snapshot;
+  return (run?.kind === "found" && run.isHandover) || noteOf(snapshot, "operate")?.code === "time_limit";
 }
 
 function isExpired({ expiresAt }: Pick<RequestRecord, "expiresAt">, { now }: RequestSnapshot): boolean {
@@ -97,7 +98,8 @@ function progressOfNote(note: RunNote | undefined, begun: boolean): RequestProgr
     case "planned":
       return undefined;
     case "handed-over":
-      return note.operation === undefined ? undefined : { kind: "handed-over", operation: note.operation };
+      if (note.operation === undefined) return undefined;
+      return { kind: "handed-over", operation: note.operation, nextRun: note.nextRun };
     default:
       return { kind: "ended", outcome: note.outcome, code: note.code, begun };
   }

@@ -25,6 +25,8 @@ const schema = z.object({
   approval: z.optional(z.enum(["environment", "comment", "none"])),
   /** The operation's id. */
   operation: z.optional(z.string().check(z.regex(/^[0-9A-Za-z-]{1,64}$/))),
+  /** The id of the run that resumes the operation, if GitHub has named it. */
+  nextRun: z.optional(z.int().check(z.positive())),
 });
 
 export type RunNote = z.output<typeof schema>;

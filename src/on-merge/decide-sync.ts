@@ -5,7 +5,9 @@ import { errorsOf } from "../health/gate.ts";
 import { changedSince } from "../operations/engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import {
+  awaitsNextRun,
   hasStarted,
+  isBetweenJobs,
   isStopped,
   type JournalApproval,
   type OperationRecord,
@@ -53,6 +55,10 @@ export async function decideSync(merge: Merge | undefined, context: OnMergeConte
     return wait(undefined, `${state.holder.name} is running an operation`);
   }
 
+  if (belongsToCommand(state.record) && awaitsNextRun(state.record, context.ports.clock.now())) {
+    return wait(undefined, "An operation continues in another run");
+  }
+
   return decideUnlocked(merge, { ...context, journal: state.record, abortedAt: state.abortedAt });
 }
 
@@ -69,7 +75,7 @@ async function decideUnlocked(merge: Merge | undefined, context: SyncContext): P
     return { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: journal.nodes } };
   }
 
-  if (journal?.approval && !isStopped(journal)) {
+  if (journal?.approval && !isStopped(journal) && !belongsToCommand(journal)) {
     return decideResumable({ ...journal, approval: journal.approval }, merge, context);
   }
   if (merge === undefined) return wait(undefined, "No merge is waiting");
@@ -102,6 +108,11 @@ async function waitForOthers(pull: Merge | undefined, context: OnMergeContext): 
   const reason = await findHold(context);
   if (reason === undefined) return undefined;
   return pull ? { kind: "notify", pull, notice: { kind: "held", reason } } : { kind: "idle", reason };
+}
+
+/** Checks whether a command has started its own next run. If a person cancels that, no other run may step in. */
+function belongsToCommand(journal: OperationRecord | undefined): boolean {
+  return isBetweenJobs(journal) && journal?.ticketHash !== undefined;
 }
 
 /** Returns the error if it says that the Kubernetes API is down, and throws any other. */

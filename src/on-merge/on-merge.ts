@@ -2,6 +2,7 @@
 
 import type { OperatePorts, OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import type { OperationProgress, Reason } from "../operations/state/operation.ts";
+import { timeLimitCode } from "../operations/state/operation-record.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import { UserError } from "../shared/errors.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
@@ -116,6 +117,8 @@ export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Bra
   if (notice?.kind === "failed") return open !== undefined;
   if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
 
+  // The operation has started the next run itself.
+  if (end.reason?.code === timeLimitCode) return false;
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
   return end.state === "succeeded" && open !== undefined;

@@ -28,6 +28,9 @@ export function choosePolicy(cluster: Cluster, risk: Risk, event: CommandEvent):
     });
   }
 
+  // The operation has its approval already. `authorizeResume` checks that it still counts.
+  if (event.handOver?.ticket !== undefined) return { kind: "none" };
+
   if (kind === "comment") {
     if (event.request !== undefined) return { kind };
     throw unavailable("approval by comment works only for commands given to the bot", risk);

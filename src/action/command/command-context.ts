@@ -131,7 +131,7 @@ export function commandPlace(context: ReplyContext, position: number): CommentPl
  * @throws UserError `input_invalid`, `head_moved`, `ref_refused`
  */
 export async function resolveTarget(
-  { pullRequest, sha, plannedSha, request }: CommandEvent,
+  { pullRequest, sha, plannedSha, request, handOver }: CommandEvent,
   repository: JobRepository,
 ): Promise<CommandTarget> {
   if (pullRequest === undefined) return defaultBranchTarget(plannedSha ?? sha, repository);
@@ -145,7 +145,8 @@ export async function resolveTarget(
   if (pull.merged) {
     // An earlier request was for the pull request's own commit.
     const predatesMerge = request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.merged.at);
-    if (predatesMerge) throw headMoved(pullRequest);
+    // A resumed operation takes its commit from the journal.
+    if (predatesMerge && handOver?.ticket === undefined) throw headMoved(pullRequest);
 
     const target = await defaultBranchTarget(plannedSha, repository);
     return { ...target, pullRequest, isMerged: true, headRef: target.defaultBranch.name };

@@ -22,7 +22,11 @@ export interface CommandEvent {
   /** Approvals by comment belong to this request. */
   readonly request?: VerifiedRequest;
   /** Set if a bot, such as an earlier run, is the author. It may resume only this operation. */
-  readonly handOver?: { readonly operation: string | undefined };
+  readonly handOver?: {
+    readonly operation: string | undefined;
+    /** After a pause for the time limit, it replaces a new approval. `requireResumable` verifies it. */
+    readonly ticket?: string;
+  };
 }
 
 export interface CommandComment {

@@ -8,6 +8,7 @@ import type { OperationRecord } from "../../operations/state/operation-record.ts
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, requirePermission } from "./command-context.ts";
 import type { CommandEvent } from "./command-event.ts";
+import { holdsTicket, requireRunApproval } from "./run-approval.ts";
 import { commandIn } from "./verify-command.ts";
 
 /** Hashes who holds the lock and since when, so that an approved `unlock` can't release a later lock. */
@@ -17,11 +18,13 @@ export function lockDigest(state: LockState): string {
 }
 
 /**
- * Returns the interrupted operation. A bot may resume only an operation that the journal says was handed over.
+ * Returns the interrupted operation. A bot may resume only an operation that the journal says was handed over to it.
  *
- * @throws UserError `nothing_to_continue`, `permission_denied`
+ * @throws UserError `nothing_to_continue`, `permission_denied`, `cancelled`, `lock_held`
  */
 export function requireResumable(state: LockState, { handOver, request }: CommandEvent): OperationRecord {
+  if (state.kind === "person" && handOver?.ticket !== undefined) throw lockedBy(state.holder.name);
+
   const isHeld = state.kind === "person" || (state.kind === "operation" && !state.expired);
   const record = isHeld ? undefined : state.record;
   if (record === undefined) throw noJournal(state);
@@ -29,16 +32,26 @@ export function requireResumable(state: LockState, { handOver, request }: Comman
 
   const requested = request?.stored.record.command ?? record.command;
   const matchesRequest = requested === record.command || commandIn(requested)?.name === "continue";
-  const isHandedOver = record.id === handOver.operation && record.state === "handed-over";
-  if (isHandedOver && matchesRequest) return record;
+  const { operation, ticket } = handOver;
+  const isHandedOver = ticket === undefined ? record.state === "handed-over" : holdsTicket(record, ticket);
+  if (record.id === operation && isHandedOver && matchesRequest) return record;
+
+  if (record.id === operation && record.state === "cancelled") {
+    throw new UserError("Cannot resume: the operation was stopped", { code: "cancelled" });
+  }
   throw new UserError("Cannot resume: the operation wasn't handed over to this run", { code: "permission_denied" });
 }
 
+function lockedBy(name: string): UserError {
+  const hint = "Run `unlock`, then `continue`.";
+  return new UserError(`Cannot resume: ${name} has locked the cluster`, { code: "lock_held", hint });
+}
+
 /**
- * Checks that the author may run the interrupted command, unless this is a handover.
+ * Checks that the author may run the interrupted command, unless this is a handover. With a ticket, it checks the approval.
  * Returns that command, and the cluster at its commit.
  *
- * @throws UserError `permission_denied`, `nothing_to_continue`
+ * @throws UserError `permission_denied`, `nothing_to_continue`, `approval_missing`
  */
 export async function authorizeResume(record: OperationRecord, current: Cluster, context: CommandContext) {
   const { filesAt, signal } = context.repository;
@@ -46,6 +59,7 @@ export async function authorizeResume(record: OperationRecord, current: Cluster,
   const cluster = await clusterAt(current, filesAt(record.revision), { signal });
   const command = recordedCommand(record);
   if (context.event.handOver === undefined) await requirePermission(command, cluster, context);
+  if (context.event.handOver?.ticket !== undefined) await requireRunApproval(record, { command, cluster }, context);
   return { command, cluster };
 }
 

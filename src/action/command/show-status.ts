@@ -1,6 +1,6 @@
 /** Updates a command's comment while no operation shows its progress there. */
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
-import { isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isBetweenJobs, isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { approvalText, commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
@@ -50,12 +50,13 @@ export async function showApproval(subject: StatusSubject, publisher: Publisher)
 /**
  * Shows a waiting operation as cancelled on its pull request.
  *
- * The comment of a sync that was waiting must stop saying that it will be resumed.
+ * The comment of an operation that was waiting must stop saying that it will be resumed.
  * @param text Markdown
  */
 export async function showDiscarded(record: OperationRecord, text: string, publisher: Publisher): Promise<void> {
   const { links, redactor } = publisher;
-  const { id, approval, command, cluster } = record;
+  const { id, command, cluster } = record;
+  const approval = record.approval ?? (isBetweenJobs(record) ? record.runApproval : undefined);
   if (approval?.pullRequest === undefined || isStopped(record)) return;
 
   const title = commandTitle(redactor.data({ command, cluster }));

@@ -31,7 +31,7 @@ export interface Connector {
   withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>): Promise<T>;
 }
 
-export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation">;
+export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation"> & { readonly jobSeconds: number };
 
 /** `scope` removes the resolved secrets from an error that the work reports itself. */
 type ClusterWork<T> = (ports: ClusterPorts, scope: SecretScope) => Promise<T>;
@@ -70,7 +70,8 @@ export function createConnector(
     try {
       const runner = findRunnerPlace(environment);
       const { onVisible } = scope;
-      return await work({ access: read, write, factory, runner, clock: realClock, isPublished, onVisible }, scope);
+      const job = { runner, clock: realClock, isPublished, jobSeconds: inputs.jobSeconds };
+      return await work({ ...job, access: read, write, factory, onVisible }, scope);
     } finally {
       close();
     }

@@ -19,6 +19,7 @@ export const inputDefaults = {
   check: "true",
   "fail-on-changes": "false",
   "fail-on-unreachable": "false",
+  "timeout-minutes": "360",
 };
 
 type InputName = keyof typeof inputDefaults;
@@ -53,7 +54,16 @@ export function readInputs() {
     check: flag("check"),
     failOnChanges: flag("fail-on-changes"),
     failOnUnreachable: flag("fail-on-unreachable"),
+    jobSeconds: readJobMinutes(text("timeout-minutes")) * 60,
   };
+}
+
+/** The job's token expires after 24 hours, even if the job may run longer. */
+const tokenMinutes = 24 * 60;
+
+function readJobMinutes(text: string): number {
+  if (!/^[1-9]\d*$/.test(text)) refuse("timeout-minutes", "must be a positive whole number");
+  return Math.min(Number(text), tokenMinutes);
 }
 
 function refuse(name: InputName, rule: string): never {

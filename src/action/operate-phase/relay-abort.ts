@@ -6,6 +6,7 @@ import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { type CommandContext, openCommand } from "../command/command-context.ts";
 import { commandIn } from "../command/verify-command.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -15,6 +16,8 @@ interface Relay {
   readonly context: Pick<CommandContext, "repository">;
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
+  /** The journal, if the job continues the operation of an earlier one. */
+  readonly paused?: Pick<OperationRecord, "pausedAt" | "approval" | "runApproval">;
 }
 
 /** A workflow's token has 1,000 API calls per hour. */
@@ -24,7 +27,7 @@ const pollEveryMs = 15_000;
 export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promise<void> {
   const { github } = relay.context.repository;
   const ignored = new Set<number>();
-  let since: string | undefined;
+  let since = relay.paused && findGapStart(relay.paused);
 
   while (!signal.aborted) {
     try {
@@ -40,6 +43,12 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
       if (!signal.aborted) relay.publisher.log.info("Cannot check for `/talos abort` now. Trying again soon.");
     }
   }
+}
+
+/** Finds since when no job has read the comments. An abort from before the approval doesn't count. */
+function findGapStart({ pausedAt = 0, approval, runApproval }: NonNullable<Relay["paused"]>): string {
+  const lastReadAt = pausedAt - 4 * pollEveryMs;
+  return new Date(Math.max(lastReadAt, approval?.at ?? 0, runApproval?.at ?? 0)).toISOString();
 }
 
 /** Reads when the running job started, by GitHub's clock, which also dates the comments. */

@@ -2,6 +2,7 @@
 
 import { riskOf } from "../../chatops/command-table.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
+import { noNextRunCode, timeLimitCode } from "../../operations/state/operation-record.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
@@ -25,6 +26,8 @@ export interface OperateOutcome {
   readonly error?: UserError;
   readonly progress?: SafeProgress;
   readonly commentUrl?: string;
+  /** The id of the run that resumes the operation. */
+  readonly nextRun?: number;
   /** The output `result`. */
   readonly json?: string;
 }
@@ -61,6 +64,7 @@ export async function reportResult(
     state,
     progress,
     commentUrl: display.url(),
+    nextRun: display.nextRun()?.runId,
     json: publisher.isClean([json], redactor) ? json : shortJson({ state, omitted: true }),
   };
 }
@@ -100,15 +104,18 @@ export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redacto
   writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: error && redactor.error(error) }) });
 
   // A handover has a reason if no run could take over. That is a failure too.
-  const reason = state === "paused" ? undefined : progress?.reason?.message;
+  const isPlannedPause = state === "paused" && progress?.reason?.code !== noNextRunCode;
+  const reason = isPlannedPause ? undefined : progress?.reason?.message;
   if (isSuccess(outcome) && reason === undefined) conclude([]);
   else conclude([reason ?? error?.message ?? state]);
 }
 
 /** Converts an operation's outcome to the run note for the bot. */
-export function outcomeOfOperate({ state, progress, error }: OperateOutcome, digest: string): PhaseOutcome {
+export function outcomeOfOperate({ state, progress, error, nextRun }: OperateOutcome, digest: string): PhaseOutcome {
   const code = state === "succeeded" ? undefined : (progress?.reason?.code ?? error?.code);
-  return { outcome: state, digest, code, operation: progress?.id };
+  // The bot keeps the request open, and follows the next run.
+  const outcome = code === timeLimitCode ? "handed-over" : state;
+  return { outcome, digest, code, operation: progress?.id, nextRun };
 }
 
 /** Checks whether this job did its part: the operation succeeded, paused or was handed over. */

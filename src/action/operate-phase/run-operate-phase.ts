@@ -1,11 +1,11 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
-import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
 import type { OperateOptions, OperatePorts, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { operate } from "../../operations/operate.ts";
 import type { LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
+import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { commandPlace, openCommand } from "../command/command-context.ts";
@@ -20,7 +20,7 @@ import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
 import type { PhaseOutcome } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { RunLog } from "../job/run-log.ts";
+import { nextRunPorts } from "./next-run.ts";
 import { relayAbort } from "./relay-abort.ts";
 import {
   isSuccess,
@@ -63,7 +63,8 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, connector, publisher, { signal: cancel.signal, stop: cancel.stop });
-    if (!appliesHead(verified.command)) await reportLockCommand(outcome, verified, publisher);
+    const hasOwnComment = !appliesHead(verified.command) && event.handOver?.ticket === undefined;
+    if (hasOwnComment) await reportLockCommand(outcome, verified, publisher);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     publisher.log.failure(error);
@@ -116,27 +117,29 @@ export async function executeCommand(
     }
 
     const holder = holderOf(verified, publisher.links.runUrl);
-    const display = showProgress(verified, holder, publisher);
+    const lockState = command.name === "continue" ? await readLock() : undefined;
+    const paused = findContinued(lockState, verified);
+    const display = showProgress(withRunApproval(verified, paused), holder, publisher);
     const place = pullRequest === undefined ? "" : ` on #${pullRequest}`;
     const ports: OperatePorts = {
       ...opened,
       holder,
       onOperation: display.update,
       onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
-      ...handOverPort(verified, log),
+      ...(await nextRunPorts(verified, { jobSeconds: opened.jobSeconds, onStarted: display.showNextRun })),
       ...queuePorts(verified, publisher),
       ...(verified.ports ?? (await commandPorts(verified, connector, publisher))),
     };
 
     const ended = new AbortController();
     const relaying = relayAbort(
-      { cluster, context, publisher, lock: opened.write.lock },
+      { cluster, context, publisher, lock: opened.write.lock, paused },
       { clock: opened.clock, signal: ended.signal },
     );
 
     try {
       let result: OperationResult;
-      if (command.name === "continue") result = await resume(await readLock(), verified, ports, options);
+      if (lockState !== undefined) result = await resume(lockState, verified, ports, options);
       else result = await start(verified, ports, options);
       return await reportResult(result, verified, display, publisher);
     } catch (thrown) {
@@ -152,6 +155,21 @@ export async function executeCommand(
       await relaying;
     }
   });
+}
+
+/** Returns the journal if this run goes on after a pause for the time limit, without a person. */
+function findContinued(state: LockState | undefined, { context, resumes }: VerifiedOperation) {
+  const record = state?.kind === "free" ? state.record : undefined;
+  const isUnattended = resumes !== undefined || context.event.handOver?.ticket !== undefined;
+  return isUnattended && isBetweenJobs(record) ? record : undefined;
+}
+
+/** Lets a later run show the approvers of the first one, and create a deployment in their environment. */
+function withRunApproval(verified: VerifiedOperation, paused: OperationRecord | undefined): VerifiedOperation {
+  if (paused?.runApproval === undefined) return verified;
+
+  const operation = { ...verified.operation, environment: verified.cluster.environment ?? "" };
+  return { ...verified, operation, approvedBy: paused.runApproval.approvedBy };
 }
 
 async function start(verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
@@ -174,7 +192,7 @@ async function resume(state: LockState, verified: VerifiedOperation, ports: Oper
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
 
   const record = await verifyResume(state, verified);
-  // An approval by comment also covers the handover of its operation.
+  // An approval by comment also covers a handover, and any approval covers the run with the ticket.
   const inheritsApproval = context.event.handOver !== undefined && verified.operation.digest === record.digest;
   const approval = inheritsApproval ? undefined : verified.operation;
   return continueOperation({ ...request, id: record.id, approval }, ports, options);
@@ -226,40 +244,20 @@ async function signingPort({
 
 /** Lets a sync of the default branch pause for a newer merge. */
 async function newerMergePort(
-  { cluster, command, context }: VerifiedOperation,
+  { cluster, command, context, operation }: VerifiedOperation,
   connector: Connector,
   publisher: Publisher,
 ): Promise<Pick<OperatePorts, "reasonToPause">> {
-  const { sha, settingsSha } = await context.target();
-  const maySyncDefaultBranch = sha === settingsSha && ["sync", "continue"].includes(command.name);
+  const { sha: requested, settingsSha, pullRequest, isMerged } = await context.target();
+  // A merge between two jobs counts too.
+  const isNextJob = context.event.handOver?.ticket !== undefined;
+  const sha = isNextJob ? operation.sha : requested;
+  const isDefaultBranch = isNextJob ? pullRequest === undefined || isMerged : sha === settingsSha;
+  const maySyncDefaultBranch = isDefaultBranch && ["sync", "continue"].includes(command.name);
   if (cluster.onMerge === "plan" || !maySyncDefaultBranch) return {};
 
   const { openMergeHistory } = await import("../command/merge-history.ts");
   const { reasonToYield } = await import("../../on-merge/on-merge.ts");
   const history = openMergeHistory(cluster, context.repository, publisher, await connector.signerFor(cluster));
   return { reasonToPause: () => reasonToYield({ cluster, history, sha }) };
-}
-
-/**
- * Lets an operation start another run that resumes it.
- *
- * An operation is handed over only once. If the second runner is on the same node, a third would be too.
- */
-function handOverPort({ cluster, context }: VerifiedOperation, log: RunLog): Pick<OperatePorts, "handOver"> {
-  const { event, repository } = context;
-  const { workflow } = repository.run;
-  if (workflow === undefined || event.handOver) return {};
-
-  const handOver = async (operation: string) => {
-    const inputs: Record<string, string> = { command: "continue", cluster: cluster.name, operation };
-    if (event.pullRequest !== undefined) inputs["pull-request"] = String(event.pullRequest);
-    // The bot finds the new run by this id.
-    if (event.request) inputs["request-id"] = String(event.request.stored.id);
-
-    const ref = (await context.target()).defaultBranch.name;
-    await dispatchWorkflow(repository.github, { workflow, ref, inputs }, { signal: AbortSignal.timeout(30_000) });
-    log.info(`Handed over: started ${workflow} to resume ${operation}`);
-  };
-
-  return { handOver };
 }

@@ -2,6 +2,7 @@
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import { createDeployment, setDeploymentStatus } from "../../adapters/github/deployment.ts";
+import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
 import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
@@ -27,6 +28,9 @@ export type FinalState = Exclude<OperationState, "running">;
 export interface ProgressDisplay {
   url(): string | undefined;
   update(progress: SafeProgress): void;
+  /** Names the run that resumes the operation in the log, and links it in the comment. */
+  showNextRun(run: DispatchedRun | undefined): void;
+  nextRun(): DispatchedRun | undefined;
   /** @returns the final text */
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
   /** @returns undefined if the operation hasn't started */
@@ -54,8 +58,15 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   };
 
   const comment = openProgressComment(held, publisher);
+  let nextRun: DispatchedRun | undefined;
   const render = (progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor) => {
-    const text = renderProgress(progress, { ...links, now: Date.now(), approvedBy, ...extras });
+    const text = renderProgress(progress, {
+      ...links,
+      now: Date.now(),
+      approvedBy,
+      nextRunUrl: nextRun?.url,
+      ...extras,
+    });
     return publisher.isClean([text], planRedactor) ? text : redactionFailed;
   };
 
@@ -82,6 +93,11 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   return {
     finish,
     url: comment.url,
+    nextRun: () => nextRun,
+    showNextRun(run) {
+      nextRun = run;
+      log.info(`Started ${run ? `run ${run.runId}` : "a new run"} to resume the operation`);
+    },
     update(progress) {
       for (const event of progressEvents(latest, progress)) log.info(event);
       saveProgress(progress);

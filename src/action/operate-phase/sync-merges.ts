@@ -46,8 +46,8 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   }
   if (isReviewed) await verifyNotice(planned, sync, branch, job);
 
-  const ports = { ...syncPorts(sync, branch), handOver: () => runAgain(repository) };
-  const verified = { ...toOperation(sync, planned, branch, repository), ports };
+  const ports = syncPorts(sync, branch);
+  const verified = { ...toOperation(sync, planned, branch, repository), ports, runAgain: () => runAgain(repository) };
   cancel.enableGracePeriod();
 
   const outcome = await executeCommand(verified, connector, publisher, cancel).catch(toRefusal);
@@ -148,8 +148,8 @@ function toRefusal(error: unknown): OperateOutcome {
   throw error;
 }
 
-async function runAgain({ github, run: { workflow, ref } }: JobRepository): Promise<void> {
-  if (workflow === undefined) return;
+async function runAgain({ github, run: { workflow, ref } }: JobRepository) {
+  if (workflow === undefined) return undefined;
   const target = { workflow, ref: ref.replace("refs/heads/", ""), inputs: {} };
-  await dispatchWorkflow(github, target, { signal: AbortSignal.timeout(30_000) });
+  return dispatchWorkflow(github, target, { signal: AbortSignal.timeout(30_000) });
 }

@@ -1,5 +1,6 @@
 /** The operate phase doesn't trust its inputs. It reads the comment, the permissions, the commit and the approval again. */
 
+import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
 import type { Command, Risk } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { headMoved } from "../../chatops/refusals.ts";
@@ -36,6 +37,8 @@ export interface VerifiedOperation {
   readonly resumes?: string;
   /** Replaces the ports that a command gets. */
   readonly ports?: Partial<OperatePorts>;
+  /** Starts the sync workflow, which resumes an operation by itself. */
+  readonly runAgain?: () => Promise<DispatchedRun | undefined>;
   /** Repeats every check with fresh data. */
   verifyAgain(): Promise<void>;
 }

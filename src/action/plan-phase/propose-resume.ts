@@ -23,7 +23,7 @@ export interface LockSubject {
 }
 
 /**
- * Answers `continue` with the plan for the remaining work, or schedules it if a comment has approved it.
+ * Answers `continue` with the plan for the remaining work, or schedules it if it has an approval.
  *
  * Permission and approval are those of the interrupted command.
  * @throws UserError if there is no plan
@@ -40,6 +40,7 @@ export async function proposeResume(
   const policy = choosePolicy(cluster, riskOf(command), event);
   const operation = { ...line, sha: record.revision };
 
+  if (event.handOver?.ticket !== undefined) return scheduled({ ...operation, digest: record.digest }, policy);
   if (policy.kind === "comment") {
     const approval = await findCommentApproval({ command, cluster }, context);
     if (approval) {

@@ -48,12 +48,17 @@ export async function bindApprovedRun(repo: BotRepository, request: BotRequest, 
 /**
  * Binds the run that the bound run has dispatched.
  *
+ * @param nextRun its id, if the bound run has reported it. Any workflow can start a run with the same title.
  * @returns false if there is no such run yet
  */
-export async function bindHandoverRun(repo: BotRepository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
-  // An operation is handed over at most once.
-  if (run.startedBy?.login === actionsLogin) return false;
-  const next = (await listLaterRuns(repo, request, run)).find(({ startedBy }) => startedBy === actionsLogin);
+export async function bindHandoverRun(
+  repo: BotRepository,
+  request: BotRequest,
+  run: WorkflowRun,
+  nextRun: number | undefined,
+): Promise<boolean> {
+  const later = await listLaterRuns(repo, request, run);
+  const next = later.find(({ runId, startedBy }) => startedBy === actionsLogin && runId === (nextRun ?? runId));
   return next !== undefined && rebind(repo, request, next);
 }
 

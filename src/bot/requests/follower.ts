@@ -141,10 +141,10 @@ function lacksNote(progress: RequestProgress, { run }: RequestSnapshot): boolean
   return progress.kind === "ended" && progress.outcome === "failed" && progress.code === undefined && hasWorked;
 }
 
-async function bindNextRun(repo: BotRepository, request: BotRequest, run: WorkflowRun, { kind }: RequestProgress) {
+async function bindNextRun(repo: BotRepository, request: BotRequest, run: WorkflowRun, progress: RequestProgress) {
   if (request.status === "completed") return false;
-  if (kind === "approved") return bindApprovedRun(repo, request, run);
-  return kind === "handed-over" && bindHandoverRun(repo, request, run);
+  if (progress.kind === "approved") return bindApprovedRun(repo, request, run);
+  return progress.kind === "handed-over" && bindHandoverRun(repo, request, run, progress.nextRun);
 }
 
 /**

@@ -136,7 +136,7 @@ async function queueForLock(
     return lock.kind === "held" ? { ...lock, hasQueued: true } : lock;
   };
 
-  const seconds = Math.min(maxQueueSeconds, (ports.job?.seconds ?? Infinity) / 2);
+  const seconds = Math.min(maxQueueSeconds, (ports.jobSeconds ?? Infinity) / 2);
   return poll(attempt, { clock, signal }, seconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
     throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });

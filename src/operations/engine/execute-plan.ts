@@ -16,7 +16,13 @@ import { type ProgressRecorder, recordProgress } from "../execution/record-progr
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { measureDurations } from "../state/durations.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
-import { hasStarted, type NodeRecord, type OperationRecord, timeLimitCode } from "../state/operation-record.ts";
+import {
+  hasStarted,
+  type NodeRecord,
+  noNextRunCode,
+  type OperationRecord,
+  timeLimitCode,
+} from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -363,10 +369,10 @@ async function isUnfinished({ state, reason }: ExecutionResult, { ports, options
   return kubernetes?.kind !== "read" || kubernetes.facts.nodes.some((node) => node.cordon && node.unschedulable);
 }
 
-function noNextRun(pause: Reason, { code, message, hint }: UserError): Reason {
+function noNextRun(pause: Reason, { message, hint }: UserError): Reason {
   const resume = "Run `continue` to resume the operation. That needs a new approval.";
   return {
-    code,
+    code: noNextRunCode,
     message: `${pause.message}, and no run continues it. ${message}`,
     hint: hint === undefined ? resume : `${hint} ${resume}`,
   };

@@ -116,6 +116,8 @@ export function hasStarted(record: NodeRecord | undefined, ...steps: readonly St
 
 /** The reason of a pause before the job's time limit. */
 export const timeLimitCode = "time_limit";
+/** The reason that is reported instead, if no run could be started after such a pause. */
+export const noNextRunCode = "next_run_missing";
 
 /** Checks whether the operation has paused for its job's time limit, and nothing has stopped it since. */
 export function isBetweenJobs(record: OperationRecord | undefined): boolean {

@@ -35,6 +35,8 @@ export interface ProgressContext extends ReportContext {
   /** Unix milliseconds. */
   readonly now: number;
   readonly approvedBy?: readonly SafeText[];
+  /** The run that resumes the operation. */
+  readonly nextRunUrl?: string;
   /** Where the snapshot is, and whether it outlives the job. */
   readonly snapshot?: SafeText;
   /** What to commit so that the repository matches the cluster. */
@@ -50,6 +52,7 @@ export function renderProgress(whole: Progress, context: ProgressContext): strin
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),
+    ...composeNextRun(context),
     ...(progress.stages
       ? composeStageProgress(progress, context.now)
       : [...composeClusterSteps(progress, context), ...composeNow(progress, context)]),
@@ -94,6 +97,11 @@ function composeReason({ reason, state }: Progress): readonly Piece[] {
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
   return [paragraph(alertBlock(alert, title, hintText(reason.hint ?? "")), "the reason"), ...composeLog(reason.log)];
+}
+
+function composeNextRun({ nextRunUrl }: ProgressContext): readonly Piece[] {
+  if (nextRunUrl === undefined) return [];
+  return [paragraph(`It continues in ${link("the next run", nextRunUrl)}.`, "the next run")];
 }
 
 const maxLogLineLength = 500;

@@ -122,7 +122,7 @@ function endTitle({ outcome, code, by, begun }: RequestEnd, { run }: RequestSnap
     refused: `Refused: ${reasonText(code).text}`,
     failed: `Failed: ${reasonText(code).text}`,
     cancelled: begun ? "Cancelled while running" : "Cancelled; nothing was changed",
-    paused: "Paused before the next node",
+    paused: code === "next_run_missing" ? "Paused: comment /talos continue to resume" : "Paused before the next node",
     "timed-out": "The workflow run timed out",
     rejected: `Rejected by ${by ?? "a reviewer"}; nothing was changed`,
     expired: begun ? "Expired before another run resumed it" : expired,

@@ -55,7 +55,7 @@ export interface RunOptions {
   readonly stores?: OperatePorts["access"]["stores"];
   readonly kubeconfigFile?: OperatePorts["kubeconfigFile"];
   readonly reasonToPause?: OperatePorts["reasonToPause"];
-  readonly job?: OperatePorts["job"];
+  readonly job?: OperatePorts["job"] & { readonly seconds: number };
 }
 
 export interface Scene {
@@ -160,6 +160,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     clock,
     onOperation: (progress) => options.onOperation?.(progress),
     job: options.job,
+    jobSeconds: options.job?.seconds,
     ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),
     ...(options.kubeconfigFile && { kubeconfigFile: options.kubeconfigFile }),
     ...(options.handOver && { handOver: options.handOver }),

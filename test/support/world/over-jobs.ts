@@ -1,7 +1,7 @@
 /** Runs an operation as the action does: each job has a time limit, and starts the next one if it needs to. */
 
 import assert from "node:assert/strict";
-import type { OperatePorts, OperationResult } from "../../../src/operations/operate.ts";
+import type { OperationResult } from "../../../src/operations/operate.ts";
 import type { RunOptions, Scene } from "./operate-scene.ts";
 import type { World } from "./world.ts";
 
@@ -19,7 +19,7 @@ export interface FinishedJob {
 }
 
 /** Creates the limit of a job that starts now. `started` lists the operations for which it has started a run. */
-export function jobOf({ time }: World, minutes: number): NonNullable<OperatePorts["job"]> & { started: string[] } {
+export function jobOf({ time }: World, minutes: number): NonNullable<RunOptions["job"]> & { started: string[] } {
   const started: string[] = [];
   return {
     started,

@@ -86,6 +86,8 @@ export interface PreparePorts {
   readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
   readonly concurrency?: number;
+  /** The time limit of the job that executes the operation. */
+  readonly jobSeconds?: number;
 }
 
 /** What the approver is asked to approve. */
@@ -164,8 +166,6 @@ export interface OperatePorts extends PreparePorts {
 }
 
 export interface JobLimit {
-  /** The whole time that the job has. */
-  readonly seconds: number;
   /** Unix milliseconds. */
   readonly endsAt: number;
   /** Stored in the journal. Without one, a resumed operation keeps the one it has. */

@@ -1,0 +1,64 @@
+/**
+ * An operation that pauses for its job's time limit passes its approval on to one run.
+ *
+ * Any workflow can start a run as `github-actions[bot]`. So that run gets a random ticket, and the signed journal its hash.
+ */
+import { createHash, randomBytes } from "node:crypto";
+import { authorizeCommand } from "../../chatops/authorize-command.ts";
+import type { Command } from "../../chatops/command.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { approvalDays, approvalMs } from "../../on-merge/read-approval.ts";
+import { isBetweenJobs, type OperationRecord, type RunApproval } from "../../operations/state/operation-record.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandContext } from "./command-context.ts";
+import type { CommandEvent } from "./command-event.ts";
+
+/** Creates a ticket for the next run, and the hash for the journal. */
+export function createTicket(): { readonly ticket: string; readonly ticketHash: string } {
+  const ticket = randomBytes(32).toString("hex");
+  return { ticket, ticketHash: hashOf(ticket) };
+}
+
+/** Checks that the operation waits for the run with this ticket. */
+export function holdsTicket(record: OperationRecord, ticket: string): boolean {
+  return isBetweenJobs(record) && record.ticketHash === hashOf(ticket);
+}
+
+/** Describes a verified approval for the journal. */
+export function runApprovalOf(event: CommandEvent, cluster: Cluster, approvedBy: readonly string[]): RunApproval {
+  const { login, id } = event.author;
+  const requester = { login, id };
+  return { at: Date.now(), pullRequest: event.pullRequest, requester, approvedBy, rules: rulesOf(cluster) };
+}
+
+/**
+ * Checks that the approval in a journal still counts.
+ *
+ * @throws UserError `approval_missing`
+ */
+export async function requireRunApproval(
+  { runApproval: approval }: Pick<OperationRecord, "runApproval">,
+  { command, cluster }: { readonly command: Command; readonly cluster: Cluster },
+  context: Pick<CommandContext, "rightsOf">,
+): Promise<void> {
+  if (approval === undefined) throw approvalEnded("the operation has no approval from GitHub");
+  if (Date.now() - approval.at > approvalMs) throw approvalEnded(`the approval has expired after ${approvalDays} days`);
+  if (approval.rules !== rulesOf(cluster)) throw approvalEnded("the settings for approvals have changed");
+
+  const { requester } = approval;
+  const decision = authorizeCommand(command, cluster, await context.rightsOf(requester, cluster));
+  if (decision.kind !== "allowed") throw approvalEnded(`${requester.login} no longer has permission`);
+}
+
+function hashOf(ticket: string): string {
+  return createHash("sha256").update(ticket).digest("hex");
+}
+
+function rulesOf({ approvals, environment = "" }: Cluster): string {
+  return `${approvals.change} ${approvals.destroy} ${environment}`;
+}
+
+function approvalEnded(reason: string): UserError {
+  const hint = "Run `continue` to get a new approval for the rest.";
+  return new UserError(`Cannot resume: ${reason}`, { code: "approval_missing", hint });
+}

@@ -1,0 +1,67 @@
+/** An operation starts another run to resume it: before the runner's own node, and before the job's time limit. */
+
+import { type DispatchedRun, dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
+import { listJobs } from "../../adapters/github/workflow-run.ts";
+import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
+import { UserError } from "../../shared/errors.ts";
+import { createTicket, runApprovalOf } from "../command/run-approval.ts";
+import type { JobRepository } from "../job/repository.ts";
+import type { VerifiedOperation } from "./verify-operation.ts";
+
+interface NextRunOptions {
+  readonly jobSeconds: number;
+  /** Older servers don't name the run. */
+  readonly onStarted: (run: DispatchedRun | undefined) => void;
+}
+
+/** Builds the ports that start the next run. There are none outside a workflow. */
+export async function nextRunPorts(
+  verified: VerifiedOperation,
+  { jobSeconds, onStarted }: NextRunOptions,
+): Promise<Pick<OperatePorts, "handOver" | "job">> {
+  const { approvedBy, cluster, context, runAgain } = verified;
+  const { event, repository } = context;
+  const { workflow } = repository.run;
+  if (workflow === undefined) return {};
+
+  const endsAt = (await findJobStart(repository)) + jobSeconds * 1000;
+  if (runAgain !== undefined) {
+    const startNextRun = () => runAgain().then(onStarted);
+    return { handOver: startNextRun, job: { endsAt, startNextRun } };
+  }
+
+  const dispatch = (operation: string) => dispatchContinue(workflow, operation, verified).then(onStarted);
+  const { ticket, ticketHash } = createTicket();
+  const runApproval = event.handOver ? undefined : runApprovalOf(event, cluster, approvedBy);
+  const job = { endsAt, ticketHash, runApproval, startNextRun: (id: string) => dispatch(`${id}/${ticket}`) };
+
+  // If the second runner is on the same node, a third would be too.
+  const tookOverNode = event.handOver !== undefined && event.handOver.ticket === undefined;
+  return { job, handOver: tookOverNode ? undefined : dispatch };
+}
+
+/**
+ * Finds out when the job started, in Unix milliseconds. Earlier steps have used some of its time.
+ *
+ * If the run has several jobs under way, the oldest counts: an early pause does no harm.
+ */
+async function findJobStart({ github, run, signal }: JobRepository): Promise<number> {
+  const jobs = await listJobs(github, Number(run.id), { signal }).catch((error: unknown) => {
+    if (error instanceof UserError) return [];
+    throw error;
+  });
+
+  const starts = jobs.filter(({ status }) => status === "in_progress").map(({ startedAt }) => Date.parse(startedAt));
+  return Math.min(Date.now() - process.uptime() * 1000, ...starts.filter(Number.isFinite));
+}
+
+async function dispatchContinue(workflow: string, operation: string, { cluster, context }: VerifiedOperation) {
+  const { event, repository } = context;
+  const inputs: Record<string, string> = { command: "continue", cluster: cluster.name, operation };
+  if (event.pullRequest !== undefined) inputs["pull-request"] = String(event.pullRequest);
+  // The bot finds the new run by this id.
+  if (event.request) inputs["request-id"] = String(event.request.stored.id);
+
+  const ref = (await context.target()).defaultBranch.name;
+  return dispatchWorkflow(repository.github, { workflow, ref, inputs }, { signal: AbortSignal.timeout(30_000) });
+}
