@@ -1,0 +1,170 @@
+/** Operations that need more time than a job has. Under these limits, each job changes one node. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
+import type { WorkflowRun } from "../../simulators/github/state.ts";
+import { bundles } from "../support/bundles.ts";
+import { type Answer, type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { settings } from "../support/drive-action.ts";
+import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { startWhole } from "../support/whole-scene.ts";
+
+const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
+const workflow = example.replace("    with:\n", "$&      timeout-minutes: 20\n");
+const slowDrains = (text: string) =>
+  text.replace("operations: { ", "operations: { drainTimeout: 6h, ");
+
+const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
+const outcomeOf = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs["outcome"];
+const reboots = ({ cluster }: Pick<ChatopsScene, "cluster">) =>
+  cluster.writes().filter(({ method }) => method.includes("Reboot")).length;
+const progressOf = ({ issue }: ChatopsScene) => issue.comments.find(({ body }) => body.includes("Operation `"))?.body;
+const daysLater = (days: number) => ({
+  environment: {
+    NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${days * 86_400_000}`,
+  },
+});
+
+function latestRun({ repository }: Pick<ChatopsScene, "repository">): WorkflowRun {
+  const run = [...repository.runs.values()].at(-1);
+  if (run === undefined) throw new Error("no run was started");
+  return run;
+}
+
+/** Runs the workflow as `github-actions[bot]`, which any workflow can do. Nobody reviews it. */
+function runAsBot(scene: ChatopsScene, inputs: WorkflowRun["inputs"], options: AnswerOptions = {}) {
+  const sender = scene.world.addUser("github-actions[bot]", { type: "Bot" });
+  const event = dispatchEvent({ ...scene.origin, sender }, inputs);
+  return scene.dispatch({}, { event, workflow, approver: undefined, ...options });
+}
+
+function runNext(scene: ChatopsScene, run = latestRun(scene), options: AnswerOptions = {}) {
+  return runAsBot(scene, run.inputs, { run, ...options });
+}
+
+/** Lets an approved reboot of three nodes pause after the first. */
+async function startPaused() {
+  const scene = await startChatops({ speed: 200 });
+  const first = await scene.answer(scene.say("/talos reboot all"), { workflow });
+  expect(outcomeOf(first)).toBe("paused");
+  return { scene, first, next: latestRun(scene) };
+}
+
+async function expectRefused(answering: Promise<Answer>, reason: string) {
+  const answer = await answering;
+  expect(states(answer).at(-1)).toBe("operate skipped");
+  expect(answer.comments.join()).toContain(reason);
+}
+
+describe.concurrent("a command that needs several jobs", () => {
+  it("continues under the first approval, and each ticket counts once", async () => {
+    const { scene, first, next } = await startPaused();
+    expect(states(first)).toEqual(["plan done", "operate done"]);
+    expect(progressOf(scene)).toMatch(/paused, 1 of 3 nodes.*Paused before the job's time limit/s);
+    expect(progressOf(scene)).toMatch(new RegExp(`\\[the next run\\]\\(\\S+/runs/${next.id}\\)`));
+    const [, ticket = ""] = String(next.inputs["operation"]).split("/");
+    expect(JSON.stringify([first.jobs, progressOf(scene)])).not.toContain(ticket);
+
+    expect(outcomeOf(await runNext(scene, next))).toBe("paused");
+    const last = latestRun(scene);
+    await expectRefused(runAsBot(scene, next.inputs), "permission_denied");
+
+    expect(outcomeOf(await runNext(scene, last))).toBe("succeeded");
+    expect(progressOf(scene)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
+    expect(reboots(scene)).toBe(3);
+  });
+
+  it("gives a writer nothing who starts the workflow", async () => {
+    const { scene, next } = await startPaused();
+    const [id = ""] = String(next.inputs["operation"]).split("/");
+    await expectRefused(runAsBot(scene, { ...next.inputs, operation: id }), "permission_denied");
+    await expectRefused(runAsBot(scene, { ...next.inputs, operation: `${id}/` }), "permission_denied");
+
+    const other = await runAsBot(scene, { ...next.inputs, command: "reboot talos-m01" });
+    expect(other.jobs[0]?.step?.log).toContain("needs the command continue");
+
+    const sender = scene.world.addUser("alice");
+    const event = dispatchEvent({ ...scene.origin, sender }, next.inputs);
+    const byHand = await scene.dispatch({}, { event, approver: undefined });
+    expect(byHand.comments.join()).toContain("needs approval");
+    expect(reboots(scene)).toBe(1);
+  });
+
+  it("doesn't continue without the approval's conditions, under a lock, or after an abort", async () => {
+    const { scene, next } = await startPaused();
+    const { repository, world } = scene;
+    await expectRefused(runAsBot(scene, next.inputs, daysLater(15)), "the approval has expired");
+
+    world.setRole(repository, "alice", "read");
+    await expectRefused(runAsBot(scene, next.inputs), "alice no longer has permission");
+    world.setRole(repository, "alice", "write");
+
+    const text = repository.objects.files(repository.branches.get("main") ?? "")[settings]?.content.toString() ?? "";
+    world.push(repository, "main", { [settings]: text.replace("talos-main", "stricter") });
+    await expectRefused(runAsBot(scene, next.inputs), "the settings for approvals have changed");
+    world.push(repository, "main", { [settings]: text });
+
+    expect((await scene.answer(scene.say("/talos abort"))).comments.join()).toContain("won't be resumed");
+    expect(progressOf(scene)).toContain("🛑 stopped");
+    await expectRefused(runAsBot(scene, next.inputs), "the operation was stopped");
+
+    await scene.answer(scene.say("/talos lock --reason maintenance"));
+    await expectRefused(runAsBot(scene, next.inputs), "alice has locked the cluster");
+    expect(reboots(scene)).toBe(1);
+  });
+
+  it("counts the job's earlier steps, and says what to do if the next run can't be started", async () => {
+    const scene = await startChatops({ speed: 200 });
+    const fiveHoursAgo = new Date(Date.now() - 5 * 3_600_000).toISOString();
+    const onHit = () => {
+      for (const job of latestRun(scene).jobs) job.startedAt = fiveHoursAgo;
+    };
+    scene.server.faults.add({ path: /\/jobs/, fault: { kind: "slow", delayMs: 0 }, onHit });
+    scene.server.faults.add({ path: /dispatches/, fault: { kind: "status", status: 404 } });
+
+    expect(states(await scene.answer(scene.say("/talos reboot all")))).toEqual(["plan done", "operate failed"]);
+    expect(progressOf(scene)).toMatch(/paused, 1 of 3 nodes.*next_run_missing.*Run `.*continue`/s);
+  });
+});
+
+describe.concurrent("with the bot", () => {
+  it.each(["environment", "comment"])("a request stays open over three jobs, approved by %s", async (kind) => {
+    const approvals = `    approvals: { change: ${kind} }\n`;
+    const scene = await startWhole({ speed: 200, settings: (text) => `${slowDrains(text)}${approvals}` });
+    const request = await scene.requestOf(scene.say("/talos reboot all"));
+    const approve: Record<string, () => Promise<unknown>> = {
+      environment: () => scene.approve(request),
+      async comment() {
+        await scene.until(() => request.check.output.title?.includes("/talos approve"));
+        const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32);
+        scene.say(`/talos approve ${digest}`, { author: "bob" });
+      },
+    };
+    await approve[kind]?.();
+
+    expect(await scene.concluded(request)).toBe("success");
+    const notes = (await scene.notesOf(request)).filter(({ phase }) => phase === "operate");
+    expect(notes.map(({ outcome }) => outcome)).toEqual(["handed-over", "handed-over", "succeeded"]);
+    expect(reboots(scene)).toBe(3);
+    scene.expectNoSecrets();
+  });
+});
+
+it("the sync of a merge continues in new runs, and gets its outcome from the last", async () => {
+  const scene = await startWhole({
+    drift: beforeUpdate,
+    speed: 200,
+    settings: (text) => `${slowDrains(text)}    onMerge: sync\n`,
+  });
+  const pull = await openRenovatePull(scene, bundles);
+  const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
+  await pull.plan();
+  await pull.merge("squash");
+  expect(pull.issue.comments.at(-1)?.body).toMatch(/paused, 1 of 3 nodes.*\[the next run\]/s);
+  expect(outcomes()).toEqual([]);
+
+  await scene.until(() => outcomes().length > 0);
+  expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
+  expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+  expect([...scene.repository.runs.values()].filter(({ event }) => event === "workflow_dispatch")).toHaveLength(2);
+});
