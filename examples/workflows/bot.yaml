@@ -33,6 +33,7 @@ jobs:
     uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
     with:
       runner: talos # a runner label, or the name of a scale set
+      timeout-minutes: 360 # a longer operation continues in a new run
     # Store these in the environments, not in the repository. Only the names listed here arrive.
     secrets:
       TALOSCONFIG: ${{ secrets.TALOSCONFIG }}

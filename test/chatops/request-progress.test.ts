@@ -206,6 +206,13 @@ const cases: readonly Case[] = [
     expected: { ...begunAndEnded, outcome: "expired", code: "request_expired" },
   },
   {
+    name: "a pause for the time limit, past expiry",
+    run: over("success", { operate: done }),
+    notes: [forEnvironment, operate("handed-over", { operation: "20261102-1", code: "time_limit", nextRun: 8 })],
+    now: late,
+    expected: { kind: "handed-over", operation: "20261102-1", nextRun: 8 },
+  },
+  {
     name: "a pending review after a handover, past expiry",
     run: run({ status: "waiting", isHandover: true }),
     notes: [forEnvironment],
