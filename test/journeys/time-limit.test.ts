@@ -11,8 +11,7 @@ import { startWhole } from "../support/whole-scene.ts";
 
 const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
 const workflow = example.replace("timeout-minutes: 360", "timeout-minutes: 20");
-const slowDrains = (text: string) =>
-  text.replace("operations: { ", "operations: { drainTimeout: 6h, ");
+const slowDrains = (text: string) => text.replace("operations: { ", "operations: { drainTimeout: 6h, ");
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const outcomeOf = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs["outcome"];

@@ -6,8 +6,9 @@
 import { createHash, randomBytes } from "node:crypto";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
+import { approvalDays } from "../../cluster/check-order.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { approvalDays, approvalMs } from "../../on-merge/read-approval.ts";
+import { approvalMs } from "../../on-merge/read-approval.ts";
 import { isBetweenJobs, type OperationRecord, type RunApproval } from "../../operations/state/operation-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandContext } from "./command-context.ts";

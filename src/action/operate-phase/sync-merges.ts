@@ -42,7 +42,8 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
     publisher.log.info("Nothing to do: the sync is no longer due");
     // A commit that changes other files starts no run by itself.
     const needsNewReports = planned.reports?.some((report) => !isCurrent(report, sha, Date.now()));
-    return needsNewReports ? runAgain(repository) : undefined;
+    if (needsNewReports) await runAgain(repository);
+    return;
   }
   if (isReviewed) await verifyNotice(planned, sync, branch, job);
 
