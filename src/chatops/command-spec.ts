@@ -31,7 +31,8 @@ export type FlagValue =
         | "seconds"
         | "selector"
         | "text"
-        | "version";
+        | "version"
+        | "workers";
     };
 
 export interface FlagSpec<Field extends PropertyKey = string> {

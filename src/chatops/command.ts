@@ -33,6 +33,8 @@ export interface WriteFlags {
   readonly noDrain?: boolean;
   /** A label selector. */
   readonly drainExclude?: string;
+  /** Selectors for the workers to leave out. */
+  readonly exclude?: readonly string[];
 }
 
 export type ReadCommand =

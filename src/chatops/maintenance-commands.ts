@@ -51,6 +51,13 @@ const withoutLock = {
   description: "proceed without the cluster lock if the Kubernetes API is down",
 } as const satisfies FlagSpec;
 
+const exclude = {
+  name: "exclude",
+  field: "exclude",
+  value: { kind: "workers" },
+  description: "leave these workers out, and don't wait for them: names or globs, separated by commas",
+} as const satisfies FlagSpec;
+
 const drainFlags = [
   {
     name: "no-drain",
@@ -112,6 +119,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       },
       rebootMode,
       ...drainFlags,
+      exclude,
       dryRun,
       acceptDowntime,
       allow,
@@ -149,6 +157,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         onlyWith: { flag: "mode", value: "try" },
       },
       ...drainFlags,
+      exclude,
       dryRun,
       acceptDowntime,
       allow,
@@ -170,7 +179,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     sources: everywhere,
     args: [nodes],
-    flags: [rebootMode, ...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
+    flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "drain and reboot nodes",
     description: "Reboots one node or batch at a time. The next waits until the previous one is healthy.",
     examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }],
@@ -204,6 +213,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       },
       rebootMode,
       ...drainFlags,
+      exclude,
       dryRun,
       acceptDowntime,
       allow,
@@ -233,7 +243,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         description: "Kubernetes version (default: the version in the repository)",
       },
     ],
-    flags: [dryRun, acceptDowntime, allow, withoutLock],
+    flags: [exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "upgrade Kubernetes",
     description:
       "Upgrades the control plane components, then the kubelets, one node or batch at a time. If it is interrupted, run it again.",
@@ -249,7 +259,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     usesCommit: true,
     sources: everywhere,
     args: [node],
-    flags: [...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
+    flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "roll a node back to its previous Talos version",
     description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
     examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }],
@@ -379,6 +389,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       },
       confirm,
       ...drainFlags,
+      exclude,
       dryRun,
       acceptDowntime,
       allow,
@@ -427,6 +438,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       },
       confirm,
       ...drainFlags,
+      exclude,
       dryRun,
       acceptDowntime,
       allow,

@@ -21,6 +21,7 @@ export const valueReaders = {
   snapshot: readSnapshot,
   text: readText,
   version: readVersion,
+  workers: readSelectors,
 };
 
 /**
@@ -40,7 +41,7 @@ export function readFlagValue(word: Word, value: FlagValue): unknown {
 const clusterPart = "[A-Za-z0-9](?:[A-Za-z0-9._-]{0,251}[A-Za-z0-9])?";
 const names = new RegExp(`^${clusterPart}$`);
 const nodes = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9](?:[A-Za-z0-9._:-]{0,251}[A-Za-z0-9])?$`);
-const selectors = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9*?][A-Za-z0-9*?._:-]{0,252}$`);
+export const nodeSelector = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9*?][A-Za-z0-9*?._:-]{0,252}$`);
 const selectorHint = "Write names, globs such as talos-m*, all, controlplane or workers, or <cluster>/<node>.";
 const groups = new Set(["all", "controlplane", "workers"]);
 
@@ -50,8 +51,12 @@ function readCluster(word: Word): string {
 }
 
 function readSelector(word: Word): string {
-  if (selectors.test(word.text)) return word.text;
+  if (nodeSelector.test(word.text)) return word.text;
   return invalid(word, "This isn't a node selector", selectorHint);
+}
+
+function readSelectors(word: Word): readonly string[] {
+  return [...new Set(word.text.split(","))].map((text) => readSelector({ ...word, text }));
 }
 
 function readNode(word: Word): string {

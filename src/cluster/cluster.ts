@@ -196,6 +196,9 @@ export interface OperationSettings extends WorkerLimit {
   readonly drain?: boolean;
   /** Label selectors. */
   readonly drainExclude?: readonly string[];
+  /** Node selectors, as is `mayBeOff`. */
+  readonly exclude?: readonly string[];
+  readonly mayBeOff?: readonly string[];
   readonly drainSeconds: number;
   readonly rebootSeconds: number;
   readonly rebootMode: RebootMode;

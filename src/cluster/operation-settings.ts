@@ -9,6 +9,8 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
     lockNamespace: raw?.lockNamespace ?? "talos-chatops",
     drain: raw?.drain,
     drainExclude: raw?.drainExclude,
+    exclude: raw?.exclude,
+    mayBeOff: raw?.mayBeOff,
     drainSeconds: seconds(raw?.drainTimeout, 600),
     rebootSeconds: seconds(raw?.rebootTimeout, 900),
     rebootMode: raw?.rebootMode ?? "default",

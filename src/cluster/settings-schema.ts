@@ -3,7 +3,7 @@
 import * as z from "zod/mini";
 import { rebootModes } from "../chatops/command.ts";
 import { permissionNames } from "../chatops/permission.ts";
-import { labelSelector } from "../chatops/read-value.ts";
+import { labelSelector, nodeSelector } from "../chatops/read-value.ts";
 import { isTimezone, weekdays } from "./windows.ts";
 
 const described = z.describe;
@@ -48,6 +48,8 @@ const texts = z.record(nonEmpty, z.string());
 const url = matching(/^https?:\/\/[^\s/?#@]+(\/[^\s?#]*)?$/, "must be an http or https URL");
 
 const role = z.enum(["controlplane", "worker"]);
+
+const workers = z.array(matching(nodeSelector, "must be a worker's name, a glob such as gpu-*, or workers"));
 
 const node = z.strictObject({
   address: optional(address, "Host name or IP address of the Talos API (default: from the node's patch)."),
@@ -274,6 +276,8 @@ const operations = z.strictObject({
     z.array(matching(labelSelector, "must be a label selector such as app=postgres")),
     "Label selectors for pods that a drain doesn't evict. They stop with their node.",
   ),
+  exclude: optional(workers, "Workers that operations leave alone, unless a command gives their name."),
+  mayBeOff: optional(workers, "Workers that operations leave out while they are off. A later sync catches them up."),
   drainTimeout: optional(duration, "How long a node may take to drain (default: 10m)."),
   rebootTimeout: optional(duration, "How long a node may take to become healthy after a reboot (default: 15m)."),
   rebootMode: optional(

@@ -63,6 +63,8 @@ export type GateCode =
   | "node_damaged"
   | "manifest_kept"
   | "node_identity"
+  | "node_left_out"
+  | "node_off"
   | "node_role"
   | "node_not_ready"
   | "node_still_running"

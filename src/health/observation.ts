@@ -158,6 +158,8 @@ export interface KubernetesNode {
   readonly unschedulable: boolean;
   readonly cordon?: CordonMark;
   readonly kubeletVersion: string;
+  /** As the kubelet last reported it, `v1.13.8`. */
+  readonly talosVersion?: string;
   /** Changes with each boot. */
   readonly bootId?: string;
 }

@@ -1,5 +1,7 @@
 /** A repair is a change to a damaged node. It goes first, and the damage doesn't block it. */
+
 import type { Node } from "../cluster/cluster.ts";
+import { presentIn } from "./absent-workers.ts";
 import { isApiDown } from "./api-outage.ts";
 import { etcdSources } from "./etcd-members.ts";
 import { asWarning, errorsOf, type GateCode, type GateFinding } from "./gate.ts";
@@ -89,7 +91,8 @@ export function gateLastMembers(
 }
 
 /** Keeps a config from healthy nodes while another node is damaged, because that config may be the cause. */
-export function gateSpread(observation: ClusterObservation, { consents }: OperationIntent): readonly GateFinding[] {
+export function gateSpread(cluster: ClusterObservation, { consents, absent }: OperationIntent): readonly GateFinding[] {
+  const observation = { ...cluster, nodes: presentIn(cluster.nodes, absent) };
   const damaged = findDamaged(observation);
   if (damaged.length === 0) return [];
 

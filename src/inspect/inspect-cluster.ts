@@ -1,17 +1,21 @@
 /** The inspect journey: reads a cluster and reports its health. It changes nothing. */
+
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster, Node } from "../cluster/cluster.ts";
+import { findOptionalWorkers } from "../cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { desireNodes } from "../config/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
+import { type Absence, isOff } from "../health/absent-workers.ts";
 import type { ClusterReport, LockReport } from "../health/cluster-report.ts";
 import { describeCluster } from "../health/describe-cluster.ts";
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
 import { gateCluster } from "../health/gates/gate-cluster.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../health/intent.ts";
+import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
 import type { KubernetesProbe, NodeProbe } from "../health/probes.ts";
 import type { ClusterLock } from "../operations/ports/cluster-lock.ts";
@@ -72,7 +76,7 @@ export async function inspectCluster(
     ]);
     for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
 
-    const findings = [...checked, ...gateCluster(observation)];
+    const findings = [...checked, ...gateCluster(observation, findAbsent(cluster, identified, observation, lock))];
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
@@ -81,6 +85,23 @@ export async function inspectCluster(
   } finally {
     access.close();
   }
+}
+
+/** Lists the workers that the settings excuse. While an operation is unfinished, it may be why one is silent. */
+function findAbsent(
+  cluster: Cluster,
+  nodes: readonly IdentifiedNode[],
+  observation: ClusterObservation,
+  lock: LockReport | undefined,
+): readonly Absence[] {
+  const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
+  const isQuiet = lock?.kind === "person" || (lock?.kind === "free" && lock.unfinished === undefined);
+
+  return observation.nodes.flatMap((observed): readonly Absence[] => {
+    const { name } = observed.node;
+    if (excluded.includes(name)) return [{ name, reason: "excluded" }];
+    return isQuiet && mayBeOff.includes(name) && isOff(observed, observation) ? [{ name, reason: "off" }] : [];
+  });
 }
 
 async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReport> {

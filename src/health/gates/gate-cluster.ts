@@ -1,3 +1,4 @@
+import { type Absence, describeAbsence, presentIn } from "../absent-workers.ts";
 import { asWarning, errorsFirst, type GateFinding } from "../gate.ts";
 import type { ClusterObservation } from "../observation.ts";
 import { gateAccess } from "./gate-access.ts";
@@ -7,10 +8,12 @@ import { gateKubernetesApi, gateSkew } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
 
 /** Runs the gates for `health`, when nothing is planned. An error means that the cluster is unhealthy. */
-export function gateCluster(observation: ClusterObservation): readonly GateFinding[] {
+export function gateCluster(observation: ClusterObservation, absent: readonly Absence[] = []): readonly GateFinding[] {
   const { nodes, access } = observation;
+  const names = absent.map(({ name }) => name);
   return errorsFirst([
-    ...gateNodeHealth(nodes, observation),
+    ...gateNodeHealth(presentIn(nodes, names), observation),
+    ...absent.map(describeAbsence),
     ...gateUnlistedNodes(observation),
     ...gateEtcdHealth(nodes),
     ...gateRedundancy(nodes),

@@ -20,6 +20,9 @@ export function gateKubernetesApi(
   return hint ? [{ ...finding, hint }] : [finding];
 }
 
+/** How many minor versions a kubelet may be older than the API server. */
+export const maxKubeletLag = 3;
+
 /** Finds static pods and kubelets that break https://kubernetes.io/releases/version-skew-policy/. */
 export function gateSkew({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
   if (kubernetes.kind === "problem") return [];
@@ -44,7 +47,7 @@ function describeSkew({ name, version }: RunningComponent, server: RunningCompon
   if (behind === undefined) return undefined;
   if (behind < 0 && name !== server.name) return `${name} ${version} is newer than ${server.name} ${server.version}`;
 
-  const maxBehind = name === "kubelet" ? 3 : 1;
+  const maxBehind = name === "kubelet" ? maxKubeletLag : 1;
   if (behind <= maxBehind) return undefined;
   return `${name} ${version} is ${behind} minor versions behind ${server.name} ${server.version}`;
 }

@@ -1,6 +1,7 @@
 /** The gates for one node. They run for the plan, before the node is processed, and right before it goes down. */
 
 import type { Node } from "../../cluster/cluster.ts";
+import { presentIn } from "../absent-workers.ts";
 import { etcdMembers } from "../etcd-members.ts";
 import { asWarning, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
@@ -59,7 +60,7 @@ function gateDisruption(
 
   return [
     ...etcd,
-    ...gateWorkerLimit(gateNodeHealth(others, observation), observation, planned, intent),
+    ...gateWorkerLimit(gateNodeHealth(presentIn(others, intent.absent), observation), observation, planned, intent),
     ...gateUnlistedNodes(observation),
     ...gateKubernetesApi(observation, intent.consents.withoutLock ? "warning" : "error"),
     ...(planned.drains ? gateDrain(observation, observed, planned, intent.consents.drain) : []),

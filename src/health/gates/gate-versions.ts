@@ -1,4 +1,10 @@
-import { checkVersionPath, minorDistance, parseTalosVersion, releaseOf } from "../../config/images/talos-version.ts";
+import {
+  atLeast,
+  checkVersionPath,
+  minorDistance,
+  parseTalosVersion,
+  releaseOf,
+} from "../../config/images/talos-version.ts";
 import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../etcd-versions.ts";
@@ -94,7 +100,7 @@ export function gateKubernetesVersion(
 ): readonly GateFinding[] {
   if (target === undefined) return [];
 
-  const running = kubernetes.kind === "read" ? allVersions(kubernetes.facts) : [];
+  const running = kubernetes.kind === "read" ? allVersions(kubernetes.facts, target) : [];
   const talos = nodes.flatMap(({ node, reading }) =>
     reading.kind === "read" ? [{ name: node.name, version: reading.facts.version }] : [],
   );
@@ -150,10 +156,15 @@ interface Component {
   readonly version: string;
 }
 
-function allVersions({ version, nodes }: KubernetesFacts): readonly Component[] {
+function allVersions({ version, nodes }: KubernetesFacts, target: string): readonly Component[] {
+  // A worker that was absent catches up with the API server in one step.
+  const catchesUp = minorsBetween(version, target) === 0;
+  const stepping = nodes.filter(
+    ({ controlPlane, kubeletVersion }) => controlPlane || !catchesUp || !atLeast(target, kubeletVersion),
+  );
   return [
     { name: "kube-apiserver", version },
-    ...nodes.map(({ name, kubeletVersion }) => ({ name: `kubelet of ${name}`, version: kubeletVersion })),
+    ...stepping.map(({ name, kubeletVersion }) => ({ name: `kubelet of ${name}`, version: kubeletVersion })),
   ];
 }
 

@@ -66,7 +66,7 @@ export async function prepareBootstrap(
   }
 
   const pending = stages.filter(({ done }) => done === undefined);
-  const intent = intentOf(command, traits, []);
+  const intent = intentOf(command, { traits, absences: [] }, []);
   const fillsCluster = pending.length > 0 && selectedNames.includes("resources");
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),

@@ -56,7 +56,7 @@ export async function planNodes(
   const tasks = inputs.ordered.map((node) => planOrBlock(node, planner, spec, inputs));
   const changing = tasks.filter((task) => !task.unchanged).map((task) => task.intent);
   const intent = withRepairs(
-    { ...intentOf(command, traits, tasks, chooseDrain(command, cluster)), workerLimit: cluster.operations },
+    { ...intentOf(command, inputs, tasks, chooseDrain(command, cluster)), workerLimit: cluster.operations },
     changing,
     inputs.repairable,
   );

@@ -29,7 +29,7 @@ export async function prepareRecovery(
     now: clock?.now(),
   });
   const { tasks, consequences } = plan;
-  const intent = intentOf(command, traits, tasks);
+  const intent = intentOf(command, { traits, absences: [] }, tasks);
 
   // A control plane node that the repository calls a worker would keep its etcd data through a restore.
   const involved = observation.nodes.filter(({ node, reading }) => {

@@ -15,6 +15,7 @@ import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { withBatches } from "./planning/plan-batches.ts";
+import { type Attendance, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
@@ -34,24 +35,24 @@ export async function prepare(
   const abortable = { signal: options.signal };
   requireClusterName(spec);
 
-  const inputs = await readInputs(definition, spec, given, abortable);
+  const inputs = await readInputs(definition, spec, given, options);
   const { redactor, evidence } = inputs.bound;
   const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...evidence.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
   const draft = await withBatches(await definition.plan(spec, inputs, ports, abortable), spec, ports, abortable);
   const plan = { ...draft, isTimed: definition.isTimed?.(spec.command) };
-  const lock = options.lock ?? (await readLock(inputs.observation, ports.access, abortable));
-  const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, { ...inputs, lock }, ports);
-  return { ...gated, prepared: { ...gated.prepared, findings: redactFindings(gated.prepared) } };
+  const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
+  const findings = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
+  return { ...gated, prepared: { ...gated.prepared, findings: redactFindings({ ...gated.prepared, findings }) } };
 }
 
 async function readInputs(
   definition: OperationDefinition,
   spec: OperationSpec,
   ports: PreparePorts,
-  { signal }: Abortable,
-): Promise<PlanInputs> {
+  { signal, lock: knownLock }: Abortable & { readonly lock?: LockReading },
+): Promise<PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance }> {
   const { traits } = definition;
   const { command, cluster } = spec;
   const { access, runner, ...planPorts } = ports;
@@ -68,10 +69,23 @@ async function readInputs(
   for (const token of publicTokens(observed)) bound.redactor.allow(token);
   const observation = withRedactedReasons(observed, bound.redactor);
 
+  const lock = knownLock ?? (await readLock(observation, access, { signal }));
+  const unfinished = spec.previous ?? unfinishedIn(lock);
+  const attendance = { nodes: revision.nodes, chosen, selectors, observation, unfinished };
+  const absences = findAbsent(spec, attendance);
+  const absent = absences.map(({ name }) => name);
+  const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
+
   const place = findRunnerNode(runner, observation);
   const repairable = findRepairable(spec, traits, observation);
-  const ordered = orderNodes(chosen.filter(isNode), observation, place, repairable);
-  return { traits, revision, nodes, ordered, repairable, bound: limitDiffs(definition, bound), observation, place };
+  const ordered = orderNodes(present, observation, place, repairable);
+  const shown = bindAbsent(limitDiffs(definition, bound), absences);
+  return { traits, revision, nodes, ordered, absences, repairable, bound: shown, observation, place, lock, attendance };
+}
+
+function unfinishedIn(lock: LockReading): Attendance["unfinished"] {
+  if (lock.kind === "unreadable") return "unknown";
+  return lock.kind === "person" ? undefined : lock.record;
 }
 
 /** Shows the approver only what the operation does. */

@@ -16,7 +16,7 @@ export const snapshotOperation: OperationDefinition<OperationCommandOf<"etcd sna
   traits: { lock: "none", otherRoles: ["os:operator", "os:etcd:backup"], gate: gateSource },
 
   async plan(spec, { traits, nodes, bound, observation, place }) {
-    const intent = intentOf(spec.command, traits, []);
+    const intent = intentOf(spec.command, { traits, absences: [] }, []);
     const findings = gateOperation(observation, intent);
     const parts = extraParts(spec, intent, []);
 

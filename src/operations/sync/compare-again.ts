@@ -23,8 +23,9 @@ export async function compareAgain(goals: readonly NodeGoal[], execution: Execut
 
 async function requireMatch(goals: readonly NodeGoal[], execution: Execution): Promise<string> {
   const { gaps } = await readGaps(goals, execution);
+  const { absent = [] } = execution.intent;
   // A sync of some nodes leaves the Kubernetes version alone.
-  const withKubernetes = goals.length === execution.nodes.length;
+  const withKubernetes = goals.length + absent.length === execution.nodes.length;
 
   const differences = gaps.flatMap((gap) => findDifference(gap, withKubernetes) ?? []);
   if (differences.length > 0) {
@@ -36,7 +37,8 @@ async function requireMatch(goals: readonly NodeGoal[], execution: Execution): P
 
   if (gaps.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
   const hasInactive = execution.progress.current().findings.some(({ code }) => code === "change_not_active");
-  return hasInactive ? "the configs match, but not all changes are active yet" : "the nodes match the repository";
+  if (hasInactive) return "the configs match, but not all changes are active yet";
+  return `the nodes ${absent.length === 0 ? "" : "that weren't left out "}match the repository`;
 }
 
 function findDifference(gap: NodeGap, withKubernetes: boolean): string | undefined {

@@ -3,11 +3,13 @@
 import type { Cluster } from "../../cluster/cluster.ts";
 import { nextWindow } from "../../cluster/windows.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import { withoutAbsent } from "../../health/absent-workers.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import { gateAbsentSkew } from "../../health/gates/gate-absent-skew.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
 import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-versions.ts";
-import type { Consents, OperationIntent } from "../../health/intent.ts";
+import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { ReadAccess } from "../engine/planning/operation-spec.ts";
@@ -30,13 +32,15 @@ export function gateTalosRounds(
 /** Checks that the first Kubernetes round can start, and that no round removes a feature that is in use. */
 export async function gateKubernetesRounds(
   forecasts: readonly Forecast[],
-  observation: ClusterObservation,
-  { access, consents, signal }: Abortable & { readonly access: ReadAccess; readonly consents: Consents },
+  cluster: ClusterObservation,
+  { access, intent, signal }: Abortable & { readonly access: ReadAccess; readonly intent: OperationIntent },
 ): Promise<readonly GateFinding[]> {
   const steps = forecasts.flatMap(({ round, gap }) =>
     round.kind === "kubernetes" ? [{ to: round.version, gap }] : [],
   );
   const [first] = steps;
+  const { consents, absent } = intent;
+  const observation = withoutAbsent(cluster, absent);
   const { kubernetes } = observation;
   if (first === undefined) return [];
   if (kubernetes.kind !== "read") return gateKubernetesApi(observation, "error");
@@ -49,7 +53,8 @@ export async function gateKubernetesRounds(
     // Without nodes, it checks only the path. Their Talos versions change until then.
     ...gateKubernetesVersion({ ...observation, nodes: [] }, first.to),
     ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
-    ...gateOperation(observation, { traits: kubernetesTraits, nodes, consents }),
+    ...gateOperation(cluster, { traits: kubernetesTraits, nodes, consents, absent }),
+    ...gateAbsentSkew(cluster, absent, (steps.at(-1) ?? first).to),
   ];
 
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {

@@ -14,6 +14,8 @@ export interface KubernetesGap {
   readonly running: readonly string[];
   /** Undefined if Kubernetes doesn't change. */
   readonly target: string | undefined;
+  /** The lowest version apart from the kubelets. */
+  readonly served?: string;
 }
 
 export interface Route {
@@ -123,14 +125,17 @@ async function placeConfig(start: NodeGap, steps: readonly Round[]): Promise<num
 /**
  * Lists the Kubernetes versions on the way to the target, one for each minor version.
  *
- * An interrupted upgrade is finished with its own version first.
+ * An interrupted upgrade is finished with its own version first. A kubelet that was left behind skips the
+ * versions that the control plane has passed.
  */
-function kubernetesSteps({ running, target }: KubernetesGap): string[] {
+function kubernetesSteps({ running, target, served }: KubernetesGap): string[] {
   if (target === undefined) return [];
 
   const stepTo = (minor: number) =>
     running.findLast((version) => minorOf(version) === minor) ?? `v1.${minor}.${kubernetesPatches[minor] ?? 0}`;
-  return [...minorsInBetween(running[0] ?? target, target).map(stepTo), target];
+  const isPassed = (minor: number) => minor < minorOf(served ?? "");
+  const minors = minorsInBetween(running[0] ?? target, target).filter((minor) => !isPassed(minor));
+  return [...minors.map(stepTo), target];
 }
 
 /** More than this is a typing error, which the gates report as skipped versions. */

@@ -5,6 +5,7 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../cluster/cluster.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
 import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
+import { withoutAbsent } from "../../health/absent-workers.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateImages } from "../../health/gates/gate-images.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
@@ -41,7 +42,7 @@ import type { Round } from "../state/operation-record.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
 import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
-import type { DesiredImage } from "../upgrade-kubernetes/plan-kubernetes.ts";
+import { type DesiredImage, lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
@@ -123,7 +124,7 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs) {
   const tasks = [...planned, ...blocked];
   const steps = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task.intent] : []));
   const accepted = cluster.acceptDowntime ? { ...command, acceptDowntime: true } : command;
-  const intent = intentOf(accepted, inputs.traits, tasks, chooseDrain(command, cluster));
+  const intent = intentOf(accepted, inputs, tasks, chooseDrain(command, cluster));
 
   return {
     canary,
@@ -166,7 +167,7 @@ async function gateWork(
     ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(spec, steps, observation),
     ...gateOperation(observation, intent),
-    ...(await gateKubernetesRounds(forecasts, observation, { access, consents: intent.consents, signal })),
+    ...(await gateKubernetesRounds(forecasts, observation, { access, intent, signal })),
     ...(canary ? gateCanary(canary, forecastsOf(canary, forecasts), place.name) : []),
     ...gateRunnerNode(intent, place),
     ...(await gateImages({ ...intent, nodes: steps }, access.registry, { signal })),
@@ -237,10 +238,10 @@ function findGaps(
  *
  * Kubernetes is upgraded for the whole cluster or not at all.
  */
-function findKubernetesGap(
-  gaps: readonly NodeGap[],
-  { bound, observation: { kubernetes }, nodes, ordered }: PlanInputs,
-) {
+function findKubernetesGap(gaps: readonly NodeGap[], { bound, observation, absences, ordered }: PlanInputs) {
+  const absent = absences.map(({ name }) => name);
+  const { nodes, kubernetes } = withoutAbsent(observation, absent);
+
   // A repair can put a damaged node's images back by itself.
   const isRestored = (gap: NodeGap) =>
     gap.isDamaged && gap.documents.length > 0 && compareKubernetes(gap.desired, gap.config).length === 0;
@@ -250,6 +251,8 @@ function findKubernetesGap(
   const components = kubernetes.kind === "read" ? runningComponents(kubernetes.facts) : [];
   const versions = new Set(components.filter(({ node }) => names.has(node)).map(({ version }) => version));
   const running = [...versions].sort((a, b) => Number(atLeast(a, b)) - Number(atLeast(b, a)));
+
+  const served = kubernetes.kind === "read" ? lowestVersion(kubernetes.facts) : undefined;
 
   const diffs = others.flatMap(({ desired }) => bound.diffs.get(desired.node.name) ?? []);
   const changes = diffs.flatMap((diff) => (diff.kind === "changed" ? (diff.kubernetes ?? []) : []));
@@ -265,7 +268,7 @@ function findKubernetesGap(
   try {
     const target = desiredKubernetesVersion(gaps.map(({ desired }) => desired));
     const needsUpgrade = differs || running.some((version) => version !== target);
-    return needsUpgrade ? { running, target, findings: [] } : unchanged();
+    return needsUpgrade ? { running, target, served, findings: [] } : unchanged();
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     if (!differs) return unchanged();

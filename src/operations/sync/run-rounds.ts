@@ -75,6 +75,7 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
   execution.intent = {
     traits: sync.traits,
     consents: execution.intent.consents,
+    absent: execution.intent.absent,
     repairs: sync.repairs,
     nodes: tasks.map(({ intent }) => intent),
   };

@@ -5,10 +5,11 @@ import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../cluster/cluster.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { withoutAbsent } from "../../health/absent-workers.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
-import type { Consents } from "../../health/intent.ts";
+import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { openRevision, type Revision } from "../../plan/open-revision.ts";
@@ -56,8 +57,9 @@ export async function prepareKubernetes(
 
   const desired = await desire(revision);
   const version = command.version ?? desiredKubernetesVersion(desired.map(requireBuilt));
-  const { consents } = intentOf(command, inputs.traits, []);
-  const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, { access, consents, signal });
+  const { consents, absent } = intentOf(command, inputs, []);
+  const options = { access, consents, absent, signal };
+  const { plan, intent, gates } = await planAndGate({ version }, ordered, observation, options);
   const { suggestion, notes, repositoryNote } = await compareWithRepository(plan, spec, desired, ports, signal);
 
   const listed = await listObjects(sourceOfUpgrade(plan, observation), spec, { access, observation, signal });
@@ -107,10 +109,12 @@ export async function planKubernetesRound(
   { access, place }: { readonly access: ReadAccess; readonly place: RunnerNode },
   execution: Execution,
 ): Promise<KubernetesRound> {
-  const { nodes, intent, cluster, signal } = execution;
+  const { intent, cluster, signal } = execution;
+  const { consents, absent } = intent;
+  const nodes = execution.nodes.filter(({ name }) => !absent?.includes(name));
   const planNow = async () => {
     const observation = await execution.observer.all();
-    const options = { access, consents: intent.consents, signal };
+    const options = { access, consents, absent, signal };
     return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
   };
 
@@ -129,25 +133,27 @@ export async function planKubernetesRound(
   throw new UserError(`Cannot plan the Kubernetes upgrade for ${skipped.name}`, { code: "gate_refused", hint });
 }
 
+interface RoundOptions extends Pick<OperationIntent, "absent" | "consents"> {
+  readonly access: ReadAccess;
+  readonly signal: AbortSignal;
+}
+
 async function planAndGate(
   target: KubernetesTarget,
   ordered: readonly Node[],
   observation: ClusterObservation,
-  {
-    access,
-    consents,
-    signal,
-  }: { readonly access: ReadAccess; readonly consents: Consents; readonly signal: AbortSignal },
+  { access, consents, absent, signal }: RoundOptions,
 ) {
-  const { plan, failed, known } = await planCluster(target, ordered, observation, access, signal);
+  const present = withoutAbsent(observation, absent);
+  const { plan, failed, known } = await planCluster(target, ordered, present, access, signal);
   const nodes = plan.nodes.map((task) => task.intent);
-  const intent = { traits: kubernetesTraits, nodes, consents, kubernetesVersion: target.version } as const;
+  const intent = { traits: kubernetesTraits, nodes, consents, absent, kubernetesVersion: target.version } as const;
 
   const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
   const gates = [
     ...gateKubernetesApi(observation, "error"),
     ...failed,
-    ...gateUpgrade(observation, plan),
+    ...gateUpgrade(present, plan),
     ...gateOperation(observation, intent),
     ...(await checkRemoved(plan.from, plan.to, components, access.kubernetes, { signal })),
   ];

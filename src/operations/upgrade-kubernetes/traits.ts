@@ -1,3 +1,5 @@
+import { presentIn, withoutAbsent } from "../../health/absent-workers.ts";
+import { gateAbsentSkew } from "../../health/gates/gate-absent-skew.ts";
 import { gateEtcdHealth } from "../../health/gates/gate-etcd-health.ts";
 import { gateNodeHealth } from "../../health/gates/gate-node-health.ts";
 import { gateKubernetesVersion } from "../../health/gates/gate-versions.ts";
@@ -8,9 +10,10 @@ export const kubernetesTraits: OperationTraits = {
   lock: "optional",
   keepsCordons: true,
   omitsUnreadableNodes: true,
-  gate: (observation, { kubernetesVersion }) => [
+  gate: (observation, { kubernetesVersion, absent }) => [
     ...gateEtcdHealth(observation.nodes),
-    ...gateNodeHealth(observation.nodes, observation),
-    ...gateKubernetesVersion(observation, kubernetesVersion),
+    ...gateNodeHealth(presentIn(observation.nodes, absent), observation),
+    ...gateKubernetesVersion(withoutAbsent(observation, absent), kubernetesVersion),
+    ...(kubernetesVersion ? gateAbsentSkew(observation, absent, kubernetesVersion) : []),
   ],
 };

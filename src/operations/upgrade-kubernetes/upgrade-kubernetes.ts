@@ -5,6 +5,7 @@
 
 import type { Node } from "../../cluster/cluster.ts";
 import { type Component, components } from "../../config/images/kubernetes-images.ts";
+import { findAbsentNodes, withoutNodes } from "../../health/absent-workers.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Candidate, toCandidate } from "../engine/rollout/choose-batch.ts";
@@ -195,17 +196,19 @@ async function readManifests({ intent: { node }, targets }: KubernetesNodePlan, 
   });
 }
 
-async function verify({ plan: { to }, execution }: Upgrade, repositoryNote?: string): Promise<void> {
+async function verify({ plan: { to }, observation, execution }: Upgrade, repositoryNote?: string): Promise<void> {
   const { progress, ports, signal } = execution;
+  const absent = findAbsentNodes(observation, execution.intent.absent);
   const findOtherVersion = async () => {
-    const reading = await ports.probes.kubernetes.observe({ signal });
+    const reading = withoutNodes(await ports.probes.kubernetes.observe({ signal }), absent);
     const lowest = reading.kind === "read" ? lowestVersion(reading.facts) : undefined;
     return lowest === to ? undefined : (lowest ?? "an unknown version");
   };
 
   await progress.step(undefined, "verify", async (detail) => {
     const other = await waitWhile(findOtherVersion, execution, settleSeconds);
-    if (other === undefined) return detail(`everything runs ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
+    const subject = absent.length === 0 ? "everything runs" : "the nodes that weren't left out run";
+    if (other === undefined) return detail(`${subject} ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
     throw new UserError(`A Kubernetes component still runs ${other}, not ${to}`, {
       code: "node_timeout",
       hint: "Check the pods in kube-system. Run `continue` when they are Ready.",

@@ -64,6 +64,8 @@ function consequenceText(operation: OperationPlanView, options: TerminalOptions)
 /** Warnings that leave the user something to do. */
 const repeated: ReadonlySet<string> = new Set([
   "change_not_active",
+  "node_left_out",
+  "node_off",
   "operation_unfinished",
   "reboot_needed",
   "version_kept",

@@ -144,6 +144,8 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   manifest_kept: "kube-proxy can't be updated",
   node_identity: "a different node answers at a configured address",
   node_role: "a live node doesn't have the role that the repository gives it",
+  node_left_out: "a worker is left out",
+  node_off: "a worker is off",
   node_not_ready: "a node is not ready",
   node_still_running: "the old machine still runs",
   node_unreachable: "a node cannot be reached",

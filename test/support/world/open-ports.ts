@@ -232,7 +232,7 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
       version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
       nodes: world.nodes
         .filter((one) => one.registered && (only === undefined || nameOf(one) === only))
-        .map(({ node, kubeletReady, cordon, components, broken, hostname, bootTime, zone }) => ({
+        .map(({ node, kubeletReady, cordon, components, broken, hostname, bootTime, zone, runs }) => ({
           name: hostname ?? node.name,
           addresses: [node.address],
           labels: zone === undefined ? undefined : { "topology.kubernetes.io/zone": zone },
@@ -242,6 +242,7 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
           unschedulable: cordon !== undefined,
           ...(cordon !== undefined && cordon !== "other" && { cordon }),
           kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
+          talosVersion: runs.version,
           bootId: String(bootTime),
         })),
       pods: world.nodes

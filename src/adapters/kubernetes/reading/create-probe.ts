@@ -118,6 +118,7 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     unschedulable: spec?.unschedulable ?? false,
     cordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
+    talosVersion: /^Talos \((v[\w.-]+)\)$/.exec(status?.nodeInfo?.osImage ?? "")?.[1],
     bootId: status?.nodeInfo?.bootID,
   };
 }

@@ -1,5 +1,6 @@
 /** The gates that every plan passes, whichever planner made it. */
 
+import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "../planning/executable-plan.ts";
@@ -30,6 +31,7 @@ export async function withCommonGates(
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
     ...gateDamage(plan, prepared.findings),
+    ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
     ...(await gateDangers(plan, inputs, ports)),
     ...gateSnapshot(snapshotProblem),

@@ -37,12 +37,14 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     if (kind === "repair") return false;
     // Objects change as the operation goes on. It writes only those that the approved parts name.
     if (kind === "manifest") return false;
+    // A worker that was left out stays so, even if it is back.
+    if (`absent/${node}` in digestParts) return false;
     if (kind === "pending") return part in now.parts;
     // Secrets are hashed with the live config, so they can be compared only while that is the same.
     if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
 
     const isClusterWide = slash === -1;
-    const isFromRepository = kind === "desired" || kind === "place" || kind === "reboot";
+    const isFromRepository = ["absent", "desired", "place", "reboot"].includes(kind);
     return isClusterWide || isFromRepository || !started.has(node);
   });
 }
@@ -71,6 +73,7 @@ const partTitles = new Map([
   ["revision", "the commit"],
   ["command", "the command"],
   ["nodes", "the selected nodes"],
+  ["absent", "the absence"],
   ["desired", "the desired config"],
   ["live", "the live config"],
   ["disk", "the saved config"],

@@ -3,6 +3,7 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { IdentifiedNode } from "../../../config/identify-nodes.ts";
+import type { Absence } from "../../../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
 import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -52,8 +53,9 @@ export interface PlanInputs {
   readonly revision: Revision;
   /** All nodes of the cluster. */
   readonly nodes: readonly Node[];
-  /** The selected nodes, in execution order. */
+  /** The selected nodes that aren't absent, in execution order. */
   readonly ordered: readonly Node[];
+  readonly absences: readonly Absence[];
   /** The damaged nodes. Undefined if the command repairs none. */
   readonly repairable: readonly string[] | undefined;
   readonly bound: BoundPlan;
@@ -69,13 +71,14 @@ export function isNode(node: IdentifiedNode): node is Node {
 /** Collects what the gates need to know: the operation's traits, the work on each node, and the consents. */
 export function intentOf(
   command: OperationCommand,
-  traits: OperationTraits,
+  { traits, absences }: Pick<PlanInputs, "traits" | "absences">,
   tasks: readonly PlannedTask[],
   drain?: DrainPolicy,
 ): OperationIntent {
   const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
   return {
     traits,
+    absent: absences.map(({ name }) => name),
     nodes: tasks.map(({ intent }) => intent),
     consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock, drain },
   };

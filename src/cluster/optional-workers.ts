@@ -1,0 +1,52 @@
+import { selectNodes } from "../chatops/select-nodes.ts";
+import { UserError } from "../shared/errors.ts";
+import type { Cluster, NodeEntry } from "./cluster.ts";
+
+type KnownNode = Pick<NodeEntry, "name" | "role">;
+
+/** The workers that the settings let an operation do without, by name. */
+export interface OptionalWorkers {
+  readonly excluded: readonly string[];
+  readonly mayBeOff: readonly string[];
+}
+
+/** Resolves `operations.exclude` and `operations.mayBeOff`. @throws as `selectWorkers` */
+export function findOptionalWorkers({ name, operations }: Cluster, nodes: readonly KnownNode[]): OptionalWorkers {
+  return {
+    excluded: selectWorkers(name, nodes, operations.exclude, "operations.exclude"),
+    mayBeOff: selectWorkers(name, nodes, operations.mayBeOff, "operations.mayBeOff"),
+  };
+}
+
+/**
+ * Names the workers that the selectors match.
+ *
+ * @param source the flag or setting that has the selectors
+ * @throws UserError `node_unknown`, or `input_invalid` for a control plane node
+ */
+export function selectWorkers(
+  cluster: string,
+  nodes: readonly KnownNode[],
+  selectors: readonly string[] | undefined,
+  source: string,
+): readonly string[] {
+  if (selectors === undefined || selectors.length === 0) return [];
+
+  const selected = select(cluster, nodes, selectors, source);
+  const controlPlane = selected.find(({ role }) => role === "controlplane");
+  if (controlPlane === undefined) return selected.map(({ name }) => name);
+
+  throw new UserError(`${source}: Cannot leave out ${controlPlane.name}, which is a control plane node`, {
+    code: "input_invalid",
+    hint: "Name only workers. If a control plane node is dead, run `replace`.",
+  });
+}
+
+function select(cluster: string, nodes: readonly KnownNode[], selectors: readonly string[], source: string) {
+  try {
+    return selectNodes(cluster, nodes, selectors);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    throw new UserError(`${source}: ${error.message}`, { code: error.code, hint: error.hint });
+  }
+}

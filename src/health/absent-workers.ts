@@ -1,0 +1,89 @@
+/** An absent worker is one that an operation does without. It isn't changed, and its health blocks nothing. */
+
+import { isApiDown } from "./api-outage.ts";
+import type { GateFinding } from "./gate.ts";
+import { componentOf, findKubernetesNode } from "./kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesNode, KubernetesReading, ObservedNode } from "./observation.ts";
+
+/** `new`: it waits in maintenance mode for its first config. */
+export const absenceReasons = ["excluded", "off", "new"] as const;
+
+export interface Absence {
+  readonly name: string;
+  readonly reason: (typeof absenceReasons)[number];
+}
+
+/**
+ * Checks that both Talos and Kubernetes have lost the node, and that no operation has left it cordoned.
+ *
+ * Silence alone may be the runner's own network. During a confirmed outage of the API it counts, or nothing could repair that.
+ */
+export function isOff(observed: ObservedNode, observation: ClusterObservation): boolean {
+  const { reading } = observed;
+  const isSilent = reading.kind === "problem" && ["unreachable", "timeout"].includes(reading.problem.kind);
+  if (!isSilent) return false;
+  if (observation.kubernetes.kind === "problem") return isApiDown(observation);
+
+  const known = findKubernetesNode(observed, observation.kubernetes);
+  return known === undefined || !(known.ready || hasOurCordon(known));
+}
+
+/** Checks that an operation has cordoned the Node. `kubectl uncordon` leaves only the annotation behind. */
+export const hasOurCordon = ({ cordon, unschedulable }: KubernetesNode) => cordon !== undefined && unschedulable;
+
+/** Checks for a worker in maintenance mode that Kubernetes doesn't know. One that it knows has lost its config. */
+export function isNewWorker(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
+  const isBare = observed.node.role === "worker" && observed.reading.kind === "maintenance";
+  return isBare && kubernetes.kind === "read" && findKubernetesNode(observed, kubernetes) === undefined;
+}
+
+/** Drops the absent workers from a list of observed nodes. */
+export function presentIn(nodes: readonly ObservedNode[], absent: readonly string[] = []): readonly ObservedNode[] {
+  return absent.length === 0 ? nodes : nodes.filter(({ node }) => !absent.includes(node.name));
+}
+
+/** Lists the Node objects of the absent workers. */
+export function findAbsentNodes({ nodes, kubernetes }: ClusterObservation, absent: readonly string[] = []) {
+  return nodes.flatMap((observed) =>
+    absent.includes(observed.node.name) ? (findKubernetesNode(observed, kubernetes) ?? []) : [],
+  );
+}
+
+/** Returns the cluster without the absent workers, so that their old versions don't count as work to do. */
+export function withoutAbsent(observation: ClusterObservation, absent: readonly string[] = []): ClusterObservation {
+  if (absent.length === 0) return observation;
+
+  const kubernetes = withoutNodes(observation.kubernetes, findAbsentNodes(observation, absent));
+  return { ...observation, nodes: presentIn(observation.nodes, absent), kubernetes };
+}
+
+/** Drops these Nodes and their pods. One that is down holds up the rollout of kube-proxy, so all of its pods go then. */
+export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly KubernetesNode[]): KubernetesReading {
+  if (kubernetes.kind === "problem") return kubernetes;
+
+  const names = new Set(dropped.map(({ name }) => name));
+  const holdsProxy = dropped.some(({ ready }) => !ready);
+  const nodes = kubernetes.facts.nodes.filter(({ name }) => !names.has(name));
+  const pods = kubernetes.facts.pods.filter(
+    (pod) => !names.has(pod.node ?? "") && !(holdsProxy && componentOf(pod) === "kube-proxy"),
+  );
+  return { kind: "read", facts: { ...kubernetes.facts, nodes, pods } };
+}
+
+/** Says that a worker is left out, why, and how it catches up. */
+export function describeAbsence({ name, reason }: Absence): GateFinding {
+  const texts = {
+    excluded: { why: "it is excluded", hint: "A sync that doesn't exclude it catches it up." },
+    off: { why: "it is off", hint: "A sync catches it up when it is on." },
+    new: {
+      why: "it is in maintenance mode, and Kubernetes doesn't know it yet",
+      hint: `Run \`join ${name}\` to add it.`,
+    },
+  };
+  const { why, hint } = texts[reason];
+  const code = reason === "off" ? "node_off" : "node_left_out";
+  return { code, severity: "warning", message: `${name} is left out: ${why}`, evidence: [], hint, node: name };
+}
+
+/** Checks whether `describeAbsence` made the finding. */
+export const isAbsence = ({ code }: GateFinding): boolean => code === "node_off" || code === "node_left_out";

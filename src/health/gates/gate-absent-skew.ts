@@ -1,0 +1,47 @@
+import type { GateFinding } from "../gate.ts";
+import { findKubernetesNode } from "../kubernetes-objects.ts";
+import type { ClusterObservation, ObservedNode } from "../observation.ts";
+import { maxKubeletLag } from "./gate-kubernetes.ts";
+import { minorsBetween, supports } from "./gate-versions.ts";
+
+/**
+ * Checks that each absent worker still fits a cluster with this Kubernetes version.
+ *
+ * It goes by what the worker's Node last reported.
+ */
+export function gateAbsentSkew(
+  observation: ClusterObservation,
+  absent: readonly string[] | undefined,
+  target: string,
+): readonly GateFinding[] {
+  const { nodes, kubernetes } = observation;
+  if (kubernetes.kind === "problem") return [];
+
+  const workers = nodes.filter(({ node }) => absent?.includes(node.name));
+  return workers.flatMap((observed) => gateWorker(observed, observation, target));
+}
+
+function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, target: string): GateFinding[] {
+  const { node, reading } = observed;
+  const known = findKubernetesNode(observed, kubernetes);
+  // It has no versions until it joins.
+  if (reading.kind === "maintenance") return [];
+
+  const lag = minorsBetween(known?.kubeletVersion ?? "", target);
+  const talos = reading.kind === "read" ? reading.facts.version : known?.talosVersion;
+  const refuse = (why: string): GateFinding[] => {
+    const message = `Kubernetes ${target} would leave ${node.name} behind: ${why}`;
+    const hint = `Sync ${node.name} first. If it is gone for good, remove it from the repository and delete its Node.`;
+    return [{ code: "kubernetes_skew", severity: "error", message, evidence: [], hint, node: node.name }];
+  };
+
+  if (lag !== undefined && lag > maxKubeletLag) {
+    return refuse(`its kubelet ${known?.kubeletVersion} would be ${lag} minor versions older`);
+  }
+  if (lag !== undefined && lag < 0) return refuse(`its kubelet ${known?.kubeletVersion} would be newer`);
+  if (talos !== undefined && !supports(talos, target)) return refuse(`its Talos ${talos} doesn't run that version`);
+  if (lag !== undefined && talos !== undefined) return [];
+
+  const message = `Cannot check that ${node.name} fits Kubernetes ${target}: its versions are unknown`;
+  return [{ code: "version_unchecked", severity: "warning", message, evidence: [], node: node.name }];
+}

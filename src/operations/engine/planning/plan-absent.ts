@@ -1,0 +1,164 @@
+/** Decides which workers a plan leaves out, and binds the approval to that. */
+
+import type { OperationCommand } from "../../../chatops/command.ts";
+import { findCommand } from "../../../chatops/command-table.ts";
+import { formatCommand } from "../../../chatops/format-command.ts";
+import type { Node } from "../../../cluster/cluster.ts";
+import { findOptionalWorkers, selectWorkers } from "../../../cluster/optional-workers.ts";
+import type { IdentifiedNode } from "../../../config/identify-nodes.ts";
+import { sha256 } from "../../../diff/digest-plan.ts";
+import { type Absence, absenceReasons, hasOurCordon, isNewWorker, isOff } from "../../../health/absent-workers.ts";
+import { errorsOf, type GateFinding } from "../../../health/gate.ts";
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import { UserError } from "../../../shared/errors.ts";
+import type { OperationRecord } from "../../state/operation-record.ts";
+import { type BoundPlan, bindParts } from "./bind-plan.ts";
+import { changedNodes } from "./compare-digests.ts";
+import type { OperationSpec } from "./operation-spec.ts";
+
+/** What is known about the cluster before a planner runs. */
+export interface Attendance {
+  readonly nodes: readonly IdentifiedNode[];
+  /** The nodes that the command selects. */
+  readonly chosen: readonly IdentifiedNode[];
+  /** The command's selectors. A node that it calls by name is never left out by the settings. */
+  readonly selectors: readonly string[];
+  readonly observation: ClusterObservation;
+  /** The journal of an unfinished operation, which may be what took a worker down. */
+  readonly unfinished: OperationRecord | "unknown" | undefined;
+}
+
+/**
+ * Lists the workers that the command does without.
+ *
+ * A resumed operation keeps to those that were approved, whatever has gone down or come back since.
+ * @throws UserError for a control plane node, an unknown node, or if no node is left
+ */
+export function findAbsent({ command, cluster, previous }: OperationSpec, known: Attendance): readonly Absence[] {
+  if (!canLeaveOut(command)) return [];
+
+  const { nodes, chosen, observation } = known;
+  const flagged = selectWorkers(cluster.name, nodes, command.exclude, "--exclude");
+  const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
+  const isSuspect = suspectsOf(known);
+
+  const reasonFor = (observed: ObservedNode): Absence["reason"] | undefined => {
+    const { name } = observed.node;
+    const approved = absenceReasons.find((reason) => previous?.digestParts[`absent/${name}`] === sha256(reason));
+    if (approved !== undefined) return approved;
+    if (flagged.includes(name)) return "excluded";
+    if (isNamed(name, known)) return undefined;
+    if (excluded.includes(name)) return "excluded";
+
+    if (previous !== undefined || isSuspect(name)) return undefined;
+    if (mayBeOff.includes(name) && isOff(observed, observation)) return "off";
+    return isNewWorker(observed, observation) && chosen.some((node) => node.name === name) ? "new" : undefined;
+  };
+  const absent = observation.nodes.flatMap((observed) => {
+    const reason = observed.node.role === "worker" ? reasonFor(observed) : undefined;
+    return reason ? [{ name: observed.node.name, reason }] : [];
+  });
+
+  requireNodesLeft(chosen, absent);
+  return absent;
+}
+
+function canLeaveOut({ name }: OperationCommand): boolean {
+  return findCommand(name)?.flags.some(({ field }) => field === "exclude") === true;
+}
+
+function isNamed(name: string, { selectors }: Attendance): boolean {
+  return selectors.some((selector) => selector === name || selector.endsWith(`/${name}`));
+}
+
+/** Returns a check for workers that an unfinished operation has changed. Skipping one would pass a bad change on. */
+function suspectsOf({ unfinished, observation }: Attendance): (name: string) => boolean {
+  if (unfinished === "unknown") return () => observation.kubernetes.kind === "read";
+
+  const entries = unfinished?.nodes ?? [];
+  const changed = changedNodes(entries);
+  return (name) => changed.has(name) || entries.some((entry) => entry.name === name && entry.before);
+}
+
+function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Absence[]): void {
+  const reasons = chosen.map((node) => absent.find(({ name }) => name === node.name));
+  if (reasons.length === 0 || reasons.includes(undefined)) return;
+
+  const names = reasons.map((absence) => `${absence?.name} is ${absence?.reason}`).join(", ");
+  throw new UserError(`No node is left to change: ${names}`, {
+    code: "input_invalid",
+    hint: "Select other nodes. To change a worker that the settings leave out, give its name.",
+  });
+}
+
+/**
+ * Takes the absent workers out of the diff and the digest, and binds the approval to their absence instead.
+ *
+ * Their desired configs stay in the evidence: a merge approves the state of all nodes, whichever of them are on.
+ */
+export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundPlan {
+  if (absent.length === 0) return bound;
+
+  const names = new Set<string>(absent.map(({ name }) => name));
+  const parts = Object.entries(bound.digest.parts).filter(([part]) => !names.has(part.split("/")[1] ?? ""));
+  const evidence = [...bound.evidence.values()].map((node) =>
+    names.has(node.name) ? { ...node, live: undefined } : node,
+  );
+  const present: BoundPlan = {
+    ...bound,
+    safe: { ...bound.safe, nodes: bound.safe.nodes.filter(({ name }) => !names.has(name)) },
+    digest: { ...bound.digest, parts: Object.fromEntries(parts) },
+    diffs: new Map([...bound.diffs].filter(([name]) => !names.has(name))),
+    evidence: new Map(evidence.map((node) => [node.name, node])),
+  };
+  return bindParts(
+    present,
+    absent.map(({ name, reason }) => [`absent/${name}`, reason]),
+  );
+}
+
+/** Adds the way on to each error about a worker that is down. */
+export function withAbsenceHints(
+  findings: readonly GateFinding[],
+  { command }: OperationSpec,
+  known: Attendance,
+): readonly GateFinding[] {
+  const isDown = ({ code }: GateFinding) => code === "node_unreachable" || code === "node_not_ready";
+  const blocking = errorsOf(findings).filter(isDown);
+  const workers = known.observation.nodes.filter(
+    ({ node }) => node.role === "worker" && !isNamed(node.name, known) && blocking.some(isAbout(node)),
+  );
+  if (workers.length === 0 || !canLeaveOut(command)) return findings;
+
+  const exclude = [...(command.exclude ?? []), ...workers.map(({ node }) => node.name)];
+  const line = formatCommand({ ...command, exclude });
+  return findings.map((finding) => {
+    const worker = blocking.includes(finding) ? workers.find(({ node }) => node.name === finding.node) : undefined;
+    if (worker === undefined) return finding;
+    return { ...finding, hint: [finding.hint, wayOn(worker, line, known)].filter(Boolean).join(" ") };
+  });
+}
+
+const isAbout =
+  ({ name }: Node) =>
+  (finding: GateFinding) =>
+    finding.node === name;
+
+function wayOn(worker: ObservedNode, line: string, known: Attendance): string {
+  const { name } = worker.node;
+  const kubernetesNode = findKubernetesNode(worker, known.observation.kubernetes);
+  const without = `To go on without it, run \`${line}\`.`;
+
+  if (kubernetesNode && hasOurCordon(kubernetesNode)) {
+    return `An operation has left ${name} cordoned, and may have broken it. Repair it, or give up on it with \`kubectl uncordon\`.`;
+  }
+  if (known.unfinished !== "unknown" && suspectsOf(known)(name)) {
+    return `An unfinished operation has changed ${name}. Rule out that this broke it. ${without}`;
+  }
+  if (kubernetesNode?.ready && worker.reading.kind === "problem") {
+    return `Kubernetes shows ${name} as Ready, so check the route to it. ${without}`;
+  }
+  if (!isOff(worker, known.observation)) return without;
+  return `${without} If it is often off, add it to \`operations.mayBeOff\` in the settings.`;
+}
