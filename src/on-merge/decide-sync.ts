@@ -1,6 +1,7 @@
 /** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no merge. */
 
 import { isWindowOpen } from "../cluster/windows.ts";
+import { isAbsence } from "../health/absent-workers.ts";
 import { errorsOf } from "../health/gate.ts";
 import { changedSince } from "../operations/engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
@@ -241,7 +242,10 @@ async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncConte
 
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal?.approval !== undefined && (hasCordon(journal) || !isStopped(journal));
-  if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) return notify({ kind: "unchanged" });
+  if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) {
+    const absent = plan.findings.filter(isAbsence);
+    return notify(absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent });
+  }
 
   const reason = await verifyMerge(merge, plan, context);
   if (reason !== undefined) return notify({ kind: "asked", reason });

@@ -29,7 +29,7 @@ export interface PlanComment {
 }
 
 /** Each outcome ends the merge's approval, except `superseded`: that passes it on to the next merge. */
-export type MergeOutcome = "succeeded" | "not-active" | "asked" | "failed" | "cancelled" | "superseded";
+export type MergeOutcome = "succeeded" | "not-active" | "partial" | "asked" | "failed" | "cancelled" | "superseded";
 
 /** How long a cluster has run its desired state. */
 export interface Soak {
@@ -63,6 +63,10 @@ export interface MergeHistory {
   /** The last one that `saveSoak` has recorded for this commit. */
   readSoak(sha: string): Promise<Soak | undefined>;
   saveSoak(sha: string, soak: Soak): Promise<void>;
+  /** The workers that the merge still waits for, if it has synced all other nodes. Its approval covers only them. */
+  readLeftOut(merge: Merge): Promise<readonly string[] | undefined>;
+  /** Can only shorten that list. */
+  saveLeftOut(merge: Merge, names: readonly string[]): Promise<void>;
   readPlanComment(merge: Pick<Merge, "number">): Promise<PlanComment | undefined>;
   /** True if a part of the plan comment is collapsed on the pull request. */
   isPlanHidden(merge: Merge): Promise<boolean>;

@@ -1,5 +1,7 @@
 /** The on-merge journey: finds the sync that is approved and due, and tells the merged pull requests what happened. */
 
+import { isAbsence } from "../health/absent-workers.ts";
+import type { GateFinding } from "../health/gate.ts";
 import type { OperatePorts, OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import type { OperationProgress, Reason } from "../operations/state/operation.ts";
 import { timeLimitCode } from "../operations/state/operation-record.ts";
@@ -19,6 +21,7 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   failed: "failed",
   "not-active": "not-active",
   outdated: "failed",
+  partial: "partial",
   succeeded: "succeeded",
   unchanged: "succeeded",
 };
@@ -121,7 +124,8 @@ export async function concludeSync(sync: ApprovedSync, end: SyncEnd, branch: Bra
   if (end.reason?.code === timeLimitCode) return false;
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
-  return end.state === "succeeded" && open !== undefined;
+  const waitsForWorkers = notice?.kind === "partial" && open?.number === number;
+  return end.state === "succeeded" && open !== undefined && !waitsForWorkers;
 }
 
 /** Chooses the notice for the end of a sync. Undefined if there is nothing to post, or a later run tries again. */
@@ -144,6 +148,8 @@ function noticeOf(
 
 function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
   const changes = findings.filter(({ code }) => code === "change_not_active");
+  const absent = findings.filter(isAbsence);
+  if (absent.length > 0) return { kind: "partial", findings: [...absent, ...changes] };
   return changes.length === 0 ? { kind: "succeeded" } : { kind: "not-active", changes };
 }
 
@@ -191,10 +197,30 @@ async function isClosed(merge: Merge, { history }: Branch): Promise<boolean> {
  */
 async function report(merge: Merge, notice: MergeNotice, branch: Branch, plan?: OperationPlan): Promise<void> {
   await supersedeEarlier(merge, branch);
+  if (notice.kind === "partial" && (await keepOpen(merge, notice.findings, branch))) {
+    return branch.history.notify(merge, { ...notice, isOpen: true }, plan);
+  }
   await branch.history.notify(merge, notice, plan);
 
   const outcome = outcomes[notice.kind];
   if (outcome) await branch.history.saveOutcome(merge, outcome);
+}
+
+/**
+ * Limits a merge's approval to the workers that are off and have yet to get it.
+ *
+ * @returns whether there are any. The merge gets no outcome then, so each scheduled run looks at them again.
+ */
+async function keepOpen(merge: Merge, findings: readonly GateFinding[], { cluster, history }: Branch) {
+  if (cluster.onMerge !== "sync" || (await history.hasOutcome(merge))) return false;
+
+  const earlier = await history.readLeftOut(merge);
+  const off = findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
+  const names = off.filter((name) => earlier?.includes(name) ?? true);
+  if (names.length === 0) return false;
+
+  if (names.length !== earlier?.length) await history.saveLeftOut(merge, names);
+  return true;
 }
 
 /** Finds the latest merge, unless it has an outcome. */

@@ -61,7 +61,10 @@ async function findUnapproved(plan: OperationPlan, signer: Signer, context: Sync
     if (typeof shown === "string" || !expected || shown.desired !== hashForCommit(merge, expected)) break;
 
     const bases = await renderBases(merge, shown.base, context);
-    pending = pending.map((node) => keepOlder(node, bases)).filter(({ differences }) => differences.length > 0);
+    const leftOut = await context.history.readLeftOut(merge);
+    pending = pending
+      .map((node) => (leftOut?.includes(node.name) === false ? node : keepOlder(node, bases)))
+      .filter(({ differences }) => differences.length > 0);
     if (pending.length === 0) break;
     expected = openSigner(bases.at(-1) ?? []);
   }

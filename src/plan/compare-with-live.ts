@@ -1,6 +1,7 @@
 /** Renders and reads the nodes in parallel, resolves the secrets, then compares each node. */
 
 import pMap from "p-map";
+import type { OptionalWorkers } from "../cluster/optional-workers.ts";
 import { type Desired, desireNodes, resolveDesired } from "../config/desire-nodes.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { markReferences } from "../config/secrets/resolve-secrets.ts";
@@ -9,6 +10,7 @@ import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
+import { noteAbsent, noteUnseen } from "../diff/note-absent.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import { UserError } from "../shared/errors.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
@@ -21,6 +23,7 @@ export async function compareWithLive(
   { cluster, nodes, context }: Revision,
   ports: PlanPorts,
   redactor: Redactor,
+  optional: OptionalWorkers,
 ): Promise<readonly Compared[]> {
   const { openAccess } = ports;
   if (openAccess === undefined) throw new Error("a live plan needs access to nodes");
@@ -54,7 +57,9 @@ export async function compareWithLive(
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
     redactor.addVisible([...built, ...desired].flatMap(renderedTexts));
 
-    const compared = desired.map((result, index) => compareLiveNode(result, readings[index], redactor));
+    const compared = desired
+      .map((result, index) => compareLiveNode(result, readings[index], redactor))
+      .map(({ diff, evidence }) => ({ diff: noteAbsent(diff, optional), evidence }));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
     if (trusted && request.marksPending) return await withPending(compared, built, trusted, request);
     return compared;
@@ -130,12 +135,18 @@ async function withPending(
     bases = await desireForRunning(request, trusted, trusted.built, trustedReadings);
   }
 
-  return compared.map(({ diff, evidence }) => {
-    const head = heads.find(({ name }) => name === evidence.name);
-    const base = bases.find(({ name }) => name === evidence.name);
-    const isRendered = head?.kind === "built" && base?.kind === "built";
-    return { diff: isRendered ? markPending(diff, head.desired, base.desired) : diff, evidence };
+  const [headOf, baseOf] = [byName(heads), byName(bases)];
+  const sides = compared.map(({ diff, evidence }) => {
+    const [head, base] = [headOf.get(evidence.name), baseOf.get(evidence.name)];
+    return { diff: head && base ? markPending(diff, head, base) : diff, evidence, head, base };
   });
+  return noteUnseen(sides);
+}
+
+function byName(desired: readonly Desired[]) {
+  return new Map(
+    desired.flatMap((result) => (result.kind === "built" ? [[result.name, result.desired] as const] : [])),
+  );
 }
 
 function configsOf(desired: readonly Desired[]) {

@@ -1,5 +1,6 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
 
+import { findOptionalWorkers } from "../cluster/optional-workers.ts";
 import { type RepositoryFiles, recordReads } from "../cluster/repository-files.ts";
 import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
@@ -68,7 +69,8 @@ interface Comparison extends Pick<Plan, "files" | "notes"> {
 }
 
 async function compareLive({ request, head, ports, redactor, reads }: Planning): Promise<Comparison> {
-  const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor);
+  const optional = findOptionalWorkers(request.cluster, head.nodes);
+  const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor, optional);
 
   const coverage = { nodes: compared.map(({ diff }) => diff), read: new Set(reads.keys()) };
   return { compared, notes: await noteUnusedFiles(request, coverage, head.context) };

@@ -48,11 +48,15 @@ export function withMergeContext<T>(
 const checks = {
   succeeded: { conclusion: "success", title: "The nodes match the default branch" },
   "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
+  partial: { conclusion: "neutral", title: "Some workers were left out" },
   asked: { conclusion: "neutral", title: "The merge didn't approve the sync" },
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
   superseded: { conclusion: "neutral", title: "Part of a later merge" },
 } as const satisfies Record<MergeOutcome, unknown>;
+
+/** It needs no signature: only the names that all such lines have count, so a forged one can't widen an approval. */
+const leftOutLine = /\n<!-- talos-chatops waits for (.+) -->\s*$/;
 
 /**
  * Gives access to the merges that affect a cluster, with their plan comments and outcomes.
@@ -88,6 +92,20 @@ export function openMergeHistory(
 
       const summary = `See the comments on #${merge.number}.${line}`;
       await recordCheckRun(github, { ...checkOf(merge), ...checks[outcome], summary }, abortable);
+    },
+    async readLeftOut(merge) {
+      if (cluster.operations.mayBeOff === undefined) return undefined;
+
+      const summaries = await listCheckSummaries(github, checkOf(merge), { signal });
+      const [first, ...others] = summaries
+        .flatMap((text) => leftOutLine.exec(text)?.[1] ?? [])
+        .map((list) => list.split(" "));
+      return first?.filter((name) => others.every((names) => names.includes(name)));
+    },
+    async saveLeftOut(merge, names) {
+      const summary = `See the comments on #${merge.number}.\n<!-- talos-chatops waits for ${names.join(" ")} -->`;
+      const check = { ...checkOf(merge), ...checks.partial, summary };
+      await recordCheckRun(github, check, { signal: publisher.finalSignal() });
     },
     async readPlanComment(merge) {
       const comments = await listOwnComments(github, planOf(merge), { signal });

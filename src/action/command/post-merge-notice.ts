@@ -23,6 +23,9 @@ interface Post {
   readonly signer: ClusterSigner;
 }
 
+/** The ends of a sync that open the drift issue. */
+const driftResults: Partial<Record<MergeNotice["kind"], string>> = { failed: "failed", partial: "left workers out" };
+
 /**
  * Tells a merged pull request about its sync, and updates the drift issue.
  *
@@ -37,9 +40,10 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   const command = withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []);
   const context = { ...links, cluster: cluster.name, mention: pull.by.login, command, environment, redactor };
   const text = renderMergeNotice(notice, context);
-  const hasEnded = kind === "failed" || kind === "succeeded" || kind === "not-active" || kind === "unchanged";
+  const result = driftResults[kind];
+  const hasEnded = result !== undefined || kind === "succeeded" || kind === "not-active" || kind === "unchanged";
   if (hasEnded) {
-    const body = kind === "failed" ? `The sync for #${pull.number} failed. Post commands there.\n\n${text}` : undefined;
+    const body = result && `The sync for #${pull.number} ${result}. Post commands there.\n\n${text}`;
     const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
     await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
   }
@@ -48,7 +52,7 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   if (kind === "succeeded") return;
   const earlierProblems = problems.length;
   const place = mergeNoticePlace(pull.number, cluster);
-  if (plan === undefined || kind === "unchanged") {
+  if (plan === undefined || kind === "unchanged" || kind === "partial") {
     await publisher.comment(place, [text]);
   } else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;

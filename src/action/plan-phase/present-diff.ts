@@ -1,6 +1,9 @@
 /** Renders a cluster's diff, or the reason why there is none, for every place that shows it. */
+
 import type { CheckResult } from "../../adapters/github/check-run.ts";
+import { absentCode } from "../../diff/note-absent.ts";
 import type { PlanResult } from "../../plan/plan-request.ts";
+import type { SafeNodeDiff } from "../../redaction/redacted.ts";
 import { checkRunOutput } from "../../report/plan/check-run-output.ts";
 import {
   type ReviewContext,
@@ -48,7 +51,7 @@ export function presentDiff(
   const { safe, redactor } = result;
   const { changed, invalid, unreachable, upgrades, headline, withheld, files } = summarizePlan(safe);
   const differs = changed + withheld + upgrades + files > 0;
-  const mustFail = (failOnChanges && differs) || (failOnUnreachable && unreachable > 0);
+  const mustFail = (failOnChanges && differs) || (failOnUnreachable && safe.nodes.some(isMissing));
   const comment = renderComment(safe, { ...links, ...review });
   const check = checkRunOutput(safe, links);
   const texts: DiffTexts = {
@@ -68,6 +71,11 @@ export function presentDiff(
 
   const failure = mustFail || isBroken(safe) ? `${safe.cluster}: ${headline}` : undefined;
   return { kind: "planned", result, showsDetails, ...shownTexts, drift, failure };
+}
+
+/** Checks for a node that doesn't answer, and that a sync can't do without. */
+function isMissing({ kind, notes }: SafeNodeDiff): boolean {
+  return kind === "unreachable" && !notes.some(({ code }) => code === absentCode);
 }
 
 /** Logs why there is no diff, and renders that reason in its place. */

@@ -1,5 +1,6 @@
+import { coveredCode } from "../../diff/note-absent.ts";
 import { openSigner, signComment } from "../../on-merge/signatures.ts";
-import type { SafePlan } from "../../redaction/redacted.ts";
+import type { SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
 import { isInvalid } from "../../report/plan/summarize-plan.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { Target } from "../job/repository.ts";
@@ -19,7 +20,13 @@ export function signPlan(diff: ClusterDiff, target: Target, writeIds: readonly s
   return { ...diff, isSigned: true, comment: signComment(diff.comment, subject, signer, { base, writeIds }) };
 }
 
-/** Lists the nodes whose changes a plan doesn't show reliably: invalid, unreachable or withheld ones. */
+/**
+ * Lists the nodes whose changes a plan doesn't show reliably: invalid, unreachable or withheld ones.
+ *
+ * An absent worker doesn't count if the other nodes show all that the pull request changes for it.
+ */
 export function findUncompared({ nodes }: SafePlan): SafePlan["nodes"] {
-  return nodes.filter((node) => isInvalid(node) || node.kind === "unreachable" || node.kind === "withheld");
+  const isUnseen = ({ kind, notes }: SafeNodeDiff) =>
+    kind === "unreachable" && !notes.some(({ code }) => code === coveredCode);
+  return nodes.filter((node) => isInvalid(node) || isUnseen(node) || node.kind === "withheld");
 }

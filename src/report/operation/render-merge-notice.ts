@@ -9,6 +9,8 @@ import { codeBlock, footerLine, link, type ReportContext, tableText } from "../t
 export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
   | { readonly kind: "not-active"; readonly changes: readonly Pick<GateFinding, "message" | "hint">[] }
+  /** Workers were left out. `isOpen`: the scheduled runs wait for those that are off. */
+  | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
   | { readonly kind: "blocked"; readonly needsConsent?: boolean }
   | { readonly kind: "waiting" | "held" | "asked" | "outdated"; readonly reason: string }
   | { readonly kind: "superseded"; readonly by: number }
@@ -37,6 +39,7 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   held: "⏳ waiting",
   "not-active": "⚠️ not yet active",
   outdated: "🔀 can't go ahead",
+  partial: "⚠️ workers left out",
   succeeded: "✅ done",
   superseded: "⏭️ part of a later merge",
   unchanged: "✅ nothing to do",
@@ -68,6 +71,12 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
       return [
         `${person}The nodes have the configs of the default branch, but not all changes are active yet.`,
         ...new Set(notice.changes.map(({ message, hint = "" }) => hintText(redactor.text(`${message}. ${hint}`)))),
+      ];
+    case "partial":
+      return [
+        "Not all nodes were synced. The others have the configs of the default branch.",
+        ...new Set(notice.findings.map(({ message, hint = "" }) => hintText(redactor.text(`${message}. ${hint}`)))),
+        notice.isOpen ? "Each scheduled run checks again. To cancel, comment `/talos abort`." : undefined,
       ];
     case "superseded":
       return [`#${notice.by} was merged before this sync ended. That pull request shows the result for both.`];

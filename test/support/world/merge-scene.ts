@@ -1,5 +1,6 @@
 /** The on-merge journey and the engine on an in-memory world, with a default branch and its pull requests. */
 
+import { findUncompared } from "../../../src/action/plan-phase/sign-plan.ts";
 import type { Cluster } from "../../../src/cluster/cluster.ts";
 import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
 import type {
@@ -48,6 +49,7 @@ export interface Pull {
   comment?: PlanComment;
   merge?: Merge;
   outcome?: MergeOutcome;
+  leftOut?: readonly string[];
   notice?: MergeNotice;
 }
 
@@ -109,6 +111,8 @@ export class MergeScene {
       files: memoryFiles({ ...(change.files ?? this.#commits.at(-1)?.files), "talos/base.yaml": pull.config }),
       selectors: ["all"],
       command: "diff all",
+      defaultBranch: this.contextOf(this.process()).history.filesAt(base),
+      marksPending: true,
     };
     const diff = await planChanges(request, { openAccess: async () => access }, { signal });
     const { evidence } = diff;
@@ -120,7 +124,9 @@ export class MergeScene {
       diff,
     };
     const { objects } = await prepareOperation(sync, portsOf(world, this.process(), {}), { signal });
-    const signer = evidence.every(({ live }) => live) && openSigner(evidence);
+    // The short configs of this world aren't valid for Talos.
+    const isComplete = findUncompared(diff.safe).every(({ kind }) => kind === "changed");
+    const signer = isComplete && openSigner(evidence);
     const parts = signer
       ? signComment(["The plan"], { cluster: cluster.name, pullRequest: pull.number, headSha: "" }, signer, {
           base,
@@ -233,6 +239,8 @@ export class MergeScene {
       },
       readSoak: async (sha) => this.soaks.get(sha),
       saveSoak: async (sha, soak) => void this.soaks.set(sha, soak),
+      readLeftOut: async ({ number }) => pulls[number - 1]?.leftOut,
+      saveLeftOut: ({ number }, leftOut) => write(number, { leftOut }),
       readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
       readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
       isPlanHidden: async () => false,

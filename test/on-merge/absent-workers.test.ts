@@ -1,0 +1,83 @@
+import { describe, expect, it } from "vitest";
+import { type MergeScene, mergeScene } from "../support/world/merge-scene.ts";
+
+const countOn = ({ world }: MergeScene, name: string) =>
+  /count: "(\d+)"/.exec(Buffer.from(world.at(name).config).toString())?.[1];
+
+async function withWorkerOff(setting = "mayBeOff"): Promise<MergeScene> {
+  const scene = await mergeScene({ settings: `    operations: { ${setting}: [w1] }\n` });
+  scene.world.goDown(scene.world.at("w1"), "off");
+  await scene.world.time.elapse(60_000);
+  return scene;
+}
+
+async function switchOn({ world }: MergeScene): Promise<void> {
+  world.boot(world.at("w1"));
+  await world.time.elapse(60_000);
+}
+
+describe("a merge while a worker is off", () => {
+  it("syncs the others, and a scheduled run catches the worker up", async () => {
+    const scene = await withWorkerOff();
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    await scene.run();
+    const waiting = { ...pull, counts: [countOn(scene, "m1"), countOn(scene, "w1")] };
+
+    await switchOn(scene);
+    await scene.run();
+
+    expect(waiting).toMatchObject({ counts: ["2", "1"], notice: { kind: "partial", isOpen: true } });
+    expect(waiting.outcome).toBeUndefined();
+    expect([pull.outcome, countOn(scene, "w1")]).toEqual(["succeeded", "2"]);
+  });
+
+  it("catches it up with several merges", async () => {
+    const scene = await withWorkerOff();
+    scene.merge(await scene.open({ talos: "v1.13.9", kubernetes: "v1.34.2" }));
+    await scene.run();
+    const latest = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+
+    await switchOn(scene);
+    await scene.run();
+
+    expect(latest).toMatchObject({ outcome: "succeeded" });
+    expect([scene.world.at("w1").runs.version, countOn(scene, "w1")]).toEqual(["v1.13.9", "2"]);
+  });
+
+  it("no longer approves changes to the nodes that it has synced", async () => {
+    const scene = await withWorkerOff();
+    const { config } = scene.world.at("m1");
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+
+    scene.world.at("m1").config = config;
+    await scene.run();
+
+    expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("pending on m1") });
+    expect(countOn(scene, "m1")).toBe("1");
+  });
+
+  it("doesn't approve a change for that worker alone, which its plan couldn't show", async () => {
+    const scene = await withWorkerOff();
+    const patches = [{ path: "talos/{node}.yaml", optional: true }];
+    scene.cluster = { ...scene.cluster, config: { ...scene.cluster.config, patches } };
+    const pull = scene.merge(await scene.open({ files: { "talos/w1.yaml": "machine: { sysctls: { a.b: c } }" } }));
+    await scene.run();
+
+    await switchOn(scene);
+    await scene.run();
+
+    expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("The plan was incomplete") });
+  });
+
+  it("doesn't wait for a worker that is excluded, and doesn't claim that all nodes match", async () => {
+    const scene = await withWorkerOff("exclude");
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+
+    await scene.run();
+
+    expect([pull.outcome, countOn(scene, "m1")]).toEqual(["partial", "2"]);
+  });
+});

@@ -1,0 +1,230 @@
+import { describe, expect, it } from "vitest";
+import { errorsOf } from "../../src/health/gate.ts";
+import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
+import { threeAndOne } from "../support/world/world.ts";
+
+const nodes = [...threeAndOne, { name: "w2", role: "worker" }] as const;
+const mayBeOff = "    operations: { mayBeOff: [w2] }\n";
+const newConfig = syncing({}, { machine: needsNoReboot });
+const newTalos = syncing({}, { talos: "v1.13.9" });
+
+async function switchOff({ world }: Scene, name = "w2"): Promise<void> {
+  world.goDown(world.at(name), "off");
+  await world.time.elapse(60_000);
+}
+
+async function switchOn({ world }: Scene): Promise<void> {
+  world.boot(world.at("w2"));
+  await world.time.elapse(60_000);
+}
+
+async function withWorkerOff(options: SceneOptions): Promise<Scene> {
+  const scene = await operateScene(Object.assign(options, { nodes }));
+  await switchOff(scene);
+  return scene;
+}
+
+const errorsIn = async (scene: Scene, line: string) => errorsOf((await scene.prepare(line)).findings);
+const writesTo = ({ world }: Scene, name: string) => world.log.filter((line) => line.endsWith(` ${name}`));
+const kubeletOf = ({ world }: Scene, name: string) => world.at(name).components.get("kubelet")?.image.split(":")[1];
+
+describe("a worker that was shut down", () => {
+  it.each([
+    { line: "sync", options: newConfig },
+    { line: "sync w1", options: newTalos },
+    { line: "reboot m2", options: syncing({}, {}) },
+    { line: "upgrade-k8s", options: syncing({}, { kubernetes: "v1.34.2" }) },
+  ])("refuses `$line` with a hint whose command succeeds", async ({ line, options }) => {
+    const scene = await operateScene({ nodes, ...options });
+    await scene.operate("shutdown w2");
+    scene.world.log.length = 0;
+
+    const refused = await scene.operate(line);
+    const result = await scene.operate(`${line} --exclude w2`);
+
+    expect(refused?.progress.state).toBe("refused");
+    expect(refused?.progress.reason?.hint).toContain(`run \`${line} --exclude w2\``);
+    expect(result?.progress).toMatchObject({ state: "succeeded" });
+    expect(result?.progress.findings).toContainEqual(expect.objectContaining({ code: "node_left_out", node: "w2" }));
+    expect(writesTo(scene, "w2")).toEqual([]);
+  });
+
+  it("is left out if it may be off, and the next sync catches it up", async () => {
+    const scene = await operateScene({ nodes, ...newTalos, settings: mayBeOff });
+    await scene.operate("shutdown w2");
+
+    const first = await scene.operate("sync");
+    await switchOn(scene);
+    const second = await scene.operate("sync");
+
+    expect(first?.progress.findings).toContainEqual(expect.objectContaining({ code: "node_off", node: "w2" }));
+    expect(first?.progress.steps.find(({ name }) => name === "diff")?.detail).toContain("that weren't left out");
+    expect(second?.progress).toMatchObject({ state: "succeeded", findings: [] });
+    expect(scene.world.nodes.map(({ runs }) => runs.version)).toEqual(nodes.map(() => "v1.13.9"));
+  });
+});
+
+describe("a worker in maintenance mode", () => {
+  it.each([
+    { registered: false, state: "succeeded", finding: { code: "node_left_out", hint: "Run `join w2` to add it." } },
+    { registered: true, state: "refused", finding: { code: "node_unreachable" } },
+  ])("ends a sync as $state if Kubernetes knows it: $registered", async ({ registered, state, finding }) => {
+    const scene = await operateScene({ nodes, ...newConfig });
+    scene.world.swapMachine(scene.world.at("w2"));
+    scene.world.at("w2").registered = registered;
+
+    const result = await scene.operate("sync");
+
+    expect(result?.progress.state).toBe(state);
+    expect(result?.progress.findings).toContainEqual(expect.objectContaining(finding));
+  });
+});
+
+describe("operations.mayBeOff", () => {
+  it("doesn't excuse a worker that Kubernetes shows as Ready", async () => {
+    const scene = await operateScene({ nodes, ...newConfig, settings: mayBeOff });
+    scene.world.unreachable.add("w2");
+
+    expect(await errorsIn(scene, "sync")).toMatchObject([{ node: "w2", hint: expect.stringContaining("as Ready") }]);
+  });
+
+  it("doesn't excuse a worker while only the runner can't reach Kubernetes", async () => {
+    const scene = await withWorkerOff({ ...newConfig, settings: mayBeOff });
+    scene.world.unreachable.add("kubernetes");
+
+    expect(await errorsIn(scene, "sync --without-lock")).toContainEqual(expect.objectContaining({ node: "w2" }));
+  });
+
+  it.each(["cordon", "journal"] as const)("doesn't excuse a worker that we took down, by its %s", async (trace) => {
+    const settings = "    operations: { mayBeOff: [workers] }\n";
+    const scene = await operateScene({ nodes, ...newTalos, settings, faults: { w1: "never-returns" }, violations: ["left-cordoned"] });
+    await scene.operate("sync");
+    const erase = {
+      cordon: () => (scene.world.record = undefined),
+      journal: () => (scene.world.at("w1").cordon = undefined),
+    };
+    erase[trace]();
+
+    const again = await scene.operate("sync");
+
+    expect(again?.progress.state).toBe("refused");
+    expect(scene.world.at("w2").runs.version).toBe("v1.13.8");
+  });
+
+  it("doesn't excuse such a worker for `continue`", async () => {
+    const settings = "    operations: { mayBeOff: [workers] }\n";
+    const scene = await operateScene({ nodes, ...newTalos, settings, faults: { w1: "never-returns" } });
+    await scene.operate("sync");
+
+    await scene.continue();
+
+    expect(scene.world.at("w2").runs.version).toBe("v1.13.8");
+  });
+
+  it("binds the approval to the workers that are off", async () => {
+    const scene = await operateScene({ nodes, settings: mayBeOff });
+    const { value: digest, parts } = (await scene.prepare("reboot m2")).digest;
+    await switchOff(scene);
+
+    const result = await scene.operate("reboot m2", { approval: { digest, parts } });
+
+    expect(result?.progress.reason).toMatchObject({
+      code: "plan_changed",
+      message: expect.stringContaining("the absence of w2"),
+    });
+  });
+
+  it("keeps a worker out of a resumed sync, even if it is back", async () => {
+    const scene = await withWorkerOff({ ...newTalos, settings: mayBeOff });
+    const process = scene.world.process("killed");
+    process.afterWrite = (what) => {
+      process.dead = what === "reboot w1";
+    };
+    await scene.operate("sync", { process });
+    await switchOn(scene);
+
+    const result = await scene.continue();
+
+    expect(result?.progress).toMatchObject({ state: "succeeded" });
+    expect(writesTo(scene, "w2")).toEqual([]);
+  });
+
+  it("leaves the quorum rules as they are", async () => {
+    const scene = await withWorkerOff({ settings: mayBeOff });
+    await switchOff(scene, "m3");
+
+    expect(await errorsIn(scene, "reboot m2")).toContainEqual(expect.objectContaining({ code: "etcd_quorum" }));
+  });
+});
+
+describe("an excluded worker", () => {
+  const settings = "    operations: { exclude: [w2] }\n";
+
+  it("is left alone while it is damaged, unless a command gives its name", async () => {
+    const scene = await operateScene({ nodes, ...newConfig, settings });
+    scene.world.at("w2").kubeletReady = false;
+
+    const result = await scene.operate("sync");
+
+    expect(result?.progress.state).toBe("succeeded");
+    expect(writesTo(scene, "w2")).toEqual([]);
+    expect((await scene.prepare("sync w2")).nodes).toMatchObject([{ node: { name: "w2" }, unchanged: false }]);
+  });
+
+  it.each([
+    { line: "sync --exclude w1,m*", code: "input_invalid", message: "m1, which is a control plane node" },
+    { line: "sync --exclude w9", code: "node_unknown", message: '--exclude: Cannot find a node "w9"' },
+    { line: "reboot workers --exclude w1", code: "input_invalid", message: "No node is left" },
+  ])("can't be chosen with `$line`", async ({ line, code, message }) => {
+    const scene = await operateScene({ nodes, settings });
+
+    await expect(scene.prepare(line)).rejects.toMatchObject({ code, message: expect.stringContaining(message) });
+  });
+});
+
+describe("the versions of an absent worker", () => {
+  it("catch up over two minor versions of Talos and Kubernetes", async () => {
+    const live = { talos: "v1.11.6", kubernetes: "v1.32.13" };
+    const scene = await withWorkerOff({
+      ...syncing(live, { talos: "v1.13.9", kubernetes: "v1.34.1" }),
+      settings: mayBeOff,
+    });
+
+    const first = await scene.operate("sync");
+    const idle = await scene.prepare("sync");
+    await switchOn(scene);
+    const second = await scene.operate("sync");
+
+    expect([first?.progress.reason, second?.progress.reason]).toEqual([undefined, undefined]);
+    expect(idle.nodes.filter(({ unchanged }) => !unchanged)).toEqual([]);
+    expect([scene.world.at("w2").runs.version, kubeletOf(scene, "w2")]).toEqual(["v1.13.9", "v1.34.1"]);
+  });
+
+  it.each([
+    { live: { kubernetes: "v1.31.14" }, desired: { kubernetes: "v1.35.4" }, why: "4 minor versions older" },
+    { live: { talos: "v1.11.6" }, desired: { talos: "v1.13.9", kubernetes: "v1.35.4" }, why: "its Talos v1.11.6" },
+  ])("refuse a sync after which $why", async ({ live, desired, why }) => {
+    const scene = await withWorkerOff({ ...syncing(live, desired), settings: mayBeOff });
+
+    expect(await errorsIn(scene, "sync")).toMatchObject([
+      { code: "kubernetes_skew", message: expect.stringContaining(why) },
+    ]);
+  });
+
+  it("refuse `upgrade-k8s` too", async () => {
+    const scene = await withWorkerOff({ config: versionedConfig(), settings: mayBeOff });
+    scene.world.at("w2").components = new Map([["kubelet", { image: "kubelet:v1.31.14", ready: true }]]);
+
+    expect(await errorsIn(scene, "upgrade-k8s v1.35.4")).toMatchObject([{ code: "kubernetes_skew", node: "w2" }]);
+  });
+
+  it("give a warning if Kubernetes doesn't know them", async () => {
+    const scene = await withWorkerOff({ ...syncing({}, { kubernetes: "v1.34.2" }), settings: mayBeOff });
+    scene.world.at("w2").registered = false;
+
+    const { findings } = await scene.prepare("sync");
+
+    expect(findings).toContainEqual(expect.objectContaining({ code: "version_unchecked", node: "w2" }));
+  });
+});
