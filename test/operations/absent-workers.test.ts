@@ -16,7 +16,7 @@ async function switchOff({ world }: Scene, name = "w2"): Promise<void> {
 
 async function switchOn({ world }: Scene): Promise<void> {
   world.boot(world.at("w2"));
-  await world.time.elapse(60_000);
+  await world.time.elapse(120_000);
 }
 
 async function withWorkerOff(options: SceneOptions): Promise<Scene> {
@@ -59,7 +59,7 @@ describe("a worker that was shut down", () => {
     const second = await scene.operate("sync");
 
     expect(first?.progress.findings).toContainEqual(expect.objectContaining({ code: "node_off", node: "w2" }));
-    expect(first?.progress.steps.find(({ name }) => name === "diff")?.detail).toContain("that weren't left out");
+    expect(first?.progress.steps.find(({ name }) => name === "diff")?.detail).toContain("apart from the workers");
     expect(second?.progress).toMatchObject({ state: "succeeded", findings: [] });
     expect(scene.world.nodes.map(({ runs }) => runs.version)).toEqual(nodes.map(() => "v1.13.9"));
   });
@@ -98,7 +98,13 @@ describe("operations.mayBeOff", () => {
 
   it.each(["cordon", "journal"] as const)("doesn't excuse a worker that we took down, by its %s", async (trace) => {
     const settings = "    operations: { mayBeOff: [workers] }\n";
-    const scene = await operateScene({ nodes, ...newTalos, settings, faults: { w1: "never-returns" }, violations: ["left-cordoned"] });
+    const scene = await operateScene({
+      nodes,
+      ...newTalos,
+      settings,
+      faults: { w1: "never-returns" },
+      violations: ["left-cordoned"],
+    });
     await scene.operate("sync");
     const erase = {
       cordon: () => (scene.world.record = undefined),
@@ -196,6 +202,7 @@ describe("the versions of an absent worker", () => {
     await switchOn(scene);
     const second = await scene.operate("sync");
 
+    expect(first?.progress.findings).toContainEqual(expect.objectContaining({ code: "change_not_active" }));
     expect([first?.progress.reason, second?.progress.reason]).toEqual([undefined, undefined]);
     expect(idle.nodes.filter(({ unchanged }) => !unchanged)).toEqual([]);
     expect([scene.world.at("w2").runs.version, kubeletOf(scene, "w2")]).toEqual(["v1.13.9", "v1.34.1"]);

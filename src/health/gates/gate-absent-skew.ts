@@ -1,3 +1,4 @@
+import { findAbsentNodes } from "../absent-workers.ts";
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../observation.ts";
@@ -18,7 +19,21 @@ export function gateAbsentSkew(
   if (kubernetes.kind === "problem") return [];
 
   const workers = nodes.filter(({ node }) => absent?.includes(node.name));
-  return workers.flatMap((observed) => gateWorker(observed, observation, target));
+  return [
+    ...workers.flatMap((observed) => gateWorker(observed, observation, target)),
+    ...gateRollouts(observation, absent),
+  ];
+}
+
+/** Warns that Kubernetes counts the pod on a dead Node as unavailable, and replaces no other one meanwhile. */
+function gateRollouts(observation: ClusterObservation, absent: readonly string[] | undefined): GateFinding[] {
+  const down = findAbsentNodes(observation, absent).filter(({ ready }) => !ready);
+  if (down.length === 0) return [];
+
+  const message = "DaemonSets such as kube-proxy may keep their old pods on all nodes while a worker is down";
+  const hint = "Kubernetes finishes their rollouts when it is back, or when you delete its Node.";
+  const evidence = down.map(({ name }) => `${name}: not Ready`);
+  return [{ code: "change_not_active", severity: "warning", message, evidence, hint }];
 }
 
 function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, target: string): GateFinding[] {

@@ -37,8 +37,8 @@ async function requireMatch(goals: readonly NodeGoal[], execution: Execution): P
 
   if (gaps.some(hasOtherKubernetes)) return "only the Kubernetes version differs from the repository";
   const hasInactive = execution.progress.current().findings.some(({ code }) => code === "change_not_active");
-  if (hasInactive) return "the configs match, but not all changes are active yet";
-  return `the nodes ${absent.length === 0 ? "" : "that weren't left out "}match the repository`;
+  const scope = absent.length === 0 ? "" : ", apart from the workers that were left out";
+  return `${hasInactive ? "the configs match, but not all changes are active yet" : "the nodes match the repository"}${scope}`;
 }
 
 function findDifference(gap: NodeGap, withKubernetes: boolean): string | undefined {

@@ -1,13 +1,20 @@
 /** Whether a Deployment or DaemonSet is rolled out, by the rules of `kubectl rollout status`. */
+import type { KubernetesPod } from "../../health/observation.ts";
 import type { ManifestObject } from "../../health/probes.ts";
 
 export type RolloutStatus =
   | { readonly kind: "done" }
   | { readonly kind: "waiting" | "failed"; readonly reason: string };
 
+interface UpdateStrategy {
+  readonly type?: string;
+  /** Each is a number or a percentage. */
+  readonly rollingUpdate?: { readonly maxUnavailable?: number | string; readonly maxSurge?: number | string };
+}
+
 /** The API omits counts that are zero. */
 interface Workload extends ManifestObject {
-  readonly spec?: { readonly replicas?: number; readonly updateStrategy?: { readonly type?: string } };
+  readonly spec?: { readonly replicas?: number; readonly updateStrategy?: UpdateStrategy };
   readonly status?: {
     readonly observedGeneration?: number;
     readonly conditions?: readonly { readonly reason?: string }[];
@@ -20,13 +27,17 @@ interface Workload extends ManifestObject {
   };
 }
 
-/** Tells whether a workload's rollout is done, has failed, or what it waits for. */
-export function rolloutStatus(workload: Workload | undefined): RolloutStatus {
+/**
+ * Tells whether a workload's rollout is done, has failed, or what it waits for.
+ *
+ * @param stranded the pods on absent workers that are down. A DaemonSet is done when only they hold it up.
+ */
+export function rolloutStatus(workload: Workload | undefined, stranded: readonly KubernetesPod[] = []): RolloutStatus {
   if (workload === undefined) return waiting("it doesn't exist");
 
   const { kind, metadata, status: { observedGeneration = 0 } = {} } = workload;
   if (observedGeneration < Number(metadata["generation"] ?? 0)) return waiting("its controller hasn't seen the change");
-  return kind === "DaemonSet" ? daemonSetStatus(workload) : deploymentStatus(workload);
+  return kind === "DaemonSet" ? daemonSetStatus(workload, stranded) : deploymentStatus(workload);
 }
 
 /**
@@ -55,12 +66,30 @@ function deploymentStatus({ spec: { replicas: desired = 1 } = {}, status = {} }:
   return available < updated ? waiting(`${available} of ${updated} pods are available`) : { kind: "done" };
 }
 
-function daemonSetStatus({ spec, status = {} }: Workload): RolloutStatus {
-  const { desiredNumberScheduled: desired = 0, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status;
-  // With OnDelete, no controller replaces old pods.
-  const replacesPods = spec?.updateStrategy?.type !== "OnDelete";
+function daemonSetStatus(workload: Workload, stranded: readonly KubernetesPod[]): RolloutStatus {
+  const { spec, status = {} } = workload;
+  const { desiredNumberScheduled: all = 0, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status;
+  const lost = new Set(stranded.filter((pod) => isPodOf(workload, pod)).map(({ node }) => node)).size;
+  const desired = all - lost;
+
+  // With OnDelete, no controller replaces old pods. Nor does it while the lost ones fill its quota.
+  const isHeld = lost > 0 && lost >= replacedAtOnce(spec?.updateStrategy, all);
+  const replacesPods = spec?.updateStrategy?.type !== "OnDelete" && !isHeld;
   if (replacesPods && updated < desired) return waiting(`${updated} of ${desired} pods are updated`);
   return numberAvailable < desired ? waiting(`${numberAvailable} of ${desired} pods are available`) : { kind: "done" };
+}
+
+function isPodOf({ metadata }: Workload, { owner, namespace, name }: KubernetesPod): boolean {
+  const isNamedAfter = name.slice(0, name.lastIndexOf("-")) === metadata.name;
+  return owner === "DaemonSet" && namespace === (metadata.namespace ?? "default") && isNamedAfter;
+}
+
+/** Counts the pods that a DaemonSet replaces at once. Kubernetes rounds a percentage up. */
+function replacedAtOnce(strategy: UpdateStrategy | undefined, nodes: number): number {
+  const { maxUnavailable = 1, maxSurge = 0 } = strategy?.rollingUpdate ?? {};
+  const count = (limit: number | string) =>
+    typeof limit === "number" ? limit : Math.ceil((Number.parseInt(limit, 10) * nodes) / 100);
+  return count(maxSurge) || count(maxUnavailable);
 }
 
 const waiting = (reason: string): RolloutStatus => ({ kind: "waiting", reason });

@@ -1,6 +1,7 @@
 /** Applies the bootstrap manifests, such as kube-proxy and CoreDNS, and waits for their rollouts. */
 
 import type { PlanDigest } from "../../diff/plan.ts";
+import type { KubernetesPod } from "../../health/observation.ts";
 import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { ExecutionResult } from "../execution/execution.ts";
@@ -24,6 +25,8 @@ export interface SyncOptions extends Timing, ManifestOptions {
   readonly approved: PlanDigest["parts"];
   /** How long the workloads have to stay available. */
   readonly stabilizationSeconds: number;
+  /** Lists the pods on absent workers that are down. No rollout waits for them. */
+  readonly readStranded?: () => Promise<readonly KubernetesPod[]>;
   /** Asked each time a rollout has advanced. With a result, the wait ends. The rollout goes on. */
   readonly findInterruption?: () => Promise<ExecutionResult | undefined>;
 }
@@ -112,7 +115,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
 
   const findProgress = async () => {
     const workload = await read(objectName(object), sync);
-    const status = rolloutStatus(workload);
+    const status = rolloutStatus(workload, await sync.readStranded?.());
     if (status.kind === "done") return "done";
 
     problem = `${titleOf(object)}: ${status.reason}`;
@@ -148,7 +151,7 @@ async function waitForRollout(object: ManifestObject, sync: Sync): Promise<Execu
 async function requireStable(workloads: readonly ManifestObject[], sync: Sync): Promise<void> {
   const findUnavailable = async () => {
     for (const object of workloads) {
-      const status = rolloutStatus(await read(objectName(object), sync));
+      const status = rolloutStatus(await read(objectName(object), sync), await sync.readStranded?.());
       if (status.kind !== "done") return `${titleOf(object)} has failed after its rollout: ${status.reason}`;
     }
     return undefined;

@@ -11,7 +11,7 @@ import { UserError } from "../../shared/errors.ts";
 import { type Candidate, toCandidate } from "../engine/rollout/choose-batch.ts";
 import { type NextBatch, rollBatches, runBatch } from "../engine/rollout/run-batch.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
-import { poll, waitWhile } from "../execution/poll.ts";
+import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
 import { manifestSource } from "./forecast-manifests.ts";
 import { usesInventory } from "./inventory.ts";
 import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
@@ -163,11 +163,18 @@ async function applyManifests(first: KubernetesNodePlan, upgrade: Upgrade): Prom
       stabilizationSeconds,
       allow: upgrade.execution.intent.consents.allow,
       approved: journal.current().digestParts,
+      readStranded: () => readStranded(upgrade),
       findInterruption: () => interruptRollout(upgrade.execution),
     };
     const holdLock = () => journal.hold({ signal });
     return syncManifests(manifests, ports.kubernetesControl, { clock, signal, detail, holdLock, applies, ...limits });
   });
+}
+
+async function readStranded({ observation, execution }: Upgrade) {
+  const down = findAbsentNodes(observation, execution.intent.absent).filter(({ ready }) => !ready);
+  const podsOn = (name: string) => execution.ports.kubernetesControl.podsOn(name, { signal: execution.signal });
+  return (await Promise.all(down.map(({ name }) => retryKubernetes(() => podsOn(name), execution)))).flat();
 }
 
 /** Checks whether the operation has to stop or pause while it waits for a rollout, which can take hours. */
@@ -207,7 +214,8 @@ async function verify({ plan: { to }, observation, execution }: Upgrade, reposit
 
   await progress.step(undefined, "verify", async (detail) => {
     const other = await waitWhile(findOtherVersion, execution, settleSeconds);
-    const subject = absent.length === 0 ? "everything runs" : "the nodes that weren't left out run";
+    const subject =
+      absent.length === 0 ? "everything runs" : "the control plane and the kubelets that weren't left out run";
     if (other === undefined) return detail(`${subject} ${to}${repositoryNote ? `; ${repositoryNote}` : ""}`);
     throw new UserError(`A Kubernetes component still runs ${other}, not ${to}`, {
       code: "node_timeout",

@@ -1,5 +1,5 @@
 interface Nodes {
-  readonly nodes: readonly object[];
+  readonly nodes: readonly { readonly phase: string; readonly registered: boolean }[];
   readonly time: { now(): number };
 }
 
@@ -13,6 +13,8 @@ export class ProxyPods {
   #old: string | undefined;
   #new: string | undefined;
   #startedAt = -Infinity;
+  /** A node that is off fills the quota of unavailable pods, so a rollout can't start. */
+  #isHeld = false;
   #positions: ReadonlyMap<object, number> = new Map();
 
   constructor(world: Nodes, image: string | undefined) {
@@ -29,6 +31,7 @@ export class ProxyPods {
     if (image === this.#new) return;
     this.#old = this.image;
     this.#new = image;
+    this.#isHeld = this.#off() > 0;
     this.#startedAt = this.#world.time.now();
     this.#positions = new Map(this.#world.nodes.map((node, index) => [node, index]));
   }
@@ -41,15 +44,28 @@ export class ProxyPods {
   status() {
     const { length } = this.#world.nodes;
     const left = this.#positions.size - this.#replaced();
-    const starting = Math.min(left, 1);
+    const starting = this.#isHeld ? 0 : Math.min(left, 1);
     return {
       desiredNumberScheduled: length,
       updatedNumberScheduled: length - left + starting,
-      numberAvailable: length - starting,
+      numberAvailable: length - starting - this.#off(),
     };
   }
 
+  /** Called when a node is back. */
+  release(): void {
+    if (!this.#isHeld || this.#off() > 0) return;
+    this.#isHeld = false;
+    this.#startedAt = this.#world.time.now();
+  }
+
+  #off(): number {
+    return this.#world.nodes.filter(({ phase, registered }) => phase === "off" && registered).length;
+  }
+
   #replaced(): number {
+    if (this.#isHeld) return 0;
+
     const due = Math.floor((this.#world.time.now() - this.#startedAt) / this.podMs);
     return Math.min(due, this.stuckAt, this.#positions.size);
   }

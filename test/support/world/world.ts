@@ -485,6 +485,7 @@ export class World {
     if (one.memberId !== undefined) this.members = new Map([...this.members, [one.memberId, one.node.name]]);
     one.phase = "running";
     one.registered = true;
+    this.proxy.release();
     one.kubeletReady = false;
     if (kubeletComes) {
       this.time.after(3_000, () => {
