@@ -2,6 +2,7 @@
  * Tells the clusters that come after this one whether it runs the default branch, is healthy, and since when.
  * The answer comes from its nodes, so it doesn't matter whether a merge, a command or the CLI has synced them.
  */
+import { isAbsence } from "../health/absent-workers.ts";
 import { errorsOf } from "../health/gate.ts";
 import { gateCluster } from "../health/gates/gate-cluster.ts";
 import { runChecks } from "../health/gates/run-checks.ts";
@@ -29,7 +30,7 @@ export async function reportOnCluster(context: OnMergeContext, soakMs: number): 
 async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
   const { history, ports, sha } = context;
   const merge = await findLatestMerge(context);
-  if (merge && !(await history.hasOutcome(merge))) return held(`hasn't finished the sync of #${merge.number}`);
+  if (merge && !(await isFinished(merge, context))) return held(`hasn't finished the sync of #${merge.number}`);
 
   // Commits that change none of the cluster's files leave its soak alone.
   const commit = merge?.sha ?? sha;
@@ -56,6 +57,11 @@ async function findStanding(context: OnMergeContext, soakMs: number): Promise<St
   return { kind: "confirmed", since };
 }
 
+/** Checks that a merge has ended, or only waits for workers that are off. */
+async function isFinished(merge: Merge, { history }: OnMergeContext): Promise<boolean> {
+  return (await history.hasOutcome(merge)) || (await history.readLeftOut(merge)) !== undefined;
+}
+
 function held(reason: string): Standing {
   return { kind: "held", reason };
 }
@@ -80,16 +86,27 @@ async function examine(merge: Merge | undefined, context: OnMergeContext): Promi
 
   const failure = record?.state === "failed" ? record.approval : undefined;
   if (merge && failure?.pullRequest === merge.number) return failed;
-  return examineNodes(await planSync(context), failure, context);
+
+  const plan = await planSync(context);
+  return examineNodes(plan, { failure, excused: await findExcused(plan, merge, context) }, context);
+}
+
+/** Names the absent workers that don't count. One that went off after it got the commit may have failed with it. */
+async function findExcused({ findings }: OperationPlan, merge: Merge | undefined, { history }: OnMergeContext) {
+  const leftOut = (merge && (await history.readLeftOut(merge))) ?? [];
+  return findings
+    .filter(isAbsence)
+    .flatMap(({ code, node = "" }) => (code === "node_off" && !leftOut.includes(node) ? [] : [node]));
 }
 
 async function examineNodes(
   plan: OperationPlan,
-  failure: OperationRecord["approval"],
+  { failure, excused }: { readonly failure: OperationRecord["approval"]; readonly excused: readonly string[] },
   context: OnMergeContext,
 ): Promise<Examination> {
   const checks = await runChecks(context.cluster.checks, context.ports.access.kubernetes, context);
-  const errors = errorsOf([...gateCluster(plan.observation), ...checks]);
+  const health = gateCluster(plan.observation).filter(({ node = "" }) => !excused.includes(node));
+  const errors = errorsOf([...health, ...checks]);
   if (errors.length > 0) {
     // Messages can quote a node. Codes are safe to publish.
     const codes = new Set(errors.map(({ code }) => code));
@@ -97,7 +114,7 @@ async function examineNodes(
   }
 
   const signer = openSigner(plan.evidence);
-  const isCompared = plan.evidence.every(({ desired, live }) => desired && live);
+  const isCompared = plan.evidence.every(({ name, desired, live }) => (desired && live) || excused.includes(name));
   const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
   if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
 

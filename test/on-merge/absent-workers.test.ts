@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { fleetScene } from "../support/world/fleet-scene.ts";
 import { type MergeScene, mergeScene } from "../support/world/merge-scene.ts";
 
 const countOn = ({ world }: MergeScene, name: string) =>
@@ -79,5 +80,25 @@ describe("a merge while a worker is off", () => {
     await scene.run();
 
     expect([pull.outcome, countOn(scene, "m1")]).toEqual(["partial", "2"]);
+  });
+});
+
+describe("a worker in staging that may be off", () => {
+  it.each([
+    { when: "before", outcome: "succeeded" },
+    { when: "after", outcome: undefined },
+  ])("gives production the outcome $outcome if it goes off $when its sync", async ({ when, outcome }) => {
+    const fleet = await fleetScene({ staging: {}, production: { after: ["staging"], soakSeconds: 3600 } });
+    const staging = fleet.at("staging");
+    staging.cluster = { ...staging.cluster, operations: { ...staging.cluster.operations, mayBeOff: ["w1"] } };
+    const delayMs = when === "before" ? 0 : 30 * 60_000;
+    fleet.time.after(delayMs, () => staging.world.goDown(staging.world.at("w1"), "off"));
+    await fleet.time.elapse(60_000);
+    await fleet.merge({ staging: { sysctl: 2 }, production: { sysctl: 2 } });
+
+    await fleet.run();
+    await fleet.run(90);
+
+    expect(fleet.lastPull("production")?.outcome).toBe(outcome);
   });
 });

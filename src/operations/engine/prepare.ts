@@ -14,8 +14,8 @@ import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executa
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
 import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
-import { withBatches } from "./planning/plan-batches.ts";
 import { type Attendance, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
+import { withBatches } from "./planning/plan-batches.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";

@@ -24,3 +24,22 @@ test.each([
   const status = { observedGeneration: 2, desiredNumberScheduled: 2, ...counts };
   expect(rolloutStatus({ ...common, kind: "DaemonSet", spec: { updateStrategy: { type } }, status }).kind).toBe(kind);
 });
+
+test.each([
+  { pod: "web-x7k2p", maxUnavailable: 1, updated: 0, available: 9, kind: "done" },
+  { pod: "web-x7k2p", maxUnavailable: 1, updated: 0, available: 8, kind: "waiting" },
+  { pod: "web-x7k2p", maxUnavailable: "15%", updated: 8, available: 9, kind: "waiting" },
+  { pod: "web-x7k2p", maxUnavailable: "15%", updated: 9, available: 9, kind: "done" },
+  { pod: "web-agent-x7k2p", maxUnavailable: 1, updated: 10, available: 9, kind: "waiting" },
+])(
+  "rolloutStatus() is $kind with $pod stranded, $maxUnavailable at once, $updated updated and $available available",
+  ({ pod: name, maxUnavailable, updated, available, kind }) => {
+    const pod = { namespace: "default", name, uid: name, node: "w1", owner: "DaemonSet", phase: "Running" };
+    const stranded = { ...pod, ready: false, mirror: false, deleting: true, labels: {}, images: {} };
+    const counts = { desiredNumberScheduled: 10, updatedNumberScheduled: updated, numberAvailable: available };
+    const spec = { updateStrategy: { rollingUpdate: { maxUnavailable } } };
+    const daemonSet = { ...common, kind: "DaemonSet", spec, status: { observedGeneration: 2, ...counts } };
+
+    expect(rolloutStatus(daemonSet, [stranded]).kind).toBe(kind);
+  },
+);
