@@ -4,6 +4,7 @@ import { benchMerge } from "./merge.ts";
 import { benchNode } from "./node.ts";
 import { benchObserve } from "./observe.ts";
 import { benchPlan, benchRender } from "./plan.ts";
+import { benchScale } from "./scale.ts";
 import { benchSnapshot } from "./snapshot.ts";
 import { benchStartup } from "./startup.ts";
 import { benchUpgrade } from "./upgrade.ts";
@@ -18,6 +19,7 @@ const benches = new Map(
     snapshot: benchSnapshot,
     upgrade: () => benchUpgrade("upgrade"),
     sync: () => benchUpgrade("sync"),
+    scale: benchScale,
     merge: benchMerge,
     bot: benchBot,
   }),

@@ -1,5 +1,6 @@
 /** Invariant: nothing is written that the plan didn't list. */
 
+import { brotliDecompressSync } from "node:zlib";
 import { isApproved } from "../../src/operations/state/object-change.ts";
 import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
 import { asObject, asText, type JsonObject } from "../kubernetes/objects/json.ts";
@@ -71,7 +72,9 @@ function recordedPlan(kubernetes: SimulatedKubernetes, write: Write): ShownPlan 
   const journal = runningJournal(kubernetes);
   if (journal === undefined) return undefined;
 
-  const { command, nodes, digestParts }: OperationRecord = JSON.parse(journal);
+  const { brotli } = JSON.parse(journal);
+  const json = brotli === undefined ? journal : brotliDecompressSync(Buffer.from(brotli, "base64")).toString();
+  const { command, nodes, digestParts }: OperationRecord = JSON.parse(json);
   if (command.startsWith("bootstrap")) return undefined;
   if ("node" in write) return { command, nodes: nodes.map(({ name }) => ({ name, state: "planned" })) };
 

@@ -48,6 +48,7 @@ export type GateCode =
   | "image_missing"
   | "image_unverified"
   | "journal_invalid"
+  | "journal_too_large"
   | "kubernetes_change"
   | "kubernetes_nodes_differ"
   | "kubernetes_removed_feature"

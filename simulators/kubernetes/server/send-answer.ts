@@ -1,7 +1,11 @@
 /** Writes HTTP responses. */
 import type { ServerResponse } from "node:http";
+import { gzipSync } from "node:zlib";
 import type { JsonObject } from "../objects/json.ts";
 import { internal, StatusError, toStatus } from "../objects/status-error.ts";
+
+/** The API server compresses only what is longer than this. */
+const maxPlainBytes = 128 * 1024;
 
 export function sendJson(
   response: ServerResponse,
@@ -10,8 +14,12 @@ export function sendJson(
   headers: Readonly<Record<string, string>> = {},
 ): void {
   if (response.headersSent || response.destroyed) return;
+
+  const json = Buffer.from(JSON.stringify(body));
+  const compresses = json.length > maxPlainBytes && response.req.headers["accept-encoding"]?.includes("gzip");
+  if (compresses) response.setHeader("content-encoding", "gzip");
   response.writeHead(code, { "content-type": "application/json", ...headers });
-  response.end(JSON.stringify(body));
+  response.end(compresses ? gzipSync(json, { level: 1 }) : json);
 }
 
 export function sendError(response: ServerResponse, error: unknown): void {

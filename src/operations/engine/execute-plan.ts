@@ -21,6 +21,7 @@ import {
   type NodeRecord,
   noNextRunCode,
   type OperationRecord,
+  shortParts,
   timeLimitCode,
 } from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
@@ -225,7 +226,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
     verifiedKinds: previous?.verifiedKinds,
     digest: previous?.digest ?? digest.value,
-    digestParts: previous?.digestParts ?? digest.parts,
+    digestParts: shortParts(previous?.digestParts ?? digest.parts),
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
     runApproval: context.ports.job?.runApproval ?? previous?.runApproval,
     ticketHash: context.ports.job?.ticketHash,

@@ -7,9 +7,9 @@ import type { NodeEvidence } from "../../diff/digest-plan.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
-import { redactData, type SafeText } from "../../redaction/redact-data.ts";
+import { redactData, type Safe, type SafeText } from "../../redaction/redact-data.ts";
 import { rewriteError } from "../../redaction/secret-scope.ts";
-import type { OperationProgress } from "../state/operation.ts";
+import type { NodeProgress, OperationProgress, StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
 /** Returns a port whose errors hide config values like a log does. A server can quote both a secret and a guess at it. */
@@ -51,36 +51,60 @@ const aboutLiveNames = /^(budget_|drain_|etcd_foreign_member|node_(identity|not_
 
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
-  const redactNames = createNameRedactor(observation, redactor);
+  const keeping = createNameRedactor(observation, redactor);
 
   return findings.map((finding) => {
     if (finding.code.startsWith("check_")) return { ...finding, evidence: finding.evidence.map(redactor.liveText) };
     if (!aboutLiveNames.test(finding.code)) return finding;
 
-    return { ...redactNames(finding, finding.node ? [finding.node] : []), code: finding.code };
+    return { ...keeping(finding.node ? [finding.node] : [])(finding), code: finding.code };
   });
 }
 
 /** Returns a function that redacts an operation's progress. Its steps and reasons can name pods and budgets. */
 export function createProgressRedactor({ observation, redactor }: OperationPlan) {
-  const redactNames = createNameRedactor(observation, redactor);
   const nodeNames = observation.nodes.map(({ node }) => node.name);
+  const redactNames = createNameRedactor(observation, redactor)(nodeNames);
+  const redact = <Data>(data: Data) => redactor.data(redactNames(data));
 
-  return ({ findings, ...progress }: OperationProgress) =>
-    redactor.data<OperationProgress>({ ...redactNames(progress, nodeNames), findings });
+  // An update replaces one step of one node. All that it keeps is redacted only once.
+  const redactStep = byIdentity(redact<StepProgress>);
+  const redactNode = byIdentity((node: NodeProgress) => ({
+    ...redact<NodeProgress>({ ...node, steps: [] }),
+    steps: node.steps.map(redactStep),
+  }));
+  const redactAll = byIdentity((findings: readonly GateFinding[]) => redactor.data(findings));
+
+  return (progress: OperationProgress): Safe<OperationProgress> => ({
+    ...redact<OperationProgress>({ ...progress, nodes: [], findings: [] }),
+    nodes: progress.nodes.map(redactNode),
+    findings: redactAll(progress.findings),
+  });
 }
 
-/** Returns a function that redacts each live name which holds a secret, except within the names that it has to keep. */
+function byIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+  const results = new WeakMap<Key, Result>();
+  return (key) => {
+    const known = results.get(key);
+    if (known !== undefined) return known;
+
+    const result = compute(key);
+    results.set(key, result);
+    return result;
+  };
+}
+
+/** Creates functions that redact each live name which holds a secret, except within the names that they have to keep. */
 function createNameRedactor(observation: ClusterObservation, redactor: Redactor) {
   const secretNames = [...new Set(liveNames(observation))].filter((name) => redactor.liveText(name) !== name);
 
-  return <Data>(data: Data, kept: readonly string[]): Data => {
-    if (secretNames.length === 0) return data;
+  return (kept: readonly string[]) => {
+    if (secretNames.length === 0) return <Data>(data: Data) => data;
 
     const longestFirst = [...secretNames, ...kept].toSorted((a, b) => b.length - a.length);
     const pattern = new RegExp(longestFirst.map((name) => name.replace(/\W/g, "\\$&")).join("|"), "g");
     const redactName = (name: string) => (kept.includes(name) ? name : redactor.liveText(name));
-    return redactData(data, (text) => text.replace(pattern, redactName) as SafeText) as Data;
+    return <Data>(data: Data) => redactData(data, (text) => text.replace(pattern, redactName) as SafeText) as Data;
   };
 }
 

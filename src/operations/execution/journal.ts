@@ -84,7 +84,7 @@ export function openJournal(
   let held = first;
   let interrupted = previous;
   /** The stored record. After a lost answer, it can be one of several. */
-  let written: readonly unknown[] = [];
+  let written: readonly (OperationRecord | undefined)[] = [];
   let abortedBy: string | undefined;
   let isRepair = false;
   /** When the nodes last confirmed that the API is down. Undefined once the Lease has answered again. */
@@ -137,7 +137,7 @@ export function openJournal(
     if (again === undefined) return;
 
     // A different record means that another process has held the lock since.
-    const isOurRecord = written.some((stored) => isDeepStrictEqual(stored, again.previous));
+    const isOurRecord = written.some((stored) => isDeepStrictEqual(asJson(stored), again.previous));
     if (!isOurRecord) {
       await releaseUnused(again);
       throw lostLock();
@@ -160,10 +160,9 @@ export function openJournal(
 
     // Other nodes go on while this is sent, and a retry has to send the same.
     const current = record;
-    const stored: unknown = JSON.parse(JSON.stringify(current));
-    written = [...written, stored];
+    written = [...written, current];
     await callLease(async () => held?.save(current, abortable), abortable);
-    if (outageSeenAt === undefined) written = [stored];
+    if (outageSeenAt === undefined) written = [current];
   };
 
   let storing: Promise<unknown> = Promise.resolve();
@@ -235,6 +234,11 @@ export function openJournal(
       else await held?.release({ durations });
     },
   };
+}
+
+/** Returns the record as it comes back from the Lease: without undefined fields. */
+function asJson(record: OperationRecord | undefined): unknown {
+  return record && JSON.parse(JSON.stringify(record));
 }
 
 /** Releases the lock, and keeps the journal that came with it. */

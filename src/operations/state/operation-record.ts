@@ -14,7 +14,7 @@ export interface OperationRecord {
   readonly state: OperationState;
   /** The digest of the plan that was approved last, at the start or for `continue`. */
   readonly digest: string;
-  /** The parts of the first plan's digest, see `digestPlan`. */
+  /** The parts of the first plan's digest, see `digestPlan` and `shortHash`. */
   readonly digestParts: Readonly<Record<string, string>>;
   /** The position in etcd's log at the start. A lower one later means that the journal came back with a snapshot. */
   readonly raftIndex?: number;
@@ -80,7 +80,7 @@ export interface NodeRecord {
   readonly image?: string;
   /** An earlier round of a sync has changed the node. */
   readonly changedEarlier?: boolean;
-  /** SHA-256 of each config that a sync has sent. */
+  /** The `shortHash` of the latest configs that a sync has sent. */
   readonly sent?: readonly string[];
   /** Present from the start of a change until it is verified. An operation that takes over inherits it. */
   readonly before?: Baseline;
@@ -107,6 +107,26 @@ export interface Baseline {
   readonly passedChecks: boolean;
   /** Its own API server has answered this runner, and has to do so again. */
   readonly servedApi?: boolean;
+}
+
+/** A node has one of these: the config that is being sent, one that is staged, or the one before them. */
+export const keptConfigs = 3;
+
+/**
+ * Cuts a hash to 96 bits. A journal has several for each node, and they don't compress.
+ *
+ * They only show that something has changed since the start. An approval is bound to the whole digest.
+ */
+export const shortHash = (hash: string): string => hash.slice(0, 24);
+
+/** Cuts each part of a digest, for the journal. */
+export function shortParts(parts: OperationRecord["digestParts"]): OperationRecord["digestParts"] {
+  return Object.fromEntries(Object.entries(parts).map(([name, hash]) => [name, shortHash(hash)]));
+}
+
+/** Compares two hashes, of which either may be cut. Journals of earlier versions have whole ones. */
+export function isSameHash(one: string | undefined, other: string | undefined): boolean {
+  return (one && shortHash(one)) === (other && shortHash(other));
 }
 
 /** Checks whether any of these steps was started. It may not have reached the node. */

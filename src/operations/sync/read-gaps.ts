@@ -8,6 +8,7 @@ import type { Execution } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
 import { apiSeconds, poll } from "../execution/poll.ts";
 import type { NodeControl } from "../ports/node-control.ts";
+import { isSameHash, keptConfigs, shortHash } from "../state/operation-record.ts";
 import { findGap, type NodeGap, type NodeGoal } from "./node-goal.ts";
 
 export interface RoundStart {
@@ -50,7 +51,7 @@ async function readGap(goal: NodeGoal, observation: ClusterObservation, executio
  * @throws UserError `plan_changed`
  */
 export function requireKnownConfig(name: string, config: Uint8Array, execution: Execution): void {
-  if (isOriginalConfig(name, config, execution) || sentTo(name, execution).includes(sha256(config))) return;
+  if (isOriginalConfig(name, config, execution) || sentTo(name, execution).includes(shortHash(sha256(config)))) return;
 
   throw new UserError(`Cannot sync ${name}: its config has changed since the plan`, {
     code: "plan_changed",
@@ -60,7 +61,7 @@ export function requireKnownConfig(name: string, config: Uint8Array, execution: 
 
 /** Checks whether the node had this config when the plan was approved. */
 function isOriginalConfig(name: string, config: Uint8Array, { journal }: Execution): boolean {
-  return journal.current().digestParts[`live/${name}`] === sha256(config);
+  return isSameHash(journal.current().digestParts[`live/${name}`], sha256(config));
 }
 
 /** Records each config's hash before it is sent. A sync can be resumed days later, by another process. */
@@ -69,7 +70,9 @@ export function recordConfigs(execution: Execution): NodeControl {
   return {
     ...ports.nodeControl,
     apply: async (node, request, abortable) => {
-      const sent = [...new Set([...sentTo(node.name, execution), sha256(request.config)])];
+      const latest = shortHash(sha256(request.config));
+      const earlier = sentTo(node.name, execution).filter((hash) => hash !== latest);
+      const sent = [...earlier, latest].slice(-keptConfigs);
       const entry = request.dryRun ? undefined : { name: node.name, sent };
       return guardedWrite(execution, entry, () => ports.nodeControl.apply(node, request, abortable));
     },
@@ -77,5 +80,5 @@ export function recordConfigs(execution: Execution): NodeControl {
 }
 
 function sentTo(name: string, { journal }: Execution): readonly string[] {
-  return journal.nodes().find((node) => node.name === name)?.sent ?? [];
+  return journal.entry(name)?.sent?.map(shortHash) ?? [];
 }

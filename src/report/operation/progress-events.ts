@@ -18,10 +18,13 @@ type Step = Safe<StepProgress>;
  */
 export function progressEvents(before: Progress | undefined, after: Progress): readonly string[] {
   if (after.stages) return after.steps.flatMap((step, index) => stageEvents(before?.steps[index], step));
-  const known = new Map((before?.nodes ?? []).map((node) => [node.name, node]));
+
+  // An update keeps the nodes that haven't changed, and their order.
+  const changed = after.nodes.filter((node, index) => node !== before?.nodes[index]);
+  const known = (name: string) => before?.nodes.find((node) => node.name === name);
   return [
     ...stepEvents("cluster", before?.steps ?? [], after.steps),
-    ...after.nodes.flatMap((node) => nodeEvents(known.get(node.name), node)),
+    ...changed.flatMap((node) => nodeEvents(known(node.name), node)),
   ];
 }
 

@@ -356,8 +356,17 @@ describe("connectKubernetes()", () => {
     expect(warnings).toEqual([]);
   });
 
-  test("rejects an oversized response", async () => {
-    const api = await startApi({ answer: () => ok({ items: [], filler: "x".repeat(100_000) }) });
+  test("asks for compressed responses, and reads them", async () => {
+    const body = { items: [], gitVersion: "v1.34.1" };
+    const api = await startApi({ answer: () => ({ status: 200, body, headers: { "content-encoding": "gzip" } }) });
+    const connection = connect({ kubeconfig: async () => kubeconfig({ server: api.url }) });
+    expect(await connection.probe.observe(abortable)).toMatchObject({ facts: { version: "v1.34.1" } });
+    expect(api.requests[0]?.acceptedEncoding).toBe("gzip");
+  });
+
+  test.each(["identity", "gzip"])("rejects an oversized response with the encoding %s", async (encoding) => {
+    const body = { items: [], gitVersion: "v1.34.1", filler: "x".repeat(100_000) };
+    const api = await startApi({ answer: () => ({ status: 200, body, headers: { "content-encoding": encoding } }) });
     const connection = connect({
       kubeconfig: async () => kubeconfig({ server: api.url }),
       limits: { responseBytes: 50_000 },

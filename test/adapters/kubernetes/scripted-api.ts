@@ -3,6 +3,7 @@ import { createServer, type Server } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
+import { gzipSync } from "node:zlib";
 import { onTestFinished } from "vitest";
 import { type Authority, createAuthority } from "../../../simulators/certificates/authority.ts";
 
@@ -13,6 +14,7 @@ export interface ReceivedRequest {
   readonly query: Readonly<Record<string, string>>;
   readonly type: string;
   readonly authorization: string;
+  readonly acceptedEncoding?: string;
   readonly body: unknown;
   /** Organizations of the client certificate. */
   readonly groups: readonly string[];
@@ -60,6 +62,7 @@ export async function startApi({ answer, names = ["127.0.0.1"], ...options }: Ap
       query: Object.fromEntries(url.searchParams),
       type: incoming.headers["content-type"] ?? "",
       authorization: incoming.headers.authorization ?? "",
+      acceptedEncoding: incoming.headers["accept-encoding"],
       body: text === "" ? undefined : JSON.parse(text),
       groups: groupsOf(incoming.socket as TLSSocket), // an HTTPS server has no others
     };
@@ -73,7 +76,8 @@ export async function startApi({ answer, names = ["127.0.0.1"], ...options }: Ap
       return;
     }
     outgoing.writeHead(given.status, { "content-type": "application/json", ...given.headers });
-    outgoing.end(given.body === undefined ? "" : JSON.stringify(given.body));
+    const json = given.body === undefined ? "" : JSON.stringify(given.body);
+    outgoing.end(given.headers?.["content-encoding"] === "gzip" ? gzipSync(json) : json);
   });
   server.on("connection", (socket) => {
     sockets.add(socket);

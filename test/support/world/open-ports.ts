@@ -538,7 +538,7 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
         write("save", () =>
           ask(() => {
             check();
-            world.record = JSON.parse(JSON.stringify(record));
+            world.saveRecord(record);
           }),
         ),
       check,

@@ -156,7 +156,8 @@ export class World {
   members: ReadonlyMap<string, string>;
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   abortedAt: number | undefined;
-  record: OperationRecord | undefined;
+  #record: OperationRecord | undefined;
+  #isSerialized = true;
   /** Each bootstrap starts a cluster with the next number. */
   etcdCluster = 1;
   /** Whether all members have run etcd 3.7, which comes with Talos 1.14. An older etcd doesn't start after that. */
@@ -191,12 +192,14 @@ export class World {
   /** Called when a node tries a config. */
   onTry: (one: WorldNode) => void = () => undefined;
 
+  readonly #byName: ReadonlyMap<string, WorldNode>;
+
   constructor(options: WorldOptions = {}) {
     this.time = options.time ?? new VirtualTime();
     const runs = { version: options.version ?? "v1.13.8", schematicId: options.schematicId ?? "a".repeat(64) };
     const nodes: WorldOptions["nodes"] = options.nodes ?? threeAndOne;
     this.nodes = nodes.map(({ name, role, zone }, index) => ({
-      node: { name, role, address: `10.0.0.${index + 1}` },
+      node: { name, role, address: `10.0.${Math.floor(index / 250)}.${(index % 250) + 1}` },
       zone,
       phase: "running",
       bootTime: Math.floor(this.time.now() / 1000) - 86_400,
@@ -230,6 +233,7 @@ export class World {
       ),
       fault: options.faults?.[name],
     }));
+    this.#byName = new Map(this.nodes.map((one) => [one.node.name, one]));
     this.members = new Map(
       this.nodes.flatMap(({ memberId, node }) => (memberId === undefined ? [] : [[memberId, node.name] as const])),
     );
@@ -241,8 +245,24 @@ export class World {
     this.leaderId = options.leader === undefined ? [...this.members.keys()][0] : this.at(options.leader).memberId;
   }
 
+  get record(): OperationRecord | undefined {
+    if (!this.#isSerialized) this.record = JSON.parse(JSON.stringify(this.#record));
+    return this.#record;
+  }
+
+  set record(record: OperationRecord | undefined) {
+    this.#record = record;
+    this.#isSerialized = true;
+  }
+
+  /** Stores a journal as JSON would. Most are replaced unread, so that waits for the next read. */
+  saveRecord(record: OperationRecord): void {
+    this.#record = record;
+    this.#isSerialized = false;
+  }
+
   at(name: string): WorldNode {
-    const found = this.nodes.find(({ node }) => node.name === name);
+    const found = this.#byName.get(name);
     if (found === undefined) throw new Error(`there is no node ${name}`);
     return found;
   }
@@ -535,7 +555,7 @@ export class World {
     });
     if (down.length > 1) this.violate("control-planes-down", down.map(({ node }) => node.name).join(", "));
     if (this.members.size > 1 && !this.hasQuorum) this.violate("quorum-lost", `${one.node.name} went down`);
-    const plan = this.plans.get(this.record?.id ?? "");
+    const plan = this.plans.get(this.#record?.id ?? "");
     const mayStay = ({ namespace, name }: KubernetesPod) =>
       plan && namesPod(plan, "drain_skipped", `${namespace}/${name}`);
     const isLeft = one.pods.some((pod) => pod.owner !== "DaemonSet" && !mayStay(pod));

@@ -2,6 +2,8 @@
 import type { ClientRequest, IncomingMessage } from "node:http";
 import { request } from "node:https";
 import type { Socket } from "node:net";
+import { pipeline, type Readable } from "node:stream";
+import { createGunzip } from "node:zlib";
 import type { Server } from "./credentials.ts";
 
 export interface RequestLimits {
@@ -11,7 +13,7 @@ export interface RequestLimits {
   readonly callMs: number;
   /** For all attempts together. */
   readonly totalMs: number;
-  /** A page of 500 pods has a few megabytes. */
+  /** Once it is uncompressed. A page of 500 pods has a few megabytes. */
   readonly responseBytes: number;
 }
 
@@ -86,7 +88,8 @@ function openRequest({ url, agent, headers }: Server, apiRequest: ApiRequest): C
   const json = body && JSON.stringify(body);
   // Node doesn't set the length for the body of a DELETE.
   const content = json && { "content-type": contentType, "content-length": Buffer.byteLength(json) };
-  return request(target, { agent, method, headers: { accept: "application/json", ...headers, ...content } }).end(json);
+  const accepted = { accept: "application/json", "accept-encoding": "gzip" };
+  return request(target, { agent, method, headers: { ...accepted, ...headers, ...content } }).end(json);
 }
 
 /** Calls `giveUp` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */
@@ -104,7 +107,7 @@ function limitConnecting(outgoing: ClientRequest, connectMs: number, giveUp: () 
 async function readResponse(incoming: IncomingMessage, maxBytes: number): Promise<ApiResponse> {
   const chunks: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of incoming) {
+  for await (const chunk of bodyOf(incoming)) {
     length += chunk.byteLength;
     if (length > maxBytes) throw codedError(responseTooLargeCode);
     chunks.push(chunk);
@@ -115,4 +118,11 @@ async function readResponse(incoming: IncomingMessage, maxBytes: number): Promis
     headers: Object.fromEntries(Object.entries(incoming.headers).map(([name, value]) => [name, String(value)])),
     text: Buffer.concat(chunks).toString("utf8"),
   };
+}
+
+/** The API server compresses responses of more than 128 KiB. */
+function bodyOf(incoming: IncomingMessage): Readable {
+  if (incoming.headers["content-encoding"] !== "gzip") return incoming;
+  // An error of either stream reaches the reader of the last one.
+  return pipeline(incoming, createGunzip(), () => undefined);
 }

@@ -1,5 +1,6 @@
 /** Reads the Lease, and writes it only if it hasn't changed since. */
 
+import { maxJournalBytes } from "../../../shared/pack-journal.ts";
 import { refused } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, mergePatch, readJson } from "../connection/rest.ts";
@@ -7,9 +8,6 @@ import type { ApiRequest } from "../connection/send-request.ts";
 import { createInNamespace } from "./create-in-namespace.ts";
 import { type Lease, leaseName, readLease, readTime } from "./lease.ts";
 import type { LeaseChange } from "./lease-change.ts";
-
-/** The API server allows 256 KiB of annotations per object. */
-const maxAnnotationBytes = 200 * 1024;
 
 export interface LeaseStore {
   /** `date` is the server's clock. */
@@ -62,6 +60,6 @@ const withoutNull = (fields: object): object =>
 
 function refuseTooLong({ notes }: LeaseChange): void {
   const bytes = Object.values(notes).reduce((sum, value) => sum + Buffer.byteLength(value ?? ""), 0);
-  if (bytes <= maxAnnotationBytes) return;
-  throw refused(`the journal has ${bytes} bytes, but the limit is ${maxAnnotationBytes}`, "Select fewer nodes.");
+  if (bytes <= maxJournalBytes) return;
+  throw refused(`the journal has ${bytes} bytes, but the limit is ${maxJournalBytes}`, "Select fewer nodes.");
 }

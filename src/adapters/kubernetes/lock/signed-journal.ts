@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import type { OperationRecord } from "../../../operations/state/operation-record.ts";
+import { maxPlainBytes, packJournal, unpackJournal } from "../../../shared/pack-journal.ts";
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation, type SignedJournal } from "./lease.ts";
 import { recordSchema } from "./record-schema.ts";
@@ -25,10 +26,15 @@ const signatureSchema = z.object({
   value: z.string(),
 });
 
+/** A long journal. The time that it is signed for stays readable, so that it is verified before it is unpacked. */
+const packedSchema = z.object({ at: z.number(), brotli: z.string() });
+
 /** Serializes the record, and signs it together with its version. */
 export function signJournal(record: OperationRecord, position: Position, signer: ClusterSigner): SignedJournal {
-  const text = JSON.stringify(record);
-  const value = signer.sign(statementOf(text, record, position));
+  const json = JSON.stringify(record);
+  const at = signedTimeOf(record);
+  const text = json.length <= maxPlainBytes ? json : JSON.stringify({ at, brotli: packJournal(json) });
+  const value = signer.sign(statementOf(text, at, position));
   return { record: text, signature: JSON.stringify({ ...position, value }) };
 }
 
@@ -42,15 +48,20 @@ export function verifyJournal(
   signer: ClusterSigner,
 ): VerifiedJournal | undefined {
   const signature = readAnnotation(journal?.signature, signatureSchema);
-  // We wrote it from an OperationRecord, and the schema checks every field that we read.
-  const record = readAnnotation(journal?.record, recordSchema) as OperationRecord | undefined;
-  if (journal === undefined || signature === undefined || record === undefined) return undefined;
+  if (journal === undefined || signature === undefined) return undefined;
 
   const { value, ...position } = signature;
   // The checkpoint is written after the Lease, and the process can die in between.
   const isCurrent = checkpoint.version === position.version || checkpoint.version === position.replaces;
-  const isAuthentic = signer.verify(statementOf(journal.record, record, position), value);
-  return isCurrent && isAuthentic ? { ...position, record } : undefined;
+  const isSignedFor = (at: number) => signer.verify(statementOf(journal.record, at, position), value);
+
+  const packed = readAnnotation(journal.record, packedSchema);
+  if (!isCurrent || (packed !== undefined && !isSignedFor(packed.at))) return undefined;
+
+  const json = packed === undefined ? journal.record : unpackJournal(packed.brotli);
+  // We wrote it from an OperationRecord, and the schema checks every field that we read.
+  const record = readAnnotation(json, recordSchema) as OperationRecord | undefined;
+  return record !== undefined && isSignedFor(signedTimeOf(record)) ? { ...position, record } : undefined;
 }
 
 /** Returns the record. It is cancelled if its permit was revoked, even if no process noticed that. */
@@ -69,9 +80,11 @@ export function hasEnded(record: OperationRecord | undefined): boolean {
   return record === undefined || record.state === "failed" || record.state === "cancelled";
 }
 
-function statementOf(text: string, { startedAt, approval }: OperationRecord, position: Position): Statement {
-  const { version, replaces, permit } = position;
-  // An expired certificate could backdate the start. A backdated approval expires.
-  const at = Math.max(startedAt, approval?.at ?? 0);
+/** An expired certificate could backdate the start. A backdated approval expires. */
+function signedTimeOf({ startedAt, approval }: OperationRecord): number {
+  return Math.max(startedAt, approval?.at ?? 0);
+}
+
+function statementOf(text: string, at: number, { version, replaces, permit }: Position): Statement {
   return { purpose: "journal", at, fields: [version, replaces, permit, text] };
 }

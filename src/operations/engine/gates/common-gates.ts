@@ -8,6 +8,7 @@ import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts"
 import { gateDamage } from "../planning/plan-repair.ts";
 import { findUndone, gateChecks } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
+import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateUnidentified } from "./gate-plan.ts";
@@ -36,6 +37,7 @@ export async function withCommonGates(
     ...(await gateDangers(plan, inputs, ports)),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),
+    ...(spec.previous === undefined ? gateJournalSize(plan) : []),
     ...gateNewerTalos(plan),
     ...gateAccess(observation.access, observation.nodes),
     ...checks,

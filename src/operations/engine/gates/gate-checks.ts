@@ -5,6 +5,7 @@ import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { runChecks, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
+import { isSameHash } from "../../state/operation-record.ts";
 import { changedNodes } from "../planning/compare-digests.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 import { isDrained } from "../rollout/look-again.ts";
@@ -23,7 +24,7 @@ export function findUndone({ intent, prepared }: ExecutablePlan, lock: LockReadi
   const changed = changedNodes(record.nodes);
   const isCause = (name: string) => record.nodes.some((node) => node.name === name && node.before?.passedChecks);
   const hasNewConfig = (name: string) =>
-    record.digestParts[`desired/${name}`] !== prepared.digest.parts[`desired/${name}`];
+    !isSameHash(record.digestParts[`desired/${name}`], prepared.digest.parts[`desired/${name}`]);
 
   return intent.nodes
     .filter(({ node: { name }, disrupts }) => changed.has(name) && hasNewConfig(name) && (!disrupts || isCause(name)))
@@ -65,5 +66,5 @@ function repeatsFailure({ prepared }: ExecutablePlan, lock: LockReading): boolea
   if (record === undefined || changedNodes(record.nodes).size === 0) return false;
 
   const parts = prepared.nodes.map(({ node }) => `desired/${node.name}`);
-  return parts.every((part) => record.digestParts[part] === prepared.digest.parts[part]);
+  return parts.every((part) => isSameHash(record.digestParts[part], prepared.digest.parts[part]));
 }

@@ -1,6 +1,6 @@
 import type { PlanDigest } from "../../../diff/plan.ts";
 import type { Reason, StepName } from "../../state/operation.ts";
-import type { OperationRecord } from "../../state/operation-record.ts";
+import { isSameHash, type OperationRecord } from "../../state/operation-record.ts";
 import type { ApprovedPlan } from "./operation-spec.ts";
 
 /** Names the parts that differ, such as `live/talos-m01`. Returns `digest` if the approval has no parts. */
@@ -41,7 +41,7 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     if (`absent/${node}` in digestParts) return false;
     if (kind === "pending") return part in now.parts;
     // Secrets are hashed with the live config, so they can be compared only while that is the same.
-    if (kind === "secrets" && digestParts[`live/${node}`] === now.parts[`live/${node}`]) return true;
+    if (kind === "secrets" && isSameHash(digestParts[`live/${node}`], now.parts[`live/${node}`])) return true;
 
     const isClusterWide = slash === -1;
     const isFromRepository = ["absent", "desired", "place", "reboot"].includes(kind);
@@ -59,7 +59,7 @@ export function changedNodes(nodes: OperationRecord["nodes"]): ReadonlySet<strin
 
 function differing(before: Readonly<Record<string, string>>, now: Readonly<Record<string, string>>): readonly string[] {
   const names = new Set([...Object.keys(before), ...Object.keys(now)]);
-  return [...names].filter((name) => before[name] !== now[name]).sort();
+  return [...names].filter((name) => !isSameHash(before[name], now[name])).sort();
 }
 
 /** Turns changed digest parts into a `plan_changed` refusal. Undefined if there are none. */

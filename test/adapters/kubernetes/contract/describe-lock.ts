@@ -1,4 +1,5 @@
 import { fork } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -193,11 +194,13 @@ function describeHolding(openServer: OpenServer): void {
   test("saves a journal of nearly its limit, and refuses a longer one", async () => {
     const { hold, state } = await withLock(openServer);
     const held = await hold();
-    const ofKibibytes = (size: number) => ({ ...journal, digest: "x".repeat(size * 1024) });
-    await held.save(ofKibibytes(197), abortable);
+    // Random data is as long in the Lease as it is in base64.
+    const ofKibibytes = (size: number) => ({ ...journal, digest: randomBytes(size * 768).toString("base64") });
+    const longest = ofKibibytes(236);
+    await held.save(longest, abortable);
 
-    await expect(held.save(ofKibibytes(201), abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    expect(await state()).toMatchObject({ record: ofKibibytes(197) });
+    await expect(held.save(ofKibibytes(241), abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
+    expect(await state()).toMatchObject({ record: longest });
   });
 
   test("is released only once, and can't save after that", async () => {

@@ -1,5 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
+import type { KubernetesScope } from "../../../../src/health/probes.ts";
 import { drainNode } from "../../../../src/operations/steps/drain-node.ts";
 import { budget, deployment, workload } from "./objects.ts";
 import { abortable, mergePatch, type OpenServer, openScene, type Scene } from "./open-scene.ts";
@@ -72,8 +73,8 @@ function describeCordons(openServer: OpenServer): void {
   });
 }
 
-async function observe({ probe }: Scene) {
-  const reading = await probe.observe(abortable);
+async function observe({ probe }: Scene, scope: KubernetesScope = {}) {
+  const reading = await probe.observe({ ...abortable, ...scope });
   if (reading.kind !== "read") throw new Error(reading.problem.message);
   return reading.facts;
 }
@@ -92,6 +93,22 @@ function describeObservations(openServer: OpenServer): void {
     expect(pods.filter((other) => other.namespace === namespace)).toMatchObject([
       { uid: pod.uid, node, phase: "Running", ready: true, owner: "ReplicaSet", mirror: false, deleting: false },
     ]);
+  });
+
+  test("reads only the Node and the pods that it is asked for", async () => {
+    const scene = await withPods(openServer, 1, budget("keep", "web", { minAvailable: 1 }));
+    const { node, pod } = scene;
+    const other = await addNode(scene, "b");
+    await scene.patch(nodeObject(other), { status: { nodeInfo: { bootID: "second" } } }, "/status");
+
+    const one = await observe(scene, { node: other, podsOn: [other] });
+    expect(one).toMatchObject({ nodes: [{ name: other, bootId: "second" }], budgets: [] });
+    expect(one.pods.filter((found) => found.node !== other)).toEqual([]);
+
+    const all = await observe(scene, { podsOn: [other, node] });
+    expect(all.nodes.map(({ name }) => name)).toEqual(expect.arrayContaining([node, other]));
+    expect(all.pods.map(({ uid }) => uid)).toContain(pod.uid);
+    expect(all.budgets.map(({ namespace }) => namespace)).toContain(scene.namespace);
   });
 
   test.each<{ limits: Record<string, string | number>; allowed: number; desired: number }>([

@@ -5,6 +5,7 @@ import type { CallApi } from "../../../../src/adapters/kubernetes/connection/cal
 import { createClusterLock } from "../../../../src/adapters/kubernetes/lock/create-cluster-lock.ts";
 import { abortOperation } from "../../../../src/operations/engine/watch-lock.ts";
 import type { OperationRecord } from "../../../../src/operations/state/operation-record.ts";
+import { maxUnpackedBytes, packJournal } from "../../../../src/shared/pack-journal.ts";
 import { signerFor } from "../../../support/signer.ts";
 import { leaseApi } from "../lease-api.ts";
 
@@ -16,6 +17,8 @@ const paused: OperationRecord = {
   ...{ version: 1, id: "1", command: "sync", cluster: "main", revision: "abc", requester: "octocat", startedAt: 1 },
   ...{ state: "paused", digest: "d", digestParts: {}, nodes: [{ name: "m1", state: "waiting" }] },
 };
+
+const long = { ...paused, digest: "x".repeat(300_000) };
 
 function scene() {
   const now = () => new Date(1_000_000);
@@ -71,6 +74,39 @@ describe("the journal", () => {
     const requester = { login: "alice", id: 1 };
 
     await leave({ ...paused, approval: { kind: "review", at, requester, approvedBy: ["bob"], desired: "" } });
+    expect(await read()).toEqual(ignored);
+  });
+
+  test("is compressed if it is long, and is ignored after an edit", async () => {
+    const { leave, annotate, read } = scene();
+    const stored = JSON.parse((await leave(long))["talos-chatops/record"] ?? "");
+    expect(stored.brotli.length).toBeLessThan(1000);
+    expect(await read()).toEqual({ kind: "free", record: long });
+
+    const brotli = packJournal(JSON.stringify({ ...long, revision: "fork" }));
+    annotate({ "talos-chatops/record": JSON.stringify({ ...stored, brotli }) });
+    expect(await read()).toEqual(ignored);
+  });
+
+  test("is ignored if it is compressed, and is signed for an earlier time than its approval", async () => {
+    const { leave, annotate, read } = scene();
+    const position = JSON.parse((await leave(long))["talos-chatops/signature"] ?? "");
+    const forge = (at: number) => {
+      const approval = { kind: "review", at, requester: { login: "alice", id: 1 }, approvedBy: [], desired: "" };
+      const text = JSON.stringify({ at: 1, brotli: packJournal(JSON.stringify({ ...long, approval })) });
+      const fields = [position.version, position.replaces, position.permit, text];
+      const value = signerFor().sign({ purpose: "journal", at: 1, fields });
+      annotate({ "talos-chatops/record": text, "talos-chatops/signature": JSON.stringify({ ...position, value }) });
+      return read();
+    };
+
+    expect(await forge(1)).toHaveProperty("record");
+    expect(await forge(Date.parse("2091-01-01"))).toEqual(ignored);
+  });
+
+  test("is ignored if it unpacks to more than any journal", async () => {
+    const { leave, read } = scene();
+    await leave({ ...paused, digest: "x".repeat(maxUnpackedBytes) });
     expect(await read()).toEqual(ignored);
   });
 

@@ -1,0 +1,74 @@
+/** Refuses a plan whose journal could outgrow the Lease, so that no operation stops halfway for that reason. */
+
+import { sha256 } from "../../../diff/digest-plan.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
+import type { NodeFacts } from "../../../health/observation.ts";
+import { maxJournalBytes, maxPlainBytes, maxUnpackedBytes, packJournal } from "../../../shared/pack-journal.ts";
+import { bootedSystem } from "../../execution/node-task.ts";
+import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+
+type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds"> & { readonly intent: Pick<OperationIntent, "nodes"> };
+
+/** For the approval, the signature and the reasons of failures. */
+const reserveBytes = 16 * 1024;
+
+/** Reports a plan whose journal wouldn't fit if it held everything about every node at once. */
+export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
+  const json = JSON.stringify(fullestRecord(plan));
+  if (json.length <= maxPlainBytes) return [];
+
+  const usedShare = Math.max(
+    (packJournal(json).length + reserveBytes) / maxJournalBytes,
+    (json.length + reserveBytes) / maxUnpackedBytes,
+  );
+  if (usedShare <= 1) return [];
+
+  const count = plan.intent.nodes.length;
+  const message = `The journal of an operation on ${count} nodes may not fit into the lock's Lease`;
+  const evidence = [`it can grow to ${Math.ceil(usedShare * 100)} % of what fits`];
+  const hint = `Select up to ${Math.floor((0.9 * count) / usedShare)} nodes at a time, with a glob or a group.`;
+  return [{ code: "journal_too_large", severity: "error", message, evidence, hint }];
+}
+
+function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
+  const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
+  const nodes = intent.nodes.map((planned) => {
+    const reading = readings.get(planned.node.name);
+    return fullestEntry(planned, reading?.kind === "read" ? reading.facts : undefined, rounds.length);
+  });
+  return { command: prepared.safe.command, digestParts: shortParts(prepared.digest.parts), rounds, nodes };
+}
+
+/** Fills a node's entry with values that compress no better than the real ones. */
+function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined, rounds: number): NodeRecord {
+  const { name } = node;
+  const hash = (purpose: string) => sha256(`${purpose} ${name}`);
+  const time = (purpose: string) => Number.parseInt(hash(purpose).slice(0, 9), 16);
+  const system = facts ? bootedSystem(facts) : "";
+  // Each round of a sync sends a config, and a revert sends one more.
+  const configs = rounds === 0 ? 0 : Math.min(rounds + 1, keptConfigs);
+  const sent = Array.from({ length: configs }, (_, index) => hash(`config ${index}`));
+
+  return {
+    name,
+    state: "running",
+    step: "uncordon",
+    steps: ["pull", "cordon", "drain", "install", "apply", "reboot", "uncordon"],
+    disruptedAt: time("disrupted"),
+    bootTime: time("boot"),
+    ran: system,
+    image: target?.image,
+    sent: sent.map(shortHash),
+    before: {
+      config: sent[0] ?? hash("config"),
+      system,
+      kubernetesName: facts?.kubernetesName,
+      extensions: facts?.extensions.map((extension) => extension.name),
+      symptoms: [],
+      passedChecks: true,
+    },
+    verified: true,
+  };
+}
