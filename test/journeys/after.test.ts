@@ -93,7 +93,7 @@ function jobForEachCluster({ passesReport }: { readonly passesReport: boolean })
   return stringify({ ...workflow, jobs: { staging: jobOf("staging"), main } });
 }
 
-describe.concurrent("a merge for staging and production", () => {
+describe("a merge for staging and production", () => {
   it("soaks, whatever a writer forges, and then reaches production on its own runner", async () => {
     const scene = await start({ soak: "2h", runner: "production" });
     const { cluster, comments, origin, pull, repository, run, staging, world } = scene;
