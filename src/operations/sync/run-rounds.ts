@@ -96,7 +96,10 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
 
   const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
   if (unplannedReboot && round.kind === "nodes") throw unplanned(unplannedReboot.intent.node, "reboot");
-  return tasks.sort((a, b) => order.indexOf(a.intent.node) - order.indexOf(b.intent.node));
+
+  const places = new Map(order.map((node, index) => [node, index]));
+  const placeOf = ({ intent }: NodeTask) => places.get(intent.node) ?? -1;
+  return tasks.sort((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** Wraps the progress so that it shows a node's state over all rounds. A round reports only its own part. */

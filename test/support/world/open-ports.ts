@@ -71,8 +71,8 @@ export function openPorts(world: World, process: Process): WorldPorts {
   const underLock = <T>(what: string, change: () => T): Promise<T> =>
     write(what, () => {
       const rebuildsEtcd = !world.hasApi && /^(apply-first|bootstrap|upload|recover|reset) /.test(what);
-      const target = world.nodes.find(({ node }) => what.endsWith(` ${node.name}`));
-      const repairsApi = !world.runsApi && target?.node.role === "controlplane";
+      const isControlPlane = ({ node }: WorldNode) => node.role === "controlplane" && what.endsWith(` ${node.name}`);
+      const repairsApi = !world.runsApi && world.nodes.some(isControlPlane);
       if (world.lease?.process !== process && !rebuildsEtcd && !repairsApi) world.violate("write-without-lock", what);
       return change();
     });
@@ -80,11 +80,9 @@ export function openPorts(world: World, process: Process): WorldPorts {
     underLock(what, () => {
       const done = change();
       // A write ends with the name of its node, and a pod's name does too.
-      world.watch.change(
-        world.nodes.find(
-          ({ node }) => node.role === "worker" && [" ", "-"].some((gap) => what.endsWith(gap + node.name)),
-        )?.node.name,
-      );
+      const isTarget = ({ node: { name, role } }: WorldNode) =>
+        role === "worker" && what.endsWith(name) && [" ", "-"].includes(what.charAt(what.length - name.length - 1));
+      world.watch.change(world.nodes.find(isTarget)?.node.name);
       return done;
     });
   return {

@@ -537,7 +537,7 @@ export class World {
   /** Judges the reboot of a working node. Workers that the operation leaves out don't count. */
   #checkLimit(one: WorldNode): void {
     one.isTakenDown = true;
-    const isLeftOut = ({ node }: WorldNode) => this.record?.digestParts[`absent/${node.name}`] !== undefined;
+    const isLeftOut = ({ node }: WorldNode) => this.#record?.digestParts[`absent/${node.name}`] !== undefined;
     const down = this.nodes.filter((other) => other.isTakenDown && !isLeftOut(other));
     const workers = down.filter(({ node }) => node.role === "worker");
     const zones = new Set(workers.map(({ zone, node }) => zone ?? node.name));

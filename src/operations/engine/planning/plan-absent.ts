@@ -13,6 +13,7 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
+import { isSameHash } from "../../state/operation-record.ts";
 import { type BoundPlan, bindParts } from "./bind-plan.ts";
 import { changedNodes } from "./compare-digests.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -45,7 +46,9 @@ export function findAbsent({ command, cluster, previous }: OperationSpec, known:
 
   const reasonFor = (observed: ObservedNode): Absence["reason"] | undefined => {
     const { name } = observed.node;
-    const approved = absenceReasons.find((reason) => previous?.digestParts[`absent/${name}`] === sha256(reason));
+    const approved = absenceReasons.find((reason) =>
+      isSameHash(previous?.digestParts[`absent/${name}`], sha256(reason)),
+    );
     if (approved !== undefined) return approved;
     if (flagged.includes(name)) return "excluded";
     if (isNamed(name, known)) return undefined;

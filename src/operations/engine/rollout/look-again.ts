@@ -222,8 +222,9 @@ async function requireHealthy(
 ) {
   const unverified = execution.journal.nodes().flatMap(({ name, before }) => (before ? [name] : []));
   const kubernetes = expectsKubernetes(observation, execution) ? observation.kubernetes : undefined;
+  const named = new Set(names);
   const suspects = observation.nodes
-    .filter(({ node }) => names.includes(node.name))
+    .filter(({ node }) => named.has(node.name))
     .filter((observed) => unverified.includes(observed.node.name) || findSymptoms(observed, kubernetes).length > 0);
 
   for (const observed of suspects) {
