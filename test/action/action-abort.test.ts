@@ -19,9 +19,11 @@ test.each([
   { name: "ignores another cluster", body: "/talos abort --cluster lab", asked: [] },
   { name: "ignores an edited comment", edit: { updatedAt: "2099-01-01T00:00:00Z" }, asked: [] },
   { name: "ignores an abort from before the job", afterMs: -5000, asked: [] },
+  { name: "passes on an abort from between two jobs", afterMs: -5000, pausedMs: -9000, asked: ["acme"] },
+  { name: "ignores an abort from before the earlier job's end", afterMs: -99_000, pausedMs: -9000, asked: [] },
 ])(
   "relayAbort() $name",
-  async ({ author = "acme", body = "/talos abort", afterMs = 5000, lockedAtTry = 1, edit, asked }) => {
+  async ({ author = "acme", body = "/talos abort", afterMs = 5000, lockedAtTry = 1, edit, pausedMs, asked }) => {
     let now = Date.now();
     const { world, repository, connect } = await startTestGitHub({ now: () => new Date(now) });
     world.push(repository, "change", { "a.yaml": "1" });
@@ -35,6 +37,7 @@ test.each([
     const site = { state: world.state, repository, run };
     beginJob(site, addJob(site, { name: "sync", labels: [], environment: "", steps: [] }), runner);
 
+    const paused = pausedMs === undefined ? undefined : { pausedAt: now + pausedMs };
     now += afterMs;
     Object.assign(world.comment(issue, { author, body }), edit);
 
@@ -45,6 +48,7 @@ test.each([
     const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
     const relay = {
       cluster,
+      paused,
       context: { repository: { ...job.repository, github: connect({ actions: "read", pull_requests: "read" }) } },
       lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
       publisher: { log: job.publisher.log, react: async () => undefined },

@@ -59,6 +59,7 @@ describe.concurrent("a command that needs several jobs", () => {
   it("continues under the first approval, and each ticket counts once", async () => {
     const { scene, first, next } = await startPaused();
     expect(states(first)).toEqual(["plan done", "operate done"]);
+    expect(first.jobs[0]?.step?.summary).toContain("It needs about 3 jobs");
     expect(progressOf(scene)).toMatch(/paused, 1 of 3 nodes.*Paused before the job's time limit/s);
     expect(progressOf(scene)).toMatch(new RegExp(`\\[the next run\\]\\(\\S+/runs/${next.id}\\)`));
     const [, ticket = ""] = String(next.inputs["operation"]).split("/");
@@ -158,6 +159,7 @@ it("the sync of a merge continues in new runs, and gets its outcome from the las
   const pull = await openRenovatePull(scene, bundles);
   const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
   await pull.plan();
+  expect(pull.issue.comments.at(-1)?.body).toContain("in about 3 jobs");
   await pull.merge("squash");
   expect(pull.issue.comments.at(-1)?.body).toMatch(/paused, 1 of 3 nodes.*\[the next run\]/s);
   expect(outcomes()).toEqual([]);

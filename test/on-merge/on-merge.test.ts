@@ -1,10 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { cancelOpenMerge } from "../../src/on-merge/on-merge.ts";
+import { cancelOpenMerge, followMerges } from "../../src/on-merge/on-merge.ts";
 import { planSync } from "../../src/on-merge/plan-sync.ts";
+import { approvalOf } from "../../src/on-merge/signatures.ts";
+import { recordedCommand } from "../../src/operations/continue-operation.ts";
 import { abortOperation } from "../../src/operations/engine/watch-lock.ts";
+import { type OperatePorts, operate } from "../../src/operations/operate.ts";
 import { calm } from "../support/github.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
 import { portsOf } from "../support/world/operate-scene.ts";
+import { jobOf } from "../support/world/over-jobs.ts";
 
 const upgrade = { talos: "v1.13.9" };
 const dayMs = 86_400_000;
@@ -422,5 +426,39 @@ describe("a merge in a repository with a patch for each node", () => {
     const pull = scene.merge(await scene.open({ files: {} }));
     await scene.run();
     expect([pull, scene.world.log]).toMatchObject([asked("Other changes are pending"), []]);
+  });
+});
+
+describe("followMerges() while a command is between two jobs", () => {
+  it("neither resumes it nor takes over at once", async () => {
+    const scene = await mergeScene();
+    const { world, cluster } = scene;
+    scene.push(upgrade);
+    const context = scene.contextOf(scene.process());
+    const origin = {
+      kind: "command",
+      at: world.time.now(),
+      requester: { login: "alice", id: 1 },
+      approvedBy: [],
+    } as const;
+    const ports: OperatePorts = {
+      ...portsOf(world, scene.process(), { job: { ...jobOf(world, 1), ticketHash: "0" } }),
+      signApproval: (_, { evidence }) => approvalOf(origin, evidence),
+    };
+    const command = recordedCommand({ command: "sync" });
+    const spec = {
+      cluster,
+      command,
+      commandText: "sync",
+      requester: "alice",
+      files: context.history.filesAt(scene.head),
+    };
+    await world.time.pass(operate(spec, ports, undefined, { ...calm, stop: calm.signal }));
+    const before = upgraded(scene);
+
+    expect(await followMerges(context)).toEqual({ kind: "idle", reason: "An operation continues in another run" });
+    await world.time.elapse(dayMs);
+    await scene.run();
+    expect(upgraded(scene)).toBe(before);
   });
 });

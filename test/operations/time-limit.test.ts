@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { measureDurations } from "../../src/operations/state/durations.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { jobOf, operateOverJobs } from "../support/world/over-jobs.ts";
@@ -51,7 +52,31 @@ describe("operate() with a time limit", () => {
   });
 
   it("needs one job if the time is enough", async () => {
-    expect(ends(await operateOverJobs(await operateScene(), "reboot all"))).toEqual(["succeeded"]);
+    const scene = await operateScene();
+    expect((await scene.prepare("reboot all", { job: jobOf(scene.world, 360) })).jobs).toBeUndefined();
+    expect(ends(await operateOverJobs(scene, "reboot all"))).toEqual(["succeeded"]);
+  });
+
+  it("is planned with the number of jobs that it then needs", async () => {
+    const scene = await operateScene({ ...cluster(9), settings: "    operations: { stabilization: 20m }\n" });
+    const earlier = await scene.operate("reboot worker-1");
+    scene.world.durations = measureDurations(earlier?.progress ?? { nodes: [] });
+
+    const { jobs } = await scene.prepare("reboot all", { job: jobOf(scene.world, 240) });
+    expect(await operateOverJobs(scene, "reboot all", { minutes: 240 })).toHaveLength(jobs ?? 1);
+  });
+
+  it("pauses between batches, which go on growing in the next job", async () => {
+    const settings = "    operations: { maxUnavailable: 4 }\n";
+    const scene = await operateScene({ ...cluster(11), ...syncing({}, { talos: "v1.13.9" }), settings });
+    const upgraded: number[] = [];
+    const between = () => {
+      expect(scene.world.nodes.filter(({ cordon }) => cordon)).toEqual([]);
+      upgraded.push(scene.world.nodes.filter(({ runs }) => runs.version === "v1.13.9").length);
+    };
+
+    await operateOverJobs(scene, "upgrade all", { minutes: 1, between });
+    expect([...new Set(upgraded)].filter(Boolean)).toEqual([1, 3, 7, 11, 12, 13]);
   });
 
   it.each([

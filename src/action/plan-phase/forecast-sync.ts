@@ -81,7 +81,7 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
 }
 
 function describePlan(
-  { nodes, taskKinds = [], batches, objects, findings, redactor }: OperationPlan,
+  { nodes, taskKinds = [], batches, jobs, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
   durations: Durations,
 ) {
@@ -98,6 +98,7 @@ function describePlan(
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
       reboots: taskKinds.filter((kind) => kind === "reboot" || kind === "upgrade").length,
       minutes: minutes || undefined,
+      jobs,
     },
     objects,
     losses: findings.filter(({ code }) => code === "drain_loses_data" || code === "drain_skipped"),

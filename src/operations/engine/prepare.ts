@@ -10,6 +10,7 @@ import { withCommonGates } from "./gates/common-gates.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";
 import { bind, planFromRepository } from "./planning/bind-plan.ts";
+import { withJobs } from "./planning/count-jobs.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
@@ -41,7 +42,7 @@ export async function prepare(
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
   const draft = await withBatches(await definition.plan(spec, inputs, ports, abortable), spec, ports, abortable);
-  const plan = { ...draft, isTimed: definition.isTimed?.(spec.command) };
+  const plan = { ...(await withJobs(draft, spec, ports, abortable)), isTimed: definition.isTimed?.(spec.command) };
   const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
   const findings = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
   return { ...gated, prepared: { ...gated.prepared, findings: redactFindings({ ...gated.prepared, findings }) } };

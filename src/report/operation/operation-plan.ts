@@ -24,6 +24,8 @@ export interface OperationPlanView {
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[];
   readonly batches?: Safe<PlannedBatches>;
+  /** Set if it is expected to need several jobs. */
+  readonly jobs?: number;
   readonly findings: readonly Safe<GateFinding>[];
   /** For `continue`: the operation, and how far it got. */
   readonly resumes?: SafeText;
@@ -74,6 +76,7 @@ interface UnredactedPlan {
   readonly stages?: readonly PlannedStage[];
   readonly objects?: readonly ObjectChange[];
   readonly batches?: PlannedBatches;
+  readonly jobs?: number;
   readonly canaries?: readonly Node[];
   readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
   readonly consequences?: readonly string[];
@@ -105,6 +108,7 @@ export function describePreparation(
     stages: redactor.data(stages),
     objects: redactor.data(objects),
     batches: redactor.data(rest.batches),
+    jobs: rest.jobs,
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     safeguard: redactor.data(describeSafeguard(rest)),
     findings: redactor.data(findings),

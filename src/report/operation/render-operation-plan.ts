@@ -106,7 +106,7 @@ function consequencesText(operation: OperationPlanView): string {
 }
 
 function composeOrder(operation: OperationPlanView): readonly Piece[] {
-  const { resumes, safeguard, batches } = operation;
+  const { resumes, safeguard, batches, jobs } = operation;
   const rows = orderRows(operation).map(({ position, name, role, summary, style }) => [
     position,
     codeSpan(name),
@@ -115,6 +115,13 @@ function composeOrder(operation: OperationPlanView): readonly Piece[] {
   ]);
 
   const table = tablePieces(["", "Node", "Role", "Action"], rows);
-  const notes = [resumes, batches && describeBatches(batches), safeguard].filter((note) => note !== undefined);
+  const notes = [resumes, batches && describeBatches(batches), describeJobs(jobs), safeguard].filter(
+    (note) => note !== undefined,
+  );
   return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];
+}
+
+function describeJobs(jobs: number | undefined): string | undefined {
+  if (jobs === undefined) return undefined;
+  return `It needs about ${jobs} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
 }

@@ -20,6 +20,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
     readonly nodes: readonly string[];
     readonly reboots: number;
     readonly minutes?: number;
+    /** Set if it is expected to need several jobs. */
+    readonly jobs?: number;
   };
   readonly objects?: readonly ObjectChange[];
   /** The `writeId` of each of them that is written. A merge approves only these. */
@@ -75,10 +77,11 @@ export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readon
 
 function workText(work: SyncForecast["work"]): string {
   if (work === undefined || work.nodes.length === 0) return "";
-  const { nodes, reboots, minutes } = work;
+  const { nodes, reboots, minutes, jobs } = work;
   const order = `${nodes.length === 1 ? "only" : `${nodes.length} nodes in the order`} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
   const time = minutes === undefined ? "" : `, about ${plural(minutes, "minute")}`;
-  return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}`;
+  const split = jobs === undefined ? "" : `, in about ${jobs} jobs`;
+  return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}${split}`;
 }
 
 function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[] {

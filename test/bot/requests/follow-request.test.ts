@@ -191,6 +191,28 @@ describe("Follower.follow()", () => {
     expect(checkRun.shown.conclusion).toBe("success");
   });
 
+  it("follows only the runs that each job names after a pause for its time limit", async () => {
+    const scene = await startFollowScene();
+    const { request, checkRun } = await scene.ask();
+    let current = await scene.dispatch(request);
+
+    for (const _ of ["second", "third"]) {
+      current.plan({ outcome: "planned", approval: "none", digest });
+      const job = current.enterOperate("");
+      current.begin(job);
+      await scene.handOver(request);
+      const next = await scene.handOver(request);
+      const note = { outcome: "handed-over", operation: "op-1", code: "time_limit", nextRun: next.run.id } as const;
+      current.end(job, { phase: "operate", ...note });
+      current.complete();
+
+      await deliverAll(scene);
+      expect(scene.boundRun(request)).toBe(next.run.id);
+      expect(checkRun.shown.status).toBe("in_progress");
+      current = next;
+    }
+  });
+
   it("uses the first attempt of a run", async () => {
     const scene = await startFollowScene();
     const { request, checkRun } = await scene.ask();

@@ -107,6 +107,8 @@ export interface OperationPlan {
   readonly taskKinds?: readonly TaskKind[];
   /** Set if several workers change, and the settings have `maxUnavailable` or `topologyKey`. */
   readonly batches?: PlannedBatches;
+  /** How many jobs it is expected to need, if that is more than one. */
+  readonly jobs?: number;
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */

@@ -4,7 +4,7 @@ import type { Node, WorkerLimit } from "../../../cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { countMaxUnavailable, surveyWorkers, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { estimateMinutes, type TaskKind } from "../../state/durations.ts";
+import { type Durations, estimateMinutes, type TaskKind } from "../../state/durations.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type Candidate, chooseBatch, interruptedFirst, isOneByOne, toCandidate } from "../rollout/choose-batch.ts";
@@ -30,11 +30,12 @@ export async function withBatches(
   if (passes === undefined || workers.length < 2 || isOneByOne(operations)) return plan;
 
   const { list, canaries } = predictBatches(passes, plan, spec);
+  const work = list.map((batch) => batch.work);
   const batches = {
     maxUnavailable: countMaxUnavailable(operations, plan.nodes),
     topologyKey: operations.topologyKey,
     list,
-    minutes: await estimate(list, prepared, ports, abortable),
+    minutes: estimateMinutes(work, await readDurations(prepared, ports, abortable)),
   };
   const others = prepared.canaries?.filter(({ role }) => role !== "worker") ?? [];
   const nodes = inOrderOf(list, prepared.nodes);
@@ -91,25 +92,24 @@ function describeBatch(batch: readonly Candidate[], { isKubernetes }: Pass, { zo
   };
 }
 
-function longestWork(batch: readonly Candidate[]): TaskKind {
+/** Names the kind of work that decides how long a batch takes. */
+export function longestWork(batch: readonly Pick<Candidate, "task">[]): TaskKind {
   const disruptive = batch.map(({ task }) => task.intent).filter(({ disrupts }) => disrupts);
   if (disruptive.length === 0) return "config";
   return disruptive.some(({ target }) => target?.image) ? "upgrade" : "reboot";
 }
 
-/** Estimates the minutes from what earlier operations have measured. A plan doesn't fail for the lack of that. */
-async function estimate(
-  list: readonly PlannedBatch[],
+/** Reads what earlier operations have measured. A plan doesn't fail for the lack of that. */
+export async function readDurations(
   { observation }: OperationPlan,
   { access }: PreparePorts,
   abortable: Abortable,
-): Promise<number | undefined> {
-  if (observation.kubernetes.kind !== "read") return undefined;
+): Promise<Durations> {
+  if (observation.kubernetes.kind !== "read") return {};
   try {
-    const work = list.map((batch) => batch.work);
-    return estimateMinutes(work, await access.lock.readDurations(abortable));
+    return await access.lock.readDurations(abortable);
   } catch (error) {
-    if (error instanceof UserError) return undefined;
+    if (error instanceof UserError) return {};
     throw error;
   }
 }
