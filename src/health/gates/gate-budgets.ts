@@ -1,5 +1,6 @@
 import { covers, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
+import type { DrainPolicy } from "../intent.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, DisruptionBudget, KubernetesPod, ObservedNode } from "../observation.ts";
 
@@ -37,20 +38,26 @@ export function gateBudgets(
   return [...withSeveralBudgets.map((pod) => severalBudgets(observed.node.name, pod, budgetsOf(pod))), ...blocking];
 }
 
-/** Counts the disruptions that a drain of the node takes from each budget. */
-export function countEvictions(
-  { kubernetes }: ClusterObservation,
-  observed: ObservedNode,
-  exclude: readonly string[] = [],
-): ReadonlyMap<DisruptionBudget, number> {
-  const name = findKubernetesNode(observed, kubernetes)?.name;
-  if (kubernetes.kind === "problem" || kubernetes.facts.budgets.length === 0 || name === undefined) return new Map();
+/** By node: how many disruptions its drain takes from each budget. */
+export type Evictions = ReadonlyMap<string, ReadonlyMap<DisruptionBudget, number>>;
 
-  const pods = kubernetes.facts.pods.filter((pod) => pod.node === name && isEvicted(pod, exclude));
-  const counts = kubernetes.facts.budgets.map(
-    (budget) => [budget, pods.filter((pod) => covers(budget, pod) && isProtected(budget, pod)).length] as const,
-  );
-  return new Map(counts.filter(([, count]) => count > 0));
+/** Counts the evictions of all nodes whose pods the observation has. */
+export function countEvictions({ nodes, kubernetes }: ClusterObservation, drain: DrainPolicy = {}): Evictions {
+  if (kubernetes.kind === "problem" || kubernetes.facts.budgets.length === 0 || drain.skip) return new Map();
+
+  const { pods, budgets } = kubernetes.facts;
+  const evicted = pods.filter((pod) => isEvicted(pod, drain.exclude ?? []));
+  const byNode = Map.groupBy(evicted, ({ node }) => node);
+  const countOn = (observed: ObservedNode) => {
+    const own = byNode.get(findKubernetesNode(observed, kubernetes)?.name ?? "") ?? [];
+    const counts = new Map<DisruptionBudget, number>();
+    for (const budget of budgets) {
+      const { length } = own.filter((pod) => covers(budget, pod) && isProtected(budget, pod));
+      if (length > 0) counts.set(budget, length);
+    }
+    return counts;
+  };
+  return new Map(nodes.map((observed) => [observed.node.name, countOn(observed)]));
 }
 
 /** Checks whether budgets matter for this pod. Budgets apply only to running pods that a drain evicts. */

@@ -1,4 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
+import { pendingInstall } from "../../diff/install-record.ts";
+import type { NodeFacts } from "../../health/observation.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { rebootNode } from "../steps/reboot-node.ts";
@@ -10,6 +12,16 @@ export const rebootOperation: OperationDefinition<OperationCommandOf<"reboot">> 
 
   plan: (spec, inputs, ports, abortable) =>
     planNodes(spec, inputs, ports, abortable, {
-      planNode: (node, { rebootMode }) => rebootNode(node, rebootMode),
+      planNode: (node, { rebootMode, facts }) => ({
+        ...rebootNode(node, rebootMode),
+        changes: facts && listStaged(facts),
+      }),
     }),
 };
+
+/** Names what becomes active with the reboot. */
+function listStaged(facts: NodeFacts): readonly string[] {
+  const install = pendingInstall(facts);
+  const config = facts.stagedConfig ? ["config"] : [];
+  return install ? [...config, install.imageHash] : config;
+}

@@ -5,6 +5,7 @@ import { plannedJson } from "../../../src/report/operation/operation-json.ts";
 import { describePreparation, describeScope } from "../../../src/report/operation/operation-plan.ts";
 import { operateScene, type RunOptions, type Scene, type SceneOptions } from "../../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../../support/world/sync-configs.ts";
+import type { WorldNode } from "../../support/world/world.ts";
 
 const zoneKey = "topologyKey: topology.kubernetes.io/zone";
 const check = "    checks: [{ apiVersion: v1, kind: Storage, expr: status.ok, timeout: 1m }]\n";
@@ -152,6 +153,12 @@ describe("maxUnavailable", () => {
     });
   });
 
+  it("gives a staged upgrade its own canary in a reboot", async () => {
+    const scene = await fleet("-----", "maxUnavailable: 5", upgrade);
+    await scene.operate("upgrade w3 w4 --stage");
+    expect((await run(scene, "reboot workers")).batches).toEqual(["w1", "w3", "w2 w4 w5"]);
+  });
+
   it("is part of the approval", async () => {
     const { digest } = await (await fleet("---", "maxUnavailable: 2")).prepare("reboot workers");
     const approval = { digest: digest.value, parts: digest.parts };
@@ -207,6 +214,17 @@ describe("a worker that is down", () => {
     const scene = await fleet(zones, operations);
     for (const name of off) switchOff(scene, name);
     expect((await scene.operate(line))?.progress).toMatchObject({ state: "refused", reason: { code: "gate_refused" } });
+  });
+
+  it("is repaired alone and first, even if too many are down", async () => {
+    const scene = await fleet("aabb", `maxUnavailable: 2, ${zoneKey}`, upgrade);
+    const { world } = scene;
+    const isBroken = ({ node, runs }: WorldNode) => ["w2", "w3"].includes(node.name) && runs.version === "v1.13.8";
+    world.defects = (one) => (isBroken(one) ? [{ part: "kubelet" }] : []);
+    for (const one of world.nodes) world.follow(one);
+    await world.time.elapse(1000);
+
+    expect(await run(scene, "sync workers")).toMatchObject({ state: "succeeded", batches: ["w2", "w3", "w1", "w4"] });
   });
 
   it("keeps a full batch up if it fails during the drain", async () => {
@@ -327,6 +345,17 @@ describe("after a kill in a batch", () => {
 
     expect(result).toMatchObject({ state: "succeeded", batches: ["w2 w3", "w4"] });
     expect(changes(scene)).toEqual(onceEach);
+  });
+
+  it("a pause waits until the drained nodes are back", async () => {
+    const scene = await fleet("----", "maxUnavailable: 3", upgrade);
+    const { process } = killedAfter(scene, "reboot w2");
+    process.slowWrite = (what) => (what === "install w3" ? 30_000 : 0);
+    await scene.operate("sync workers", { process });
+    const result = await run(scene, "continue", { reasonToPause: async () => ({ code: "paused", message: "Wait" }) });
+
+    expect(result).toMatchObject({ state: "paused", batches: ["w2 w3"] });
+    expect(scene.world.nodes.filter(({ cordon }) => cordon)).toEqual([]);
   });
 
   it("a takeover starts with the drained nodes, and has a canary among them", async () => {

@@ -1,6 +1,7 @@
 /** Predicts the batches of an operation, and how long they take. */
 
 import type { Node, WorkerLimit } from "../../../cluster/cluster.ts";
+import { countEvictions } from "../../../health/gates/gate-budgets.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { countMaxUnavailable, surveyWorkers, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -47,6 +48,8 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
   const { intent, prepared } = plan;
   const { observation } = prepared;
   let survey = surveyWorkers(observation, { ...intent, workerLimit: cluster.operations });
+  const hasKubernetes = observation.kubernetes.kind === "read";
+  const evictions = countEvictions(observation, intent.consents.drain);
   const verified = { ...previous?.verifiedKinds };
   const list: PlannedBatch[] = [];
   const canaries = new Set<Node>();
@@ -63,7 +66,7 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
     // A journal's steps belong to its first round.
     let pending = pendingOf(pass, plan, pass === passes[0] ? previous : undefined);
     while (pending.length > 0) {
-      const batch = chooseBatch(pending, { observation, survey, verified, drain: intent.consents.drain });
+      const batch = chooseBatch(pending, { hasKubernetes, survey, verified, evictions });
       list.push(describeBatch(batch, pass, survey));
       batch.forEach(finish);
       pending = pending.filter((candidate) => !batch.includes(candidate));

@@ -53,8 +53,11 @@ export function gateDamage(plan: ExecutablePlan, findings: readonly GateFinding[
   if (repairs.length === 0) return [...withQuorum, ...gateSpread(observation, intent)];
 
   const planned = intent.nodes.map(({ node }) => node.name);
+  // A healthy worker goes down only after the repairs, and its own gate counts the workers again then.
+  const isClearedByRepairs = (finding: GateFinding) =>
+    finding.code === "workers_unavailable" || isQuorumAfterRepair(finding, observation, repairs);
   const excused = excuseDamage(withQuorum, observation, planned).map((finding) =>
-    isQuorumAfterRepair(finding, observation, repairs) ? asWarning(finding) : finding,
+    isClearedByRepairs(finding) ? asWarning(finding) : finding,
   );
   return [describeRepair(plan, repairs), ...excused];
 }

@@ -2,9 +2,8 @@
 
 import type { WorkerLimit } from "../../../cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
-import { countEvictions } from "../../../health/gates/gate-budgets.ts";
-import type { DrainPolicy, OperationIntent } from "../../../health/intent.ts";
-import type { ClusterObservation, DisruptionBudget } from "../../../health/observation.ts";
+import type { Evictions } from "../../../health/gates/gate-budgets.ts";
+import type { OperationIntent } from "../../../health/intent.ts";
 import { sharesZone, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import type { Journal } from "../../execution/journal.ts";
 import type { PlannedTask } from "../../execution/node-task.ts";
@@ -25,11 +24,12 @@ export interface Candidate<Task extends PlannedTask = PlannedTask> {
 }
 
 export interface Situation {
-  readonly observation: ClusterObservation;
+  /** Without it, neither zones nor budgets are known. */
+  readonly hasKubernetes: boolean;
   readonly survey: WorkerSurvey;
   /** How many workers have been verified, by kind of change. */
   readonly verified: Readonly<Record<string, number>>;
-  readonly drain: DrainPolicy | undefined;
+  readonly evictions: Evictions;
 }
 
 /** If budgets keep nodes apart, a batch looks this many times its size ahead for others. */
@@ -90,14 +90,12 @@ export function isOwnBatch({ goesAlone, task, interrupted }: Candidate): boolean
 export function chooseBatch<Chosen extends Candidate>(pending: readonly Chosen[], situation: Situation): Chosen[] {
   const [first, ...others] = shortlist(pending, situation);
   if (first === undefined) return [];
-  if (others.length === 0) return [first];
 
   const batch = [first];
-  const evictions = countEvictionsOf([first, ...others], situation);
   for (const candidate of others) {
     const wider = [...batch, candidate];
     const isAllowed =
-      candidate.interrupted === "resumed" || (hasRoom(wider, situation) && fitsBudgets(wider, evictions));
+      candidate.interrupted === "resumed" || (hasRoom(wider, situation) && fitsBudgets(wider, situation));
     if (isAllowed && wider.length <= situation.survey.allowed) batch.push(candidate);
   }
   return batch;
@@ -105,10 +103,10 @@ export function chooseBatch<Chosen extends Candidate>(pending: readonly Chosen[]
 
 /** Lists the nodes that the next batch is chosen from. Only their pods matter to `chooseBatch`. */
 export function shortlist<Chosen extends Candidate>(pending: readonly Chosen[], situation: Situation): Chosen[] {
-  const { survey, verified, observation } = situation;
+  const { survey, verified, hasKubernetes } = situation;
   const [head] = pending;
   if (head === undefined) return [];
-  if (isOwnBatch(head) || observation.kubernetes.kind !== "read") return [head];
+  if (isOwnBatch(head) || !hasKubernetes) return [head];
 
   const peers = pending.filter((candidate) => !isOwnBatch(candidate) && candidate.interrupted === head.interrupted);
   const inZone = firstZone(peers, survey);
@@ -139,20 +137,9 @@ function hasRoom(batch: readonly Candidate[], { survey, verified }: Situation): 
   return [...byKind].every(([kind, members]) => members.length <= (verified[kind] ?? 0) + 1);
 }
 
-type Evictions = ReadonlyMap<string, ReadonlyMap<DisruptionBudget, number>>;
-
-function countEvictionsOf(candidates: readonly Candidate[], { observation, drain }: Situation): Evictions {
-  const drained = new Set(candidates.filter(({ task }) => task.intent.drains && !drain?.skip).map(({ name }) => name));
-  return new Map(
-    observation.nodes
-      .filter(({ node }) => drained.has(node.name))
-      .map((observed) => [observed.node.name, countEvictions(observation, observed, drain?.exclude)]),
-  );
-}
-
 /** Checks the last node's budgets. A node that has a budget to itself may exceed it: its drain waits, as it would alone. */
-function fitsBudgets(batch: readonly Candidate[], evictions: Evictions): boolean {
-  const counts = batch.map(({ name }) => evictions.get(name));
+function fitsBudgets(batch: readonly Candidate[], { evictions }: Situation): boolean {
+  const counts = batch.map(({ name, task }) => (task.intent.drains ? evictions.get(name) : undefined));
   return [...(counts.at(-1) ?? [])].every(([budget, own]) => {
     const total = counts.reduce((sum, count) => sum + (count?.get(budget) ?? 0), 0);
     return total === own || total <= budget.disruptionsAllowed;

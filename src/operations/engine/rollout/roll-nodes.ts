@@ -66,7 +66,7 @@ async function reasonToPause(members: Pending, execution: Execution) {
     ({ task, name }) => task.intent.disrupts && !execution.intent.repairs?.includes(name),
   );
   const reason = await execution.reasonToPause?.({ disrupts: needsWindow });
-  const mayBeCordoned = changing
+  const mayBeCordoned = members
     .map(({ name }) => execution.journal.previous(name))
     .filter((previous) => previous?.state !== "failed" && hasStarted(previous, "cordon"));
   if (reason === undefined || mayBeCordoned.length === 0) return reason;

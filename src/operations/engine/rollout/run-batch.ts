@@ -1,6 +1,7 @@
 /** Finds the next batch in the cluster as it is now, and works on its nodes at the same time. */
 
 import type { Node } from "../../../cluster/cluster.ts";
+import { countEvictions } from "../../../health/gates/gate-budgets.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { surveyWorkers } from "../../../health/survey-workers.ts";
@@ -65,13 +66,14 @@ async function findNextBatch<Chosen extends Candidate>(
 
   const observation = await observer.around([]);
   const situation: Situation = {
-    observation,
+    hasKubernetes: observation.kubernetes.kind === "read",
     survey: surveyWorkers(observation, { ...intent, workerLimit: cluster.operations }),
     verified: journal.current().verifiedKinds ?? {},
-    drain: intent.consents.drain,
+    evictions: new Map(),
   };
   const withPods = await readPods(shortlist(pending, situation), observation, execution);
-  return chooseBatch(pending, { ...situation, observation: withPods });
+  const evictions = countEvictions(withPods, intent.consents.drain);
+  return chooseBatch(pending, { ...situation, evictions, hasKubernetes: withPods.kubernetes.kind === "read" });
 }
 
 /** Adds the pods of these nodes to the observation, if a budget can keep the nodes apart. */
