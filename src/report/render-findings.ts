@@ -1,9 +1,12 @@
 /** Gate findings with their evidence, errors first. */
+
 import type { GateFinding } from "../health/gate.ts";
 import type { Safe } from "../redaction/redact-data.ts";
-import { bold, codeSpan, escapeMarkdown, hintText } from "./text/escape-markdown.ts";
-import { alertBlock, bulletList, paragraph } from "./text/markdown.ts";
+import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
+import { alertBlock, bulletList, foldedList, paragraph } from "./text/markdown.ts";
+import { isLarge, listNames } from "./text/node-tables.ts";
 import type { Piece } from "./text/pack-pieces.ts";
+import { logText } from "./text/plain-text.ts";
 import { hintLine, logLine, paint, type TerminalOptions, wrapText } from "./text/terminal.ts";
 
 type Findings = readonly Safe<GateFinding>[];
@@ -13,14 +16,64 @@ export function isBlocking({ severity }: Pick<GateFinding, "severity">): boolean
   return severity === "error";
 }
 
-/** Writes one alert for each finding. */
+/** Writes one alert for each finding. Of many with the same code, the later ones are folded. */
 export function composeFindings(findings: Findings): readonly Piece[] {
-  return errorsFirst(findings).map((finding) => {
-    const { code, message, evidence, hint = "" } = finding;
-    const type = isBlocking(finding) ? "CAUTION" : "WARNING";
-    const list = bulletList(firstLines(evidence, 12).map(escapeMarkdown));
-    return paragraph(alertBlock(type, `${bold(message)} ${codeSpan(code)}`, hintText(hint), list), "gate findings");
+  const byCode = Map.groupBy(errorsFirst(findings), ({ code, severity }) => `${severity} ${code}`);
+  const crowds = [...byCode.values()].filter(isLarge);
+  const folded = new Set(crowds.flatMap((crowd) => crowd.slice(1)));
+
+  return errorsFirst(findings).flatMap((finding) => {
+    if (folded.has(finding)) return [];
+
+    const crowd = crowds.find(([first]) => first === finding) ?? [];
+    return [composeAlert(finding), ...foldFindings(finding, crowd.slice(1))];
   });
+}
+
+/** Lists findings briefly. Those that differ only in their node share a line. */
+function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Piece[] {
+  const items = groupAlike(findings).flatMap(({ finding: { message, evidence, hint }, others }) => {
+    const details = [...firstLines(evidence, 12).map(escapeMarkdown), hint === shown.hint ? "" : hintText(hint ?? "")];
+    const sameFor = Map.groupBy(others, (_, index) => Math.floor(index / namesPerItem));
+    return [
+      [escapeMarkdown(message), ...details].filter(Boolean).join("<br>"),
+      ...[...sameFor.values()].map((names) => `The same for ${listNames(names, codeSpan)}`),
+    ];
+  });
+  return foldedList(`${findings.length} more of <code>${htmlText(shown.code)}</code>`, items, "gate findings");
+}
+
+/** A list item is never split, so it has to fit in a comment. */
+const namesPerItem = 200;
+
+/** Groups many findings that say the same about different nodes. `others` has the nodes besides the finding's own. */
+function groupAlike(findings: Findings) {
+  const groups = Map.groupBy(findings, ({ node, code, severity, message, evidence, hint = "" }, index) => {
+    if (node === undefined) return index;
+    return JSON.stringify([code, severity, [message, hint, ...evidence].map((text) => text.split(node))]);
+  });
+
+  const shown = new Map<Safe<GateFinding>, readonly string[]>();
+  for (const group of groups.values()) {
+    const [first, ...rest] = group;
+    if (first && isLarge(group))
+      shown.set(
+        first,
+        rest.flatMap(({ node }) => node ?? []),
+      );
+    else for (const finding of group) shown.set(finding, []);
+  }
+  return findings.flatMap((finding) => {
+    const others = shown.get(finding);
+    return others ? [{ finding, others }] : [];
+  });
+}
+
+function composeAlert(finding: Safe<GateFinding>): Piece {
+  const { code, message, evidence, hint = "" } = finding;
+  const type = isBlocking(finding) ? "CAUTION" : "WARNING";
+  const list = bulletList(firstLines(evidence, 12).map(escapeMarkdown));
+  return paragraph(alertBlock(type, `${bold(message)} ${codeSpan(code)}`, hintText(hint), list), "gate findings");
 }
 
 /** Renders one section for each finding. */
@@ -29,13 +82,14 @@ export function terminalFindings(
   options: TerminalOptions,
   { errorLabel = "refused:", maxEvidence = 8 } = {},
 ): readonly string[] {
-  return errorsFirst(findings).map((finding) => {
+  return groupAlike(errorsFirst(findings)).map(({ finding, others }) => {
     const { code, message, evidence, hint } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
     const list = firstLines(evidence, maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
+    if (others.length > 0) list.push(wrapText(`  The same for ${listNames(others, logText)}`, options.width, "    "));
     return [title, ...list].join("\n") + hintLine(hint, options);
   });
 }

@@ -20,7 +20,7 @@ import { redactionFailed } from "../job/publisher.ts";
 import type { Held, SafeProgress } from "./saved-state.ts";
 import { removeProgress, saveHeld, saveProgress } from "./saved-state.ts";
 import type { PacedUpdates } from "./throttle-updates.ts";
-import { throttleUpdates } from "./throttle-updates.ts";
+import { commentPacing, throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 export type FinalState = Exclude<OperationState, "running">;
@@ -36,9 +36,6 @@ export interface ProgressDisplay {
   /** @returns undefined if the operation hasn't started */
   fail(error: unknown, state: FinalState): Promise<FinalState | undefined>;
 }
-
-/** GitHub allows 80 content changes per minute. */
-const pacing = { intervalMs: 5_000, refreshMs: 30_000, clock: realClock };
 
 /**
  * Creates the display for an operation's progress.
@@ -139,7 +136,7 @@ export function openProgressComment({ pullRequest: number, planKey }: Held, { po
   return {
     url: () => live?.url,
     update(id: string, render: () => string) {
-      updates ??= throttleUpdates((text) => write(id, text), pacing);
+      updates ??= throttleUpdates((text) => write(id, text), { ...commentPacing, clock: realClock });
       updates.update(render);
     },
     /** @returns the comment's URL */

@@ -12,9 +12,20 @@ export interface PacingOptions {
   readonly clock: Clock;
   /** The minimum time between writes. */
   readonly intervalMs: number;
+  /** Over a long time, writes are this far apart on average. */
+  readonly sustainedMs: number;
+  /** How many writes may be ahead of that pace. */
+  readonly burst: number;
   /** Without updates, the text is still written this often, because it shows durations. */
   readonly refreshMs: number;
 }
+
+/**
+ * At most 12 writes a minute, and about 240 an hour. GitHub allows 80 and 500, and clusters may run side by side.
+ *
+ * @see https://docs.github.com/rest/using-the-rest-api/rate-limits-for-the-rest-api#about-secondary-rate-limits
+ */
+export const commentPacing = { intervalMs: 5_000, sustainedMs: 20_000, burst: 60, refreshMs: 30_000 };
 
 /**
  * Throttles the writes of a changing text. Only the final text doesn't wait for the interval.
@@ -22,7 +33,7 @@ export interface PacingOptions {
  * @param write Must not reject.
  */
 export function throttleUpdates(write: (text: string) => Promise<unknown>, options: PacingOptions): PacedUpdates {
-  const { clock, intervalMs, refreshMs } = options;
+  const { clock, intervalMs, sustainedMs, burst, refreshMs } = options;
   const finished = new AbortController();
   let current: (() => string) | undefined;
   let isNew = false;
@@ -30,10 +41,15 @@ export function throttleUpdates(write: (text: string) => Promise<unknown>, optio
 
   const keepWriting = async () => {
     let writtenAt = Number.NEGATIVE_INFINITY;
+    // When the writes so far would have ended at the sustained pace.
+    let paidAt = Number.NEGATIVE_INFINITY;
+
     while (!finished.signal.aborted && current !== undefined) {
-      if (isNew || clock.now() - writtenAt >= refreshMs) {
+      const isDue = isNew || clock.now() - writtenAt >= refreshMs;
+      if (isDue && paidAt - clock.now() < burst * sustainedMs) {
         isNew = false;
         writtenAt = clock.now();
+        paidAt = Math.max(paidAt, writtenAt) + sustainedMs;
         await write(current());
       }
       await clock.sleep(intervalMs, finished.signal).catch(() => undefined);

@@ -1,11 +1,13 @@
 /** `status`, `health` and `etcd status` as Markdown. */
+
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { paragraph, tablePieces } from "../text/markdown.ts";
+import { composeNodeTable } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { type Column, memberColumns, nodeColumns, nonEmptyColumns, type Tone } from "./health-tables.ts";
+import { type Column, memberColumns, nodeColumns, nonEmptyColumns, problemsFirst, type Tone } from "./health-tables.ts";
 import {
   describeAreas,
   etcdHeadline,
@@ -26,7 +28,7 @@ export function composeStatus(report: Report): readonly Piece[] {
   const lock = lockText(report);
   return [
     lead(report, nodesHeadline(report)),
-    ...table([...nodeColumns, notes], report.nodes),
+    ...nodeTable([...nodeColumns, notes], report.nodes),
     ...composeFindings(report.findings.filter(isEtcdFinding)),
     ...(lock === undefined ? [] : [paragraph(`🔒 ${escapeMarkdown(lock)}.`, "the lock")]),
     ...statusRemarks(report, "/talos health").map(({ text }) => paragraph(hintText(text), "the cluster's health")),
@@ -54,6 +56,15 @@ export function composeEtcd(report: Report): readonly Piece[] {
 
 function lead({ cluster }: Report, headline: string): Piece {
   return paragraph(`${bold(cluster)}: ${headline}`, "the cluster's state");
+}
+
+function nodeTable(all: readonly Column<Safe<NodeReport>>[], nodes: Report["nodes"]): readonly Piece[] {
+  const columns = nonEmptyColumns(all, nodes);
+  const rows = problemsFirst(nodes).map((node) => ({
+    name: node.name,
+    cells: columns.map((column) => cellText(column, node)),
+  }));
+  return composeNodeTable(["Node", ...columns.map(({ title }) => title)], rows);
 }
 
 function table<Row>(all: readonly Column<Row>[], rows: readonly Row[]): readonly Piece[] {

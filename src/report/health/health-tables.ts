@@ -1,6 +1,8 @@
 /** The tables of `status` and `etcd status`. Each output format escapes the cells itself. */
+
 import type { EtcdMemberReport, NodeReport } from "../../health/cluster-report.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { isLarge } from "../text/node-tables.ts";
 import { bytesText, roleText } from "../text/plain-text.ts";
 
 /** A `notice` needs no immediate action. */
@@ -15,8 +17,8 @@ export interface Column<Row> {
 
 type Node = Safe<NodeReport>;
 
+/** The columns after the node's name. */
 export const nodeColumns: readonly Column<Node>[] = [
-  { title: "Node", text: (node) => node.name, isCode: true },
   { title: "Role", text: (node) => roleText(node.role) },
   { title: "State", text: describeStates, tone: (node) => stateWords[node.state].tone },
   { title: "Talos", text: (node) => change(node.version, node.desiredVersion), isCode: true },
@@ -47,6 +49,12 @@ export const memberColumns: readonly Column<Safe<EtcdMemberReport>>[] = [
 /** Drops the columns in which no row has a text. */
 export function nonEmptyColumns<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): readonly Column<Row>[] {
   return columns.filter((column) => rows.some(column.text));
+}
+
+/** Moves the nodes of a large cluster that need attention to the top. */
+export function problemsFirst(nodes: readonly Node[]): readonly Node[] {
+  const rank = ({ state }: Node) => ["bad", "notice", "good"].indexOf(stateWords[state].tone);
+  return isLarge(nodes) ? nodes.toSorted((a, b) => rank(a) - rank(b)) : nodes;
 }
 
 const stateWords: Readonly<Record<NodeReport["state"], { readonly words: string; readonly tone: Tone }>> = {

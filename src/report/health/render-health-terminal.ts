@@ -1,7 +1,9 @@
 /** `status`, `health` and `etcd status` for a terminal or a log. */
+
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { terminalFindings } from "../render-findings.ts";
+import { terminalNodeTable } from "../text/node-tables.ts";
 import { logText } from "../text/plain-text.ts";
 import {
   alignColumns,
@@ -13,7 +15,7 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../text/terminal.ts";
-import { type Column, memberColumns, nodeColumns, nonEmptyColumns, type Tone } from "./health-tables.ts";
+import { type Column, memberColumns, nodeColumns, nonEmptyColumns, problemsFirst, type Tone } from "./health-tables.ts";
 import {
   describeAreas,
   etcdHeadline,
@@ -36,7 +38,7 @@ export function renderStatusTerminal(report: Report, options: TerminalOptions): 
   );
   return joinSections([
     title(report, nodesHeadline(report), options),
-    table(nodeColumns, report.nodes, options),
+    nodeTable(report, options),
     notes.map((note) => wrapText(logLine(note), options.width)).join("\n"),
     ...terminalFindings(report.findings.filter(isEtcdFinding), options, findingStyle),
     wrapText(paint(logLine(lockText(report) ?? ""), "yellow", options), options.width),
@@ -72,9 +74,22 @@ function title({ cluster }: Report, headline: string, options: TerminalOptions):
   return paint(`${logText(cluster)}: ${headline}`, "bold", options);
 }
 
+function nodeTable({ nodes }: Report, options: TerminalOptions): string {
+  const columns = nonEmptyColumns(nodeColumns, nodes);
+  const rows = problemsFirst(nodes).map((node) => ({
+    name: node.name,
+    cells: columns.map((column) => cellOf(column, node)),
+  }));
+  return terminalNodeTable(rows, options, [{ title: "Node" }, ...columns].map(titleCell));
+}
+
+function titleCell({ title }: { readonly title: string }): Cell {
+  return { text: title.toUpperCase(), color: "dim" };
+}
+
 function table<Row>(all: readonly Column<Row>[], rows: readonly Row[], options: TerminalOptions): string {
   const columns = nonEmptyColumns(all, rows);
-  const header = columns.map(({ title }): Cell => ({ text: title.toUpperCase(), color: "dim" }));
+  const header = columns.map(titleCell);
   return alignColumns([header, ...rows.map((row) => columns.map((column) => cellOf(column, row)))], options);
 }
 

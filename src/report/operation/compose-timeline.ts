@@ -1,20 +1,24 @@
 /** The steps of an operation over time, as a Mermaid Gantt chart. */
 import type { OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
-import { durationText } from "../text/plain-text.ts";
+import { isLarge } from "../text/node-tables.ts";
+import { durationText, shortList } from "../text/plain-text.ts";
 
 /** GitHub draws at most 50,000 characters, and a chart becomes unreadable long before that. */
 const maxBars = 120;
 
-/** Draws the steps as a Mermaid Gantt chart. Empty if no step started. With too many steps, each node gets one bar. */
+/**
+ * Draws the steps as a Mermaid Gantt chart. Empty if no step started.
+ *
+ * With too many steps, each node gets one bar. Of many nodes, several share one.
+ */
 export function composeTimeline(progress: Safe<OperationProgress>): string {
-  const sections = [
-    { name: "cluster", steps: progress.steps.filter(hasStarted) },
-    ...progress.nodes.map(({ name, steps }) => ({ name: plainName(name), steps: steps.filter(hasStarted) })),
-  ].filter(({ steps }) => steps.length > 0);
+  const sections = [{ name: "cluster", steps: progress.steps.filter(hasStarted) }, ...nodeSections(progress)].filter(
+    ({ steps }) => steps.length > 0,
+  );
   if (sections.length === 0) return "";
-  const isLong = sections.reduce((sum, { steps }) => sum + steps.length, 0) > maxBars;
-  const bars = sections.slice(0, maxBars).map(({ name, steps }) => {
+  const isLong = isLarge(progress.nodes) || sections.reduce((sum, { steps }) => sum + steps.length, 0) > maxBars;
+  const bars = sections.map(({ name, steps }) => {
     const shown = isLong
       ? [barOf("all steps", steps, progress)]
       : steps.map((step) => barOf(step.name, [step], progress));
@@ -35,6 +39,30 @@ export function composeTimeline(progress: Safe<OperationProgress>): string {
 type Step = Safe<StepProgress>;
 
 const hasStarted = ({ state }: Step) => state !== "skipped";
+
+const maxSections = 20;
+
+function nodeSections({ nodes }: Safe<OperationProgress>) {
+  const sections = nodes
+    .map(({ name, steps }) => ({ name: plainName(name), steps: steps.filter(hasStarted) }))
+    .filter(({ steps }) => steps.length > 0);
+  if (!isLarge(nodes)) return sections;
+
+  // Images are pulled long before a node's turn, so every bar would start at the beginning.
+  const turns = sections
+    .map(({ name, steps }) => ({ name, steps: steps.filter((step) => step.name !== "pull") }))
+    .filter(({ steps }) => steps.length > 0)
+    .sort((a, b) => (a.steps[0]?.startedAt ?? 0) - (b.steps[0]?.startedAt ?? 0));
+
+  const size = Math.ceil(turns.length / maxSections);
+  return [...Map.groupBy(turns, (_, index) => Math.floor(index / size)).values()].map((group) => ({
+    name: shortList(
+      group.map(({ name }) => name),
+      1,
+    ),
+    steps: group.flatMap(({ steps }) => steps),
+  }));
+}
 
 const maxTicks = 9;
 

@@ -14,8 +14,8 @@ import {
   linkRevision,
   paragraph,
   type ReportContext,
-  tablePieces,
 } from "../text/markdown.ts";
+import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, planMarker } from "./command-status.ts";
 import { describeBatches } from "./describe-batches.ts";
@@ -107,14 +107,13 @@ function consequencesText(operation: OperationPlanView): string {
 
 function composeOrder(operation: OperationPlanView): readonly Piece[] {
   const { resumes, safeguard, batches, jobs } = operation;
-  const rows = orderRows(operation).map(({ position, name, role, summary, style }) => [
+  const rows = orderRows(operation).map(({ position, name, role, summary, style }) => ({
     position,
-    codeSpan(name),
-    role,
-    `${style.icon} ${escapeMarkdown(summary)}`,
-  ]);
+    name,
+    cells: [role, `${style.icon} ${escapeMarkdown(summary)}`],
+  }));
 
-  const table = tablePieces(["", "Node", "Role", "Action"], rows);
+  const table = composeNodeTable(["", "Node", "Role", "Action"], rows);
   const notes = [resumes, batches && describeBatches(batches), describeJobs(jobs), safeguard].filter(
     (note) => note !== undefined,
   );

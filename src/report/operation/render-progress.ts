@@ -14,6 +14,7 @@ import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdow
 import {
   alertBlock,
   codeBlock,
+  foldedList,
   footerLine,
   link,
   linkRevision,
@@ -22,7 +23,8 @@ import {
   suggestCommands,
   tablePieces,
 } from "../text/markdown.ts";
-import { commentLimits, type Piece, paginate } from "../text/pack-pieces.ts";
+import { composeNodeTable, isLarge } from "../text/node-tables.ts";
+import { commentLimits, isCutOff, type Piece, paginate } from "../text/pack-pieces.ts";
 import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
@@ -30,6 +32,7 @@ import { composeTimeline } from "./compose-timeline.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
+import { byUrgency, countStates, isActive, timeLeftText } from "./summarize-progress.ts";
 
 export interface ProgressContext extends ReportContext {
   /** Unix milliseconds. */
@@ -53,17 +56,28 @@ export function renderProgress(whole: Progress, context: ProgressContext): strin
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),
     ...composeNextRun(context),
+    ...composeCounts(progress, context),
     ...(progress.stages
       ? composeStageProgress(progress, context.now)
       : [...composeClusterSteps(progress, context), ...composeNow(progress, context)]),
-    ...composeTable(progress, context),
+    ...composeTable(shownInDetail(progress), context),
     ...composeReasons(progress),
+    ...composeOthers(progress),
     ...composeFindings(progress.findings),
     ...composeEnd(progress, context),
   ];
   const footer = footerLine([`Operation ${codeSpan(progress.id)}`], context);
   const fullText = link("the run's log", context.runUrl);
-  return paginate(pieces, { ...commentLimits, maxParts: 1, title: titleOf(progress), footer, fullText }).join("");
+  const layout = { ...commentLimits, maxParts: 1, title: titleOf(progress), footer, fullText };
+
+  const page = paginate(pieces, layout);
+  // If there is too little room, what is folded gives way to what is open.
+  return (isCutOff(page) ? paginate(foldedLast(pieces), layout) : page).join("");
+}
+
+function foldedLast(pieces: readonly Piece[]): readonly Piece[] {
+  const isFolded = ({ wrappers }: Piece) => wrappers.some(({ open }) => open.startsWith("<details>"));
+  return pieces.toSorted((a, b) => Number(isFolded(a)) - Number(isFolded(b)));
 }
 
 export const operationStates: Readonly<Record<OperationState, string>> = {
@@ -112,6 +126,15 @@ function composeLog(log: SafeText | undefined): readonly Piece[] {
   return [paragraph(codeBlock(lines.join("\n"), "text"), "the log")];
 }
 
+function composeCounts(progress: Progress, { now }: ProgressContext): readonly Piece[] {
+  if (!isLarge(progress.nodes)) return [];
+
+  const counts = countStates(progress.nodes).map(
+    ({ state, count }) => `${nodeStates[state].icon} **${count}** ${nodeStates[state].text}`,
+  );
+  return [paragraph([...counts, timeLeftText(progress, now)].filter(Boolean).join(" · "), "the counts")];
+}
+
 function composeClusterSteps({ steps }: Progress, { now }: ProgressContext): readonly Piece[] {
   if (steps.length === 0) return [];
   const texts = steps.map((step) => {
@@ -121,21 +144,48 @@ function composeClusterSteps({ steps }: Progress, { now }: ProgressContext): rea
   return [paragraph(`Cluster: ${texts.join(" · ")}`, "the cluster steps")];
 }
 
+const maxCurrentSteps = 3;
+
+/** Shows what the running steps wait for. Of many, the longest ones are the likeliest to be stuck. */
 function composeNow(progress: Progress, { now }: ProgressContext): readonly Piece[] {
   const running = [
     ...progress.steps.map((step) => ({ who: "cluster", step })),
     ...progress.nodes.flatMap(({ name, steps }) => steps.map((step) => ({ who: name, step }))),
   ].filter(({ step }) => step.state === "running");
-  const lines = running.map(({ who, step }) => {
+  const longest =
+    running.length > maxCurrentSteps ? running.toSorted((a, b) => a.step.startedAt - b.step.startedAt) : running;
+  const lines = longest.slice(0, maxCurrentSteps).map(({ who, step }) => {
     const detail = step.detail === undefined ? "" : `: ${escapeMarkdown(step.detail)}`;
     return `**${escapeMarkdown(who)}** · ${step.name}${detail} (${durationText(now - step.startedAt)})`;
   });
+  if (running.length > lines.length) lines.push(`and ${running.length - lines.length} more`);
+
   return progress.state === "running" && lines.length > 0
     ? [paragraph(`▶️ ${lines.join("<br>▶️ ")}`, "the current step")]
     : [];
 }
 
-function composeTable({ nodes }: Progress, { now }: ProgressContext): readonly Piece[] {
+const maxDetailRows = 10;
+
+/** Chooses the nodes whose steps get a row: all of a small cluster, and otherwise the most urgent ones. */
+function shownInDetail({ nodes }: Progress): Progress["nodes"] {
+  return isLarge(nodes) ? byUrgency(nodes).filter(isActive).slice(0, maxDetailRows) : nodes;
+}
+
+/** Groups the nodes that have no row of their own by their state, and by the step that they have reached. */
+function composeOthers(progress: Progress): readonly Piece[] {
+  const shown = new Set(shownInDetail(progress));
+  const others = byUrgency(progress.nodes).filter((node) => !shown.has(node));
+
+  const rows = others.map((node) => {
+    const { icon, text } = nodeStates[node.state];
+    const step = node.steps.find(({ state }) => state === "failed") ?? node.steps.at(-1);
+    return { name: node.name, cells: [`${icon} ${text}${isActive(node) && step ? `: ${step.name}` : ""}`] };
+  });
+  return composeNodeTable([shown.size === 0 ? "Nodes" : "Other nodes", "State"], rows, { isGrouped: true });
+}
+
+function composeTable(nodes: Progress["nodes"], { now }: ProgressContext): readonly Piece[] {
   const columns = columnsOf(nodes);
   const rows = nodes.map(({ name, state, steps }) => {
     const byName = Map.groupBy(steps, (step) => step.name);
@@ -175,13 +225,23 @@ function narrow(duration: string): string {
   return duration.replace(/(\d) /g, "$1").replaceAll(" ", "\u00a0");
 }
 
+const maxAlerts = 5;
+
+/** Writes an alert for each node with a reason. Of many, it folds all but the first. */
 function composeReasons({ nodes }: Progress): readonly Piece[] {
-  return nodes.flatMap(({ name, reason, state }) => {
+  const reasons = (isLarge(nodes) ? byUrgency(nodes) : nodes).flatMap(({ name, reason, state }) => {
     if (reason === undefined) return [];
     const hint = reason.hint === undefined ? "" : ` ${hintText(reason.hint)}`;
-    const text = `${bold(name)}: ${escapeMarkdown(reason.message)} ${codeSpan(reason.code)}${hint}`;
-    return [paragraph(alertBlock(state === "failed" ? "CAUTION" : "NOTE", text), "node errors")];
+    return [{ state, text: `${bold(name)}: ${escapeMarkdown(reason.message)} ${codeSpan(reason.code)}${hint}` }];
   });
+
+  const folded = reasons.splice(maxAlerts).map(({ text }) => text);
+  return [
+    ...reasons.map(({ state, text }) =>
+      paragraph(alertBlock(state === "failed" ? "CAUTION" : "NOTE", text), "node errors"),
+    ),
+    ...foldedList(plural(folded.length, "more node"), folded, "node errors"),
+  ];
 }
 
 function nextCommands(progress: Progress): readonly string[] {

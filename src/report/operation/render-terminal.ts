@@ -11,6 +11,7 @@ import type { Safe } from "../../redaction/redact-data.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
 import { terminalObjects } from "../render-objects.ts";
+import { isLarge, terminalNodeTable } from "../text/node-tables.ts";
 import { durationText, logText } from "../text/plain-text.ts";
 import {
   alignColumns,
@@ -26,6 +27,7 @@ import { consequencesTitle, describeScope, type OperationPlanView } from "./oper
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
+import { byUrgency } from "./summarize-progress.ts";
 
 /** Renders the plan that a person confirms: the order, diffs, findings and consequences. */
 export function renderTerminalOperation(operation: OperationPlanView, options: TerminalOptions): string {
@@ -46,13 +48,12 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
 }
 
 function orderTable(operation: OperationPlanView, options: TerminalOptions): string {
-  const rows = orderRows(operation).map(({ position, name, role, summary, style }) => [
-    { text: position },
-    { text: logText(name) },
-    { text: role },
-    { text: logLine(summary), color: style.color },
-  ]);
-  return alignColumns(rows, options);
+  const rows = orderRows(operation).map(({ position, name, role, summary, style }) => ({
+    position,
+    name,
+    cells: [{ text: role }, { text: logLine(summary), color: style.color }],
+  }));
+  return terminalNodeTable(rows, options);
 }
 
 function consequenceText(operation: OperationPlanView, options: TerminalOptions): string {
@@ -86,7 +87,7 @@ export function renderTerminalResult(
   const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : repeated.has(finding.code)));
   return joinSections([
     titleText(progress, options),
-    alignColumns(progress.stages ? stageCells(progress) : nodes.map(nodeCells), options),
+    progress.stages ? alignColumns(stageCells(progress), options) : outcomeTable(nodes, options),
     reason === undefined ? "" : reasonText(reason, options),
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
@@ -125,16 +126,21 @@ const finalStates: Readonly<Record<NodeState, Cell>> = {
   running: { text: "unfinished", color: "yellow" },
 };
 
-function nodeCells({ name, state, steps, reason }: Safe<NodeProgress>): readonly Cell[] {
+/** Times differ for every node, so a large cluster's table has none. */
+function outcomeTable(nodes: readonly Safe<NodeProgress>[], options: TerminalOptions): string {
+  const hasTimes = !isLarge(nodes);
+  const rows = (hasTimes ? nodes : byUrgency(nodes)).map((node) => {
+    const time = { text: node.steps.length === 0 ? "" : durationText(totalMs(node.steps)) };
+    return { name: node.name, cells: [finalStates[node.state], ...(hasTimes ? [time] : []), outcomeCell(node)] };
+  });
+  return terminalNodeTable(rows, options);
+}
+
+function outcomeCell({ state, steps, reason }: Safe<NodeProgress>): Cell {
   // The last verification of a failed node can be that of its revert.
   const outcome = state === "failed" ? "failed" : "done";
   const verified = steps.findLast((step) => step.name === "verify" && step.state === outcome)?.detail;
-  return [
-    { text: logText(name) },
-    finalStates[state],
-    { text: steps.length === 0 ? "" : durationText(totalMs(steps)) },
-    { text: reason === undefined ? logLine(verified ?? "") : logLine(`${reason.message} (${reason.code})`) },
-  ];
+  return { text: reason === undefined ? logLine(verified ?? "") : logLine(`${reason.message} (${reason.code})`) };
 }
 
 function reasonText({ code, message, hint, log }: Safe<Reason>, options: TerminalOptions): string {

@@ -2,11 +2,13 @@
 
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { isLarge } from "../text/node-tables.ts";
 import { durationText, logText } from "../text/plain-text.ts";
 import { alignColumns, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { stageCells } from "./render-stages.ts";
+import { byUrgency, countStates, isActive, timeLeftText } from "./summarize-progress.ts";
 
 export interface LiveViewOptions extends TerminalOptions {
   readonly height: number;
@@ -25,14 +27,23 @@ export function terminalProgress(progress: Safe<OperationProgress>, options: Liv
 
   const width = Math.max(0, ...nodes.map(({ name }) => logText(name).length));
   const clusterLine = steps.length === 0 ? [] : [stepLine("cluster".padEnd(width), steps, options)];
-  const room = Math.max(3, options.height - 2 - clusterLine.length);
-  return [
-    paint(cut(title, options.width), "bold", options),
-    ...clusterLine,
-    ...chooseLines(nodes, room).map((line) =>
-      typeof line === "string" ? cut(line, options.width) : nodeLine(line, width, options),
-    ),
-  ];
+  const head = [paint(cut(title, options.width), "bold", options), ...countLine(progress, options), ...clusterLine];
+
+  const lines = chooseLines(nodes, Math.max(1, options.height - 1 - head.length)).map((line) =>
+    typeof line === "string" ? cut(line, options.width) : nodeLine(line, width, options),
+  );
+  return [...head, ...lines].slice(0, Math.max(1, options.height));
+}
+
+function countLine(progress: Safe<OperationProgress>, { now, width }: LiveViewOptions): readonly string[] {
+  if (!isLarge(progress.nodes)) return [];
+  return [cut([countsText(progress.nodes), timeLeftText(progress, now)].filter(Boolean).join(" · "), width)];
+}
+
+function countsText(nodes: readonly Node[]): string {
+  return countStates(nodes)
+    .map(({ state, count }) => `${count} ${nodeStates[state].text}`)
+    .join(", ");
 }
 
 /** If the terminal is too low, the current stage is the last line. */
@@ -46,29 +57,33 @@ function stageLines(progress: Safe<OperationProgress>, options: LiveViewOptions)
     .slice(-room);
 }
 
-/** Prefers failed and running nodes, then the next ones, then the most recently finished. */
+/**
+ * Prefers failed and running nodes, then the next ones, then the most recently finished.
+ *
+ * Of a large cluster, it shows only the nodes that are at work or have failed.
+ */
 function chooseLines(nodes: readonly Node[], room: number): readonly (Node | string)[] {
-  if (nodes.length <= room) return nodes;
+  const candidates = isLarge(nodes) ? byUrgency(nodes).filter((node) => isActive(node) || isAtWork(node)) : nodes;
+  if (candidates.length <= room) return candidates;
 
-  const active = nodes.filter(({ state }) => state === "running" || state === "failed");
-  const waiting = nodes.filter(({ state }) => state === "waiting");
-  const finished = nodes.filter((node) => !active.includes(node) && !waiting.includes(node));
-  const preferred = [...active, ...waiting, ...finished.toReversed()].slice(0, room - 1);
-  const chosen = nodes.filter((node) => preferred.includes(node));
+  const active = byUrgency(candidates).filter(isActive);
+  const waiting = candidates.filter(({ state }) => state === "waiting");
+  const preferred = new Set([...new Set([...active, ...waiting, ...candidates.toReversed()])].slice(0, room - 1));
 
-  const hidden = nodes.filter((node) => !chosen.includes(node));
-  const counts = (["done", "unchanged", "waiting"] as const)
-    .map((state) => [state, hidden.filter((node) => node.state === state).length] as const)
-    .filter(([, count]) => count > 0)
-    .map(([state, count]) => `${count} ${nodeStates[state].text}`);
-  return [...chosen, `  … and ${hidden.length} more: ${counts.join(", ")}`];
+  const hidden = candidates.filter((node) => !preferred.has(node));
+  return [...candidates.filter((node) => preferred.has(node)), `  … and ${hidden.length} more: ${countsText(hidden)}`];
+}
+
+/** A node that waits for its turn can already pull an image. */
+function isAtWork({ steps }: Node): boolean {
+  return steps.at(-1)?.state === "running";
 }
 
 function nodeLine(node: Node, width: number, options: LiveViewOptions): string {
   const { sign, text, color } = nodeStates[node.state];
   const name = logText(node.name).padEnd(width);
   const mark = paint(sign, color, options);
-  if (node.state !== "running" && node.state !== "failed") {
+  if (!isActive(node) && !isAtWork(node)) {
     const took = node.steps.length === 0 ? "" : ` ${durationText(totalMs(node.steps, options.now))}`;
     return `${mark} ${cut(name, options.width - 2)}${cut(` ${text}${took}`, options.width - width - 3)}`;
   }

@@ -10,6 +10,7 @@ import {
 } from "../changes/group-changes.ts";
 import { codeSpan, htmlText } from "../text/escape-markdown.ts";
 import { codeFence, type ReportContext } from "../text/markdown.ts";
+import { isLarge, namePieces } from "../text/node-tables.ts";
 import type { Piece, Wrapper } from "../text/pack-pieces.ts";
 import { cutText, plural, visibleText } from "../text/plain-text.ts";
 import { describeFile } from "./describe-file.ts";
@@ -30,8 +31,12 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
 
   const ofNodes = groups.flatMap((group) => {
     const details = detailsOf(group, plan, opens(group.added + group.removed));
-    const name = `the diff of ${nameNodes(group.nodes, plan).short}`;
-    return group.documents.flatMap((document) => composeDocument(document, { plan, context, details, name }));
+    const { short, list } = nameNodes(group.nodes, plan);
+    const name = `the diff of ${short}`;
+    return [
+      ...(list !== undefined && isLarge(group.nodes) ? namePieces("On", group.nodes, details) : []),
+      ...group.documents.flatMap((document) => composeDocument(document, { plan, context, details, name })),
+    ];
   });
 
   const ofFiles = (plan.files ?? []).flatMap((file) => {
@@ -73,7 +78,7 @@ function detailsOf(group: ChangeGroup, plan: SafePlan, isOpen: boolean): Wrapper
   const title = `<b>${who}</b> · ${plural(group.changes, "change")} · +${group.added} −${group.removed}`;
   const start = isOpen ? "<details open>" : "<details>";
   return {
-    open: `${start}<summary>${title}</summary>\n\n${list === undefined ? "" : `On ${list}\n\n`}`,
+    open: `${start}<summary>${title}</summary>\n\n${list === undefined || isLarge(group.nodes) ? "" : `On ${list}\n\n`}`,
     reopen: `${start}<summary>${title} (continued)</summary>\n\n`,
     close: "</details>\n\n",
   };

@@ -2,7 +2,8 @@
 
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { alertBlock, link, paragraph, type ReportContext, tablePieces } from "../text/markdown.ts";
+import { alertBlock, link, paragraph, type ReportContext } from "../text/markdown.ts";
+import { composeNodeTable } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
@@ -57,14 +58,14 @@ function linkPlaces(locations: readonly SafeLocation[], plan: SafePlan, context:
  */
 export function composeTable(plan: SafePlan, pending?: SafePlan): readonly Piece[] {
   const columns = plan.mode === "offline" ? 3 : 5;
-  const rows = nodeRows(plan, pending).map((row) => nodeCells(row).slice(0, columns));
-  return tablePieces(["Node", "Role", "Config", "Reboot", "Image"].slice(0, columns), rows);
+  const rows = nodeRows(plan, pending).map((row) => ({ name: row.name, cells: nodeCells(row).slice(0, columns - 1) }));
+  return composeNodeTable(["Node", "Role", "Config", "Reboot", "Image"].slice(0, columns), rows);
 }
 
 function nodeCells(row: NodeRow): readonly string[] {
-  const { name, role = "–", config, isChanged, image } = row;
+  const { role = "–", config, isChanged, image } = row;
   const state = isChanged ? bold(config.text) : config.text;
-  return [codeSpan(name), role, `${config.icon} ${state}`, rebootCell(row), imageCell(image)];
+  return [role, `${config.icon} ${state}`, rebootCell(row), imageCell(image)];
 }
 
 const rebootCauses = { upgrade: "to upgrade", config: "after a drain", pending: "for pending changes" } as const;

@@ -15,9 +15,9 @@ import {
   type HunkLine,
   hunksOf,
 } from "../changes/group-changes.ts";
+import { isLarge, listNames, terminalNodeTable } from "../text/node-tables.ts";
 import { logText, plural, shortList } from "../text/plain-text.ts";
 import {
-  alignColumns,
   type Cell,
   type Color,
   hintLine,
@@ -48,7 +48,10 @@ import {
 /** Renders the plan for a terminal or a log, with diffs in Git's format. */
 export function renderTerminal(plan: SafePlan, options: TerminalOptions): string {
   const title = paint(`${logText(plan.cluster)}: ${summarizePlan(plan).headline}`, "bold", options);
-  const table = alignColumns(nodeRows(plan).map(nodeCells), options);
+  const table = terminalNodeTable(
+    nodeRows(plan).map((row) => ({ name: row.name, cells: nodeCells(row) })),
+    options,
+  );
   const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, options));
   const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note));
   return joinSections([
@@ -104,9 +107,8 @@ function sectionText(
   return [paint(lead, color, options), ...rest].join("\n");
 }
 
-function nodeCells({ name, role = "", config, reboot, image }: NodeRow): readonly Cell[] {
+function nodeCells({ role = "", config, reboot, image }: NodeRow): readonly Cell[] {
   return [
-    { text: logText(name) },
     { text: role },
     config,
     reboot ? { text: "drain and reboot", color: "yellow" } : { text: "" },
@@ -129,7 +131,7 @@ function problemText(node: SafeNodeDiff, options: TerminalOptions): string {
 
 function noteText({ note, nodes, locations }: SharedNote, options: TerminalOptions): string {
   const label = paint(`${note.severity}:`, severityColors[note.severity], options);
-  const who = nodes.length === 0 ? "" : `${nodes.map(logText).join(", ")}: `;
+  const who = nodes.length === 0 ? "" : `${listNames(nodes, logText)}: `;
   const text = `${label} ${who}${logLine(note.message)}${placesText(locations)}`;
   return `${wrapText(text, options.width)}${hintLine(note.hint, options)}`;
 }
@@ -164,7 +166,7 @@ function groupText(group: ChangeGroup, plan: SafePlan, options: TerminalOptions)
     documentTitle(document, options),
     ...hunkLines(document, options),
   ]);
-  return [paint(title, "bold", options), ...lines].join("\n");
+  return [paint(isLarge(group.nodes) ? wrapText(title, options.width) : title, "bold", options), ...lines].join("\n");
 }
 
 function fileText(file: SafeFileDiff, options: TerminalOptions): string {

@@ -1,8 +1,10 @@
 /** The facts about a plan that all output formats share. */
+
 import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { isRefusedByTalos } from "../../config/validation/finding.ts";
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
+import { listNames } from "../text/node-tables.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
 export interface PlanSummary {
@@ -217,10 +219,11 @@ export function nameNodes(
   plan: SafePlan,
   write: (name: SafeText) => string = (name) => name,
 ): NodeNames {
-  const others = plan.nodes.filter((node) => !nodes.includes(node.name)).map((node) => node.name);
+  const named = new Set(nodes);
+  const others = plan.nodes.filter((node) => !named.has(node.name)).map((node) => node.name);
   if (others.length === 0 && nodes.length > 1) return { short: `all ${nodes.length} nodes` };
 
-  const names = nodes.map(write).join(", ");
+  const names = listNames(nodes, write);
   if (nodes.length <= maxNames) return { short: names };
   if (others.length <= maxExceptions) {
     return { short: `${nodes.length} nodes, all but ${others.map(write).join(", ")}` };

@@ -28,6 +28,12 @@ export function bulletList(items: readonly string[]): string {
   return items.map((item) => `- ${item}`).join("\n");
 }
 
+/** Writes escaped items as a list in a collapsed section, which can continue in the next comment. */
+export function foldedList(title: string, items: readonly string[], name: string): readonly Piece[] {
+  const wrappers = [{ open: `<details><summary>${title}</summary>\n\n`, close: "\n</details>\n\n" }];
+  return items.map((item) => ({ wrappers, text: `- ${item}\n`, name }));
+}
+
 /** Puts text in a fence that the text can't close. */
 export function codeBlock(text: string, language = ""): string {
   const { open, close } = codeFence(text, language);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { throttleUpdates } from "../../../src/action/operate-phase/throttle-updates.ts";
+import { commentPacing, throttleUpdates } from "../../../src/action/operate-phase/throttle-updates.ts";
 import type { Clock } from "../../../src/operations/ports/clock.ts";
 
 /** A clock that the test advances. */
@@ -31,7 +31,7 @@ function start() {
   const written: string[] = [];
   const { clock, pass } = manualClock();
   const write = async (text: string) => void written.push(text);
-  return { written, pass, updates: throttleUpdates(write, { clock, intervalMs: 5_000, refreshMs: 30_000 }) };
+  return { written, pass, updates: throttleUpdates(write, { ...commentPacing, clock }) };
 }
 
 describe("throttleUpdates()", () => {
@@ -45,6 +45,17 @@ describe("throttleUpdates()", () => {
     expect(written).toEqual(["one"]);
     await pass(5_000);
     expect(written).toEqual(["one", "three"]);
+  });
+
+  it("stays within half of GitHub's hourly limit if the text always changes, and never stalls", async () => {
+    const { written, pass, updates } = start();
+    for (let second = 0; second < 3_600; second += 5) {
+      updates.update(() => String(second));
+      await pass(5_000);
+    }
+
+    expect(written.length).toBeLessThan(250);
+    expect(Number(written.at(-1))).toBeGreaterThanOrEqual(3_575);
   });
 
   it("refreshes the text without updates", async () => {
@@ -76,7 +87,7 @@ describe("throttleUpdates()", () => {
           resolve();
         };
       });
-    const updates = throttleUpdates(write, { clock: manualClock().clock, intervalMs: 1, refreshMs: 1 });
+    const updates = throttleUpdates(write, { clock: manualClock().clock, ...commentPacing });
     updates.update(() => "one");
     await settle();
     const ended = updates.finish("end");

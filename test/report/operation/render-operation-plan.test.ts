@@ -91,7 +91,7 @@ describe("renderOperationPlan()", () => {
   });
 
   it("splits a long plan into valid comments", () => {
-    const nodes = Array.from({ length: 900 }, (_, index) => planned(`worker-${index}`, "s".repeat(60)));
+    const nodes = Array.from({ length: 900 }, (_, index) => planned(`worker-${index}`, String(index).padEnd(60, "s")));
     const parts = renderOperationPlan(operationPlan({ nodes }), context);
     expect(parts.length).toBeGreaterThan(1);
     for (const part of parts) {

@@ -119,7 +119,15 @@ describe("terminalProgress()", () => {
     );
     const lines = terminalProgress(progress({ nodes: many }), { ...view, height: 10 });
     expect(lines.some((line) => line.includes("node-50"))).toBe(true);
-    expect(lines.at(-1)).toMatch(/… and 9\d more: 50 done, 4\d waiting/);
+    expect(lines[1]).toBe("1 running, 50 done, 49 waiting");
+  });
+
+  it("counts the nodes of a small cluster that don't fit", () => {
+    const nodes = Array.from({ length: 12 }, (_, index) =>
+      progressNode(`node-${index}`, { state: index < 6 ? "done" : "waiting" }),
+    );
+    const lines = terminalProgress(progress({ nodes }), { ...view, height: 8 });
+    expect(lines.at(-1)).toBe("  … and 8 more: 6 done, 2 waiting");
   });
 });
 
