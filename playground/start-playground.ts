@@ -29,6 +29,8 @@ export interface PlaygroundOptions
   readonly talosconfig?: (own: string) => string;
   /** How the nodes differ from the repository. Default: the example drift. */
   readonly drift?: Readonly<Record<string, Drift>>;
+  /** Changes the copy of the example before the nodes start. */
+  readonly editExample?: (root: string) => Promise<void>;
   /** Starts with empty machines in maintenance mode, for `bootstrap`. */
   readonly empty?: boolean;
   /** Environment variables for the bot and the runners. */
@@ -79,6 +81,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
   ]);
   const addresses = { gateway: akeyless.url, factory: factory.url };
   const root = await copyExample(join(project, "examples", "talos-v1.11"), join(folder, "repository"), addresses);
+  await options.editExample?.(root);
   const { simulated: cluster } = await startExampleCluster({ root, secrets, drift, speed, empty, signal });
   const maintenanceAddresses = `    maintenanceAddresses: ${JSON.stringify(cluster.maintenanceAddresses)}\n`;
   await appendFile(join(root, ".github", "talos-chatops.yaml"), maintenanceAddresses);

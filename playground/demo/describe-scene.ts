@@ -8,6 +8,7 @@ import type { PageCheck, PageComment, PageModel, PageNode, PageRun, PageStep } f
 import { accidents, badFlag } from "./accidents.ts";
 import type { Scene } from "./scene.ts";
 import { suggestNext } from "./suggest-next.ts";
+import { workers } from "./workers.ts";
 
 export function describeScene(scene: Scene, labels: readonly string[]): PageModel {
   const { cluster, isEmpty, issue, jobs, people, repository, server } = scene;
@@ -92,6 +93,7 @@ function describeNode(machine: Machine, steps: readonly PageStep[]): PageNode {
   return {
     name,
     role: role === "controlplane" ? "control plane" : role,
+    zone: workers.find((worker) => worker.name === name)?.zone,
     version: booted.version,
     steps,
     state: describeState(machine),

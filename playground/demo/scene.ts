@@ -5,6 +5,7 @@ import type { Jobs } from "./watch-jobs.ts";
 export interface Scene extends Playground {
   readonly isEmpty: boolean;
   readonly hasBadFlag: boolean;
+  readonly hasWorkers: boolean;
   readonly accident: Accident | undefined;
   /** The node that runs an older version. */
   readonly node: SimulatedNode;

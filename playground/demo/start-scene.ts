@@ -10,6 +10,7 @@ import { type Playground, type PlaygroundOptions, startPlayground } from "../sta
 import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
 import type { Accident, Scene } from "./scene.ts";
 import { watchJobs } from "./watch-jobs.ts";
+import { addWorkers, workerDrift } from "./workers.ts";
 
 export type SceneOptions = Pick<PlaygroundOptions, "bundles" | "speed">;
 
@@ -28,17 +29,20 @@ const addBadFlag = {
   edit: (template: string) => template.replace(/^( +)enable-aggregator-routing:.*$/m, '$&\n$1no-such-flag: "true"'),
 };
 
-/** @param scenario `plan`, `empty`, or the name of an accident */
+/** @param scenario `plan`, `empty`, `workers`, or the name of an accident */
 export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
   const accident = new Map(Object.entries(accidents)).get(scenario);
   const isEmpty = scenario === "empty";
   const hasBadFlag = scenario === badFlag.name;
+  const hasWorkers = scenario === "workers";
+  const drift = hasWorkers ? workerDrift : exampleDrift;
   const jobs = watchJobs();
   const { signal } = new AbortController();
   const playground = await startPlayground({
     ...options,
     empty: isEmpty,
-    drift: isEmpty || hasBadFlag ? {} : exampleDrift,
+    drift: isEmpty || hasBadFlag ? {} : drift,
+    editExample: hasWorkers ? addWorkers : undefined,
     change: hasBadFlag ? addBadFlag : undefined,
     settings: (text) =>
       `${hasBadFlag ? withShortTimeouts(text, ["rebootTimeout"]) : text}    onMerge: sync\n${accident ? accidentSettings : ""}`,
@@ -47,7 +51,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     signal,
   });
   const scene: Scene = {
-    ...{ ...playground, isEmpty, hasBadFlag, accident, jobs },
+    ...{ ...playground, isEmpty, hasBadFlag, hasWorkers, accident, jobs },
     node: playground.cluster.node("talos-m02"),
     shortenTimeouts: (...names) => setTimeouts(playground, names),
     merge: (person) => merge(playground, person),

@@ -28,6 +28,7 @@ export function suggestNext(scene: Scene): Suggestion {
   }
   if (scene.isEmpty) return suggestBootstrap(scene);
   if (scene.hasBadFlag) return suggestBadFlag(scene);
+  if (scene.hasWorkers && !scene.issue.pull?.merge) return suggestWorkers(scene);
   if (!accident || !story || isUpgraded(scene)) return suggestChange(scene);
   const hasHappened = runs.some(({ reviews }) => reviews.some(({ state }) => state === "approved"));
   return { ...story, ...(hasHappened ? { button: accident.repairLabel, act: () => accident.repair(scene) } : upgrade) };
@@ -43,6 +44,18 @@ function suggestBootstrap({ jobs }: Scene): Suggestion {
     text: "One command installs Talos, starts etcd and deploys the first apps.",
     button: "Bootstrap the cluster",
     act: () => "/talos bootstrap --confirm main",
+  };
+}
+
+function suggestWorkers({ cluster }: Scene): Suggestion {
+  if (cluster.nodes.every(({ machine }) => machine.version === "v1.11.5")) {
+    return { title: "All workers are upgraded", text: "Merge to apply the config change in batches too." };
+  }
+  return {
+    title: "Workers in three zones",
+    text: "They are one version behind. A canary goes first, then the batches grow. Only one zone is disrupted at a time.",
+    button: "Upgrade the workers",
+    act: () => "/talos upgrade all",
   };
 }
 

@@ -12,7 +12,7 @@ export interface Jobs {
   kill(): void;
 }
 
-const stepLine = /^(talos-m\d+): (?!done|failed)([a-z-]+)(?: (done|failed)[^:]*)?(?:: (.*))?$/;
+const stepLine = /^(talos-[mw]\d+): (?!done|failed)([a-z-]+)(?: (done|failed)[^:]*)?(?:: (.*))?$/;
 const stageLine = /^([a-z]+): (?:(done|failed) after .*|(nothing to do).*|(.*))$/;
 
 export function watchJobs(): Jobs {

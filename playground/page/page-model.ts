@@ -87,6 +87,7 @@ export interface PageJob {
 export interface PageNode {
   readonly name: string;
   readonly role: string;
+  readonly zone?: string;
   readonly version: string;
   readonly state: string;
   readonly isCordoned: boolean;
