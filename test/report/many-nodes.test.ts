@@ -13,7 +13,7 @@ import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { commentLimits, isCutOff, packPieces } from "../../src/report/text/pack-pieces.ts";
 import { observedCluster, silent } from "../support/observed-cluster.ts";
-import { changedNode, plan, unchangedNode } from "../support/plans.ts";
+import { changedNode, plan, unchangedNode, unreachableNode } from "../support/plans.ts";
 import { expectGolden } from "./expect-golden.ts";
 import {
   begun,
@@ -119,6 +119,24 @@ describe("100 nodes", () => {
   test("a diff groups equal nodes", () => {
     expectGolden("many-diff.md", renderComment(diffOf(names), context).join("\n"));
     expectGolden("many-diff.txt", renderTerminal(diffOf(names), terminal));
+  });
+
+  test("a diff folds most problems if no node answers, and loses none", () => {
+    const nodes = names.map((name) => unreachableNode(name, { kind: "timeout", message: `${name} is silent` }));
+    const text = renderComment(createRedactor().plan(plan(nodes)), context).join("");
+
+    expect(text.match(/\[!WARNING]/g)).toHaveLength(3);
+    expect(text.match(/is silent/g)).toHaveLength(100);
+  });
+
+  test("the time left doesn't count nodes that have nothing to do", () => {
+    const nodes = rollout(names, 10, 6 * nodeSeconds + 1).map((node, index) => ({
+      ...node,
+      expectsNoWork: index >= 55,
+    }));
+    const now = begun + (6 * nodeSeconds + 1) * 1000;
+
+    expect(renderProgress(progress({ nodes }), { ...context, now })).toContain("about 8 min left");
   });
 
   test("the status starts with the node that is down", () => {

@@ -65,7 +65,13 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
     state: "running",
     stages: stages?.map(({ name }) => name),
     steps: [],
-    nodes: nodes.map(({ node: { name, role } }) => ({ name, role, state: "waiting", steps: [] })),
+    nodes: nodes.map(({ node: { name, role }, unchanged }) => ({
+      name,
+      role,
+      state: "waiting",
+      expectsNoWork: unchanged || undefined,
+      steps: [],
+    })),
     findings: findings.filter((finding) => !isLeftToOutcome(finding, plan.prepared)),
   };
   const redact = createProgressRedactor(plan.prepared);

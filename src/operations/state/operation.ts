@@ -56,6 +56,8 @@ export interface NodeProgress {
   readonly name: string;
   readonly role: Role;
   readonly state: NodeState;
+  /** The plan expects nothing to do. The node still waits for its turn, when that is checked again. */
+  readonly expectsNoWork?: boolean;
   readonly steps: readonly StepProgress[];
   readonly reason?: Reason;
 }

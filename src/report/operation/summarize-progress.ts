@@ -54,7 +54,7 @@ export function timeLeftText({ state, nodes }: Safe<OperationProgress>, now: num
   if (measured.length < 2 * width) return undefined;
 
   const nodeMs = measured.reduce((sum, { steps }) => sum + totalMs(steps), 0) / measured.length;
-  const waiting = nodes.filter((node) => node.state === "waiting");
+  const waiting = nodes.filter((node) => node.state === "waiting" && !node.expectsNoWork);
   const waitingWorkers = waiting.filter(({ role }) => role === "worker").length;
   const batches = Math.ceil(waitingWorkers / width) + waiting.length - waitingWorkers;
 

@@ -2,8 +2,8 @@
 
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { alertBlock, link, paragraph, type ReportContext } from "../text/markdown.ts";
-import { composeNodeTable } from "../text/node-tables.ts";
+import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../text/markdown.ts";
+import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
@@ -92,14 +92,23 @@ export function composeRemarks(plan: SafePlan, context: ReportContext): readonly
   return [...composeWarnings(plan, collectNotes(plan), context), ...listSection("Upgrades", upgrades)];
 }
 
+/** Of many problems. The table has the state of every node. */
+const maxOpenProblems = 3;
+
 function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context: ReportContext): readonly Piece[] {
-  const problems = groupNodes(plan.nodes, (node) => problemText(node, plan, context)).map(({ kind, names, text }) =>
-    alertBlock(kind === "invalid" ? "CAUTION" : "WARNING", boldNodes(names, plan) + text),
-  );
+  const problems = groupNodes(plan.nodes, (node) => problemText(node, plan, context)).map(({ kind, names, text }) => ({
+    kind,
+    text: boldNodes(names, plan) + text,
+  }));
+  const folded = isLarge(problems) ? problems.splice(maxOpenProblems).map(({ text }) => text) : [];
+
   const notes = shared.map((note) => noteText(note, plan, context));
   const reboots = groupNodes(plan.nodes.filter(needsReboot), rebootText).map((group) => groupText(group, plan));
   return [
-    ...problems.map((text) => paragraph(text, "a problem")),
+    ...problems.map(({ kind, text }) =>
+      paragraph(alertBlock(kind === "invalid" ? "CAUTION" : "WARNING", text), "a problem"),
+    ),
+    ...foldedList(plural(folded.length, "more problem"), folded, "a problem"),
     ...listSection("Notes", notes),
     ...listSection("Reboots", reboots),
   ];

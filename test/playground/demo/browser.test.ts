@@ -96,10 +96,27 @@ describe("the demo page", () => {
     await page.getByText("The cluster is built").waitFor();
     expect(await stages.getByRole("listitem").allInnerTexts()).toEqual(stageNames.map((name) => `✓ ${name}`));
   });
+
+  it("upgrades the workers in batches, one zone at a time, on a phone", async () => {
+    const { page, button, scene } = await open({ viewport: { width: 375, height: 667 } }, "workers");
+    const zone = (name: string) => page.getByRole("group", { name: `Zone ${name}` });
+    await button("Upgrade the workers").click();
+    await expectInView(button("Approve as bob"));
+    expect(await page.getByRole("article").last().innerText()).toContain("Zone a: 1, 2, 3. Zone b: 6. Zone c: 6.");
+
+    const held = ["talos-w02", "talos-w03"].map((name) => scene().cluster.node(name));
+    for (const { machine } of held) machine.faults.set({ kind: "never-returns" });
+    await button("Approve as bob").click();
+    await expect.poll(() => zone("a").textContent()).toMatch(/w01 v1\.11\.5.*w02 wait.*w03 wait/s);
+    expect((await zone("b").textContent())?.match(/v1\.11\.4/g)).toHaveLength(6);
+    await expectInView(zone("c"));
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(375);
+    expect(await findViolations(page)).toEqual([]);
+  });
 });
 
-async function open(options: BrowserContextOptions) {
-  const demo = await startDemo({ bundles, speed: takesPictures ? 3 : 100, scenario: "plan", port: 0 });
+async function open(options: BrowserContextOptions, scenario = "plan") {
+  const demo = await startDemo({ bundles, speed: takesPictures ? 3 : 100, scenario, port: 0 });
   atEnd(demo.close);
   const args = ["--disable-gpu", "--disable-lcd-text", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
   browser ??= await chromium.launch({ executablePath, args });
