@@ -72,7 +72,6 @@ describe("operate() upgrade", () => {
   });
 
   it.each([
-    { fault: "pull-fails", code: "node_failed", cordon: "uncordoned", phase: "running" },
     { fault: "install-fails", code: "node_failed", cordon: "uncordoned", phase: "running" },
     { fault: "drain-stuck", code: "node_timeout", cordon: "uncordoned", phase: "running" },
     { fault: "reboot-refused", code: "node_busy", cordon: "uncordoned", phase: "running" },

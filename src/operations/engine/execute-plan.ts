@@ -167,6 +167,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
     batch: new Batch(),
     lateReverts: new Map(),
+    pulled: new Set(),
     clock,
     runnerNode: plan.runnerNode,
     runnerPod: runner.pod,

@@ -11,8 +11,10 @@ import type { NodeIntent } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { factsIn, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import { findDamaged } from "../../health/repair.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeTask } from "../execution/node-task.ts";
+import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import type { TalosLimits } from "./gates/gate-plan.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "./gates/gate-plan.ts";
 import { needsSnapshot } from "./gates/gate-snapshots.ts";
@@ -83,16 +85,28 @@ export async function planNodes(
     ...imageParts(changing, bound),
     ...batchParts(cluster.operations),
   ];
+  const pulls = listPulls(tasks, inputs);
   return {
-    prepared: toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
+    prepared: {
+      ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
+      pullsFirst: pulls.length > 0,
+    },
     intent,
     nodes: inputs.nodes,
     runnerNode: place.name,
     passes: [{ tasks }],
     takesSnapshot: needsSnapshot(cluster, changing),
     needsChecks: intent.nodes.some(({ disrupts }) => disrupts),
-    changeNodes: (execution) => rollNodes(tasks, execution),
+    changeNodes: async (execution) => (await pullFirst(pulls, execution)) ?? rollNodes(tasks, execution),
   };
+}
+
+/** Lists the installer images to pull ahead. A damaged node may be unable to, and must not hold up its own upgrade. */
+function listPulls(tasks: readonly NodeTask[], { observation }: PlanInputs): readonly ImagePull[] {
+  const damaged = findDamaged(observation);
+  return tasks.flatMap(({ intent: { node }, pulls: image }) =>
+    image === undefined || damaged.includes(node.name) ? [] : [{ node, image }],
+  );
 }
 
 function planOrBlock(

@@ -32,6 +32,8 @@ export interface Execution extends Timing {
   batch: Batch;
   /** By node: undoes the last change that this process has verified there. Returns the error to report. */
   readonly lateReverts: Map<string, (failure: UnhealthyNodeError) => Promise<UserError>>;
+  /** The images that this process has pulled ahead, each with its node. */
+  readonly pulled: Set<string>;
   /** The runner's node. */
   readonly runnerNode: string | undefined;
   readonly runnerPod: PodName | undefined;

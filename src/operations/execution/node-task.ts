@@ -46,6 +46,8 @@ export interface PlannedTask {
 export interface NodeTask extends PlannedTask {
   /** The target image, for the journal. */
   readonly image?: string;
+  /** The installer image, if the node has yet to download it. */
+  readonly pulls?: string;
   /** For the reboot of a revert. */
   readonly rebootMode?: RebootMode;
   status(view: NodeView, ports: ExecutionPorts, abortable: Abortable): Promise<TaskStatus>;

@@ -91,6 +91,7 @@ export async function prepareSync(
       ...toPrepared(command, bindParts(bound, parts), { observation, tasks, findings }),
       taskKinds: forecasts.flatMap(kindOf),
       objects: listed.objects,
+      pullsFirst: upgradesKubernetes || forecasts.some(({ gap, task }) => task?.pulls && !gap.isDamaged),
     },
     intent,
     nodes,
@@ -183,10 +184,15 @@ function warnOfClosedWindow(work: SyncWork, { command, cluster }: SyncSpec, { cl
 }
 
 /** Collects what `runRounds` needs to plan each round again, just before it starts. */
-function toSyncPlan({ goals, intent, stayUp }: SyncWork, { place }: PlanInputs, { access }: PreparePorts): SyncPlan {
+function toSyncPlan(
+  { goals, forecasts, intent, stayUp }: SyncWork,
+  { place }: PlanInputs,
+  { access }: PreparePorts,
+): SyncPlan {
   return {
     traits: intent.traits,
     goals,
+    forecasts,
     repairs: intent.repairs,
     order: (roundNodes, observed) => orderNodes(roundNodes, observed, place, intent.repairs),
     stayUp,

@@ -9,17 +9,21 @@ import { type NodeTask, unplanned } from "../execution/node-task.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
 import type { NodeState } from "../state/operation.ts";
 import type { Round } from "../state/operation-record.ts";
+import { pullFirst } from "../steps/pull-first.ts";
 import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { compareAgain } from "./compare-again.ts";
 import type { NodeGoal } from "./node-goal.ts";
+import { planPulls } from "./plan-pulls.ts";
+import type { Forecast } from "./plan-rounds.ts";
 import { readGaps, recordConfigs, requireKnownConfig } from "./read-gaps.ts";
 
 export interface SyncPlan {
   /** For the rounds of nodes. A Kubernetes round has its own. */
   readonly traits: OperationTraits;
   readonly goals: readonly NodeGoal[];
+  readonly forecasts: readonly Forecast[];
   /** The damaged nodes that it changes first. */
   readonly repairs: OperationIntent["repairs"];
   order(nodes: readonly Node[], observation: ClusterObservation): readonly Node[];
@@ -57,10 +61,20 @@ async function runAll(plan: SyncPlan, execution: Execution): Promise<ExecutionRe
     const [round, ...later] = rounds;
     if (round === undefined) return compareAgain(plan.goals, execution);
 
+    const failed = isRepairRound(round, plan)
+      ? undefined
+      : await pullFirst(planPulls(rounds, plan.forecasts), execution);
+    if (failed !== undefined) return failed;
+
     const result = await runRound(round, plan, execution).catch((error: unknown) => fail(error, execution));
     if (result.state !== "succeeded") return result;
     journal.startRound(later);
   }
+}
+
+/** Checks for a round of damaged nodes. It waits for no download on the others. */
+function isRepairRound({ nodes }: Round, { repairs = [] }: SyncPlan): boolean {
+  return nodes.every((name) => repairs.includes(name));
 }
 
 async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {

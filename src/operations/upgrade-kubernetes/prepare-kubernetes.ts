@@ -81,7 +81,11 @@ export async function prepareKubernetes(
   const changesImages = tasks.some(({ targets }) => targets.some(({ current, image }) => current !== image));
 
   return {
-    prepared: { ...toPrepared(command, bound, { observation, tasks, findings }), objects: listed.objects },
+    prepared: {
+      ...toPrepared(command, bound, { observation, tasks, findings }),
+      objects: listed.objects,
+      pullsFirst: changesImages,
+    },
     intent,
     nodes,
     runnerNode: place.name,

@@ -13,7 +13,7 @@ import { awaitNodeGates } from "../engine/rollout/look-again.ts";
 import type { Execution } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
 import { type NodeContext, type NodeTask, viewOf } from "../execution/node-task.ts";
-import { waitWhile, withTimeout } from "../execution/poll.ts";
+import { waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import type { StepName } from "../state/operation.ts";
@@ -138,9 +138,10 @@ async function configuredImage(node: Node, component: Component, config: Uint8Ar
   return imagePlace(parseMachineConfig(Buffer.from(config).toString(), { file }), component).node?.text;
 }
 
-/** Runs the node's gates. After the first change, the gates wait for transient errors to clear. */
+/** Runs the node's gates. After the pulls or the first change, the gates wait for transient errors to clear. */
 function checkGates({ intent }: KubernetesNodePlan, { execution, started }: ComponentUpdate) {
-  const waitSeconds = started.size > 0 ? execution.cluster.operations.rebootSeconds : 0;
+  const hasBegun = started.size > 0 || execution.pulled.size > 0;
+  const waitSeconds = hasBegun ? execution.cluster.operations.rebootSeconds : 0;
   return execution.progress.step(intent.node.name, "check", (detail) =>
     awaitNodeGates(intent, execution, { waitSeconds, detail }),
   );
@@ -204,37 +205,4 @@ async function whyKubeletNotRunning(node: Node, image: string, { ports, signal }
   const found = findKubernetesNode({ node, reading }, kubernetes);
   if (found?.kubeletVersion !== versionOf(image)) return `its node reports ${found?.kubeletVersion ?? "no version"}`;
   return found?.ready ? undefined : "its node is not Ready";
-}
-
-/**
- * Pulls a node's new images before anything changes.
- *
- * The kubelet is a Talos service, so it uses another image store than pods.
- */
-export async function pullImages(plan: KubernetesNodePlan, update: ComponentUpdate): Promise<void> {
-  const { node } = plan.intent;
-  const desired = plan.targets.filter(
-    ({ component, current, image }) => component !== "kube-proxy" && current !== image,
-  );
-  if (desired.length === 0) return;
-
-  const { ports, cluster } = update.execution;
-  const seconds = cluster.operations.installSeconds;
-  await writeStep(node, "pull", update, async (detail) => {
-    for (const { component, image } of desired) {
-      detail(component);
-      const store = component === "kubelet" ? "system" : "cri";
-      const onProgress = (percent: number) => detail(`${component} ${Math.floor(percent)} %`);
-      await withTimeout(`Pulling ${component} on ${node.name}`, update.execution, seconds, (limited) =>
-        ports.nodeControl.pullImage(node, image, { signal: limited, store, onProgress }).catch(skipUnsupported),
-      );
-    }
-    detail(desired.map(({ component }) => component).join(", "));
-  });
-}
-
-/** Ignores that a node doesn't support the pull. It then pulls the image on demand. */
-function skipUnsupported(error: unknown): undefined {
-  if (error instanceof UserError && error.code === "operation_unsupported") return undefined;
-  throw error;
 }

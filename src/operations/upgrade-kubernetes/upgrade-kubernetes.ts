@@ -12,11 +12,12 @@ import { type Candidate, toCandidate } from "../engine/rollout/choose-batch.ts";
 import { type NextBatch, rollBatches, runBatch } from "../engine/rollout/run-batch.ts";
 import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
+import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { manifestSource } from "./forecast-manifests.ts";
 import { usesInventory } from "./inventory.ts";
 import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
 import { syncManifests } from "./sync-manifests.ts";
-import { type ComponentUpdate, pullImages, resumeUpdate, updateComponent } from "./update-component.ts";
+import { type ComponentUpdate, resumeUpdate, updateComponent } from "./update-component.ts";
 
 /** Time for the last old pod to terminate. */
 const settleSeconds = 120;
@@ -57,10 +58,10 @@ export async function upgradeKubernetes(
 
 async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<ExecutionResult> {
   const { plan, execution } = upgrade;
-  const failed = await resumeInterrupted(upgrade);
+  const failed = (await resumeInterrupted(upgrade)) ?? (await pullImages(upgrade));
   if (failed !== undefined) return failed;
 
-  for (const step of ["pull", ...components] as const) {
+  for (const step of components) {
     // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
     execution.lateReverts.clear();
     const interrupted = await runOnEachNode(step, upgrade);
@@ -95,18 +96,30 @@ async function resumeInterrupted(upgrade: Upgrade): Promise<ExecutionResult | un
   });
 }
 
+/** Pulls the new images. The kubelet is a Talos service, so it uses another image store than pods. */
+async function pullImages({ plan, execution, finished }: Upgrade): Promise<ExecutionResult | undefined> {
+  const pulls = plan.nodes.flatMap(({ intent: { node }, targets }) =>
+    targets
+      .filter(({ component, current, image }) => component !== "kube-proxy" && current !== image)
+      .map(({ component, image }): ImagePull => ({ node, image, store: component === "kubelet" ? "system" : "cri" })),
+  );
+
+  const failed = await pullFirst(pulls, execution);
+  if (failed) for (const { intent } of plan.nodes) finished.add(intent.node);
+  return failed;
+}
+
 /** Runs a step on each node. Only kubelets go in batches. Returns a result only if the upgrade ends early. */
-async function runOnEachNode(step: Component | "pull", upgrade: Upgrade): Promise<ExecutionResult | undefined> {
+async function runOnEachNode(step: Component, upgrade: Upgrade): Promise<ExecutionResult | undefined> {
   const { execution } = upgrade;
   const changes = ({ targets }: KubernetesNodePlan) =>
-    targets.some((target) => target.current !== target.image && (step === "pull" || step === target.component));
+    targets.some((target) => target.current !== target.image && step === target.component);
   const candidates = candidatesOf(upgrade).map((candidate) => ({
     ...candidate,
     goesAlone: candidate.goesAlone || step !== "kubelet" || !changes(candidate.task),
   }));
   const work = async (node: KubernetesNodePlan) => {
-    if (step === "pull") await pullImages(node, upgrade);
-    else await updateOn(node, step, upgrade);
+    await updateOn(node, step, upgrade);
     return step === "kubelet" && changes(node);
   };
 

@@ -49,11 +49,13 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
   };
   const unchanged = facts !== undefined && isDone(facts);
   const disrupts = !staysUp && !unchanged;
+  const hasImage = facts !== undefined && (runsTarget(facts, target) || isStaged(facts, target));
 
   return {
     intent: { node, disrupts, drains: disrupts, leavesEtcd: false, target },
     unchanged,
     image: target.image,
+    pulls: hasImage ? undefined : target.image,
     revertible: !staysUp,
     rebootMode: mode,
     summary: summarize(facts, target, { staysUp, mode }),

@@ -78,6 +78,7 @@ interface UnredactedPlan {
   readonly batches?: PlannedBatches;
   readonly jobs?: number;
   readonly canaries?: readonly Node[];
+  readonly pullsFirst?: boolean;
   readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
   readonly consequences?: readonly string[];
   readonly findings: readonly GateFinding[];
@@ -129,7 +130,12 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
   return [`This resumes operation ${id}, which ${requester} requested.`, ...stops].join(" ");
 }
 
-function describeSafeguard({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
+function describeSafeguard(plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "verification">) {
+  const pulls = plan.pullsFirst ? "Images are pulled on all nodes first." : undefined;
+  return [pulls, describeCanaries(plan)].filter(Boolean).join(" ") || undefined;
+}
+
+function describeCanaries({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
   if (canaries.length === 0 || verification === undefined) return undefined;
 
   const names = [...Map.groupBy(canaries, ({ role }) => role)].map(

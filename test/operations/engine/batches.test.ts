@@ -340,7 +340,12 @@ describe("after a kill in a batch", () => {
 
   it.each(kills)("at %s, `continue` finishes that batch first, and repeats nothing", async (write) => {
     const scene = await fleet("----", "maxUnavailable: 3", upgrade);
-    await scene.operate("sync workers", killedAfter(scene, write));
+    const process = scene.world.process("killed");
+    // The images are pulled ahead too, before the canary.
+    process.afterWrite = (what) => {
+      process.dead = what === write && scene.world.log.includes("uncordon w1");
+    };
+    await scene.operate("sync workers", { process });
     const result = await run(scene, "continue");
 
     expect(result).toMatchObject({ state: "succeeded", batches: ["w2 w3", "w4"] });

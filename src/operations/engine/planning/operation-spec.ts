@@ -115,6 +115,8 @@ export interface OperationPlan {
   readonly objects?: readonly ObjectChange[];
   /** The first node of each role that gets a change that can be reverted. */
   readonly canaries?: readonly Node[];
+  /** It pulls images on its nodes before it changes one. */
+  readonly pullsFirst?: boolean;
   /** The settings that decide how a node is verified and reverted. */
   readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
   /** What is lost, if the command and the observation don't show it. */

@@ -1,0 +1,86 @@
+/** Pulls the images of an operation ahead, so that a missing one fails before any node is drained or changed. */
+
+import pMap from "p-map";
+import type { Node } from "../../cluster/cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import { checkStop, type Execution, type ExecutionResult, fail, setState } from "../execution/execution.ts";
+import { withTimeout } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+import type { PullOptions } from "../ports/node-control.ts";
+
+export interface ImagePull {
+  readonly node: Node;
+  readonly image: string;
+  /** Default: the store of Talos' own services. */
+  readonly store?: PullOptions["store"];
+}
+
+/** Few enough for a registry's rate limit, and for the uplink that the nodes share. */
+const concurrency = 8;
+
+/**
+ * Pulls the images side by side. A pull changes nothing that runs, so the journal doesn't record it.
+ *
+ * It pulls nothing if the operation is about to pause, or resumes work that began after the pulls.
+ * @returns the result if a pull has failed. Never rejects.
+ */
+export async function pullFirst(wanted: readonly ImagePull[], execution: Execution) {
+  const { journal, progress, pulled } = execution;
+  const pulls = wanted.filter((pull) => !pulled.has(keyOf(pull)));
+  if (pulls.length === 0 || journal.nodes().some(({ name }) => journal.previous(name)?.step)) return undefined;
+
+  const failures: Failure[] = [];
+  try {
+    if (checkStop(execution) ?? (await execution.reasonToPause?.({ disrupts: true }))) return undefined;
+    await progress.step(undefined, "pull", (detail) => pullAll(pulls, execution, failures, detail));
+    return undefined;
+  } catch (error) {
+    return endWith(error, failures[0]?.node, execution);
+  }
+}
+
+const keyOf = ({ node, image }: ImagePull) => `${node.name} ${image}`;
+
+interface Failure {
+  readonly node: Node;
+  readonly error: unknown;
+}
+
+/** After a failure or a stop, it starts no further pull, and waits for those under way. */
+async function pullAll(pulls: readonly ImagePull[], execution: Execution, failures: Failure[], detail: Detail) {
+  let count = 0;
+  const attempt = async (pull: ImagePull) => {
+    if (failures.length > 0 || checkStop(execution)) return;
+    try {
+      await pullOne(pull, execution);
+      detail(`${++count} of ${pulls.length} done`);
+    } catch (error) {
+      failures.push({ node: pull.node, error });
+    }
+  };
+
+  await pMap(pulls, attempt, { concurrency });
+  if (failures[0]) throw failures[0].error;
+}
+
+async function pullOne(pull: ImagePull, execution: Execution): Promise<void> {
+  const { node, image, store } = pull;
+  const { cluster, journal, ports, pulled } = execution;
+
+  await journal.hold(execution);
+  await withTimeout(`Pulling ${image} on ${node.name}`, execution, cluster.operations.installSeconds, (signal) =>
+    ports.nodeControl.pullImage(node, image, { signal, store }).catch(skipUnsupported),
+  );
+  pulled.add(keyOf(pull));
+}
+
+/** Ignores that a node doesn't support the pull. It then pulls the image on demand. */
+function skipUnsupported(error: unknown): undefined {
+  if (error instanceof UserError && error.code === "operation_unsupported") return undefined;
+  throw error;
+}
+
+function endWith(error: unknown, node: Node | undefined, execution: Execution): ExecutionResult {
+  for (const entry of execution.journal.nodes()) setState(entry, "not-started", execution);
+  return fail(error, execution, node);
+}
