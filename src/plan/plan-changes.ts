@@ -6,6 +6,7 @@ import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
+import { UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
 import { compareByFile } from "./offline/compare-by-file.ts";
@@ -69,11 +70,23 @@ interface Comparison extends Pick<Plan, "files" | "notes"> {
 }
 
 async function compareLive({ request, head, ports, redactor, reads }: Planning): Promise<Comparison> {
-  const optional = findOptionalWorkers(request.cluster, head.nodes);
+  const { optional, notes } = readOptionalWorkers(request, head);
   const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor, optional);
 
   const coverage = { nodes: compared.map(({ diff }) => diff), read: new Set(reads.keys()) };
-  return { compared, notes: await noteUnusedFiles(request, coverage, head.context) };
+  return { compared, notes: [...notes, ...(await noteUnusedFiles(request, coverage, head.context))] };
+}
+
+/** A pull request can remove a worker that the default branch's settings still name. Its diff only warns of that. */
+function readOptionalWorkers({ cluster }: PlanRequest, { nodes }: Revision) {
+  try {
+    return { optional: findOptionalWorkers(cluster, nodes), notes: [] };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+
+    const { code, message, hint } = error;
+    return { optional: { excluded: [], mayBeOff: [] }, notes: [{ code, severity: "warning", message, hint } as const] };
+  }
 }
 
 async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {

@@ -1,6 +1,10 @@
 import { describe, expect, it } from "vitest";
+import { planChanges } from "../../src/plan/plan-changes.ts";
+import { memoryFiles } from "../support/memory-files.ts";
 import { fleetScene } from "../support/world/fleet-scene.ts";
 import { type MergeScene, mergeScene } from "../support/world/merge-scene.ts";
+import { portsOf } from "../support/world/operate-scene.ts";
+import { versionedConfig } from "../support/world/sync-configs.ts";
 
 const countOn = ({ world }: MergeScene, name: string) =>
   /count: "(\d+)"/.exec(Buffer.from(world.at(name).config).toString())?.[1];
@@ -71,6 +75,17 @@ describe("a merge while a worker is off", () => {
     await scene.run();
 
     expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("The plan was incomplete") });
+  });
+
+  it("gets a diff even if the settings name a worker that is gone", async () => {
+    const { cluster, world } = await mergeScene({ settings: "    operations: { mayBeOff: [w9] }\n" });
+    const { access } = portsOf(world, world.process("plan"), {});
+    const files = memoryFiles({ "talos/base.yaml": versionedConfig() });
+
+    const request = { cluster, files, selectors: ["all"], command: "diff all" };
+    const { plan } = await planChanges(request, { openAccess: async () => access }, new AbortController());
+
+    expect(plan.notes).toContainEqual(expect.objectContaining({ code: "node_unknown", severity: "warning" }));
   });
 
   it("doesn't wait for a worker that is excluded, and doesn't claim that all nodes match", async () => {

@@ -27,7 +27,11 @@ describe("continueOperation() after an interruption", () => {
   it("reports a rollback that happened during the interruption", async () => {
     const scene = await operateScene({ faults: { w1: "rolls-back" } });
     const signal = new AbortController();
-    await scene.operate(upgrade, { process: scene.world.process("first", { at: 14, after: true }) });
+    const process = scene.world.process("first");
+    process.afterWrite = (what) => {
+      process.dead = what === "reboot w1";
+    };
+    await scene.operate(upgrade, { process });
     const result = await scene.continue({ signal: signal.signal });
     expect(result?.progress).toMatchObject({ state: "failed", reason: { code: "node_rolled_back" } });
     expect(scene.world.at("w1").cordon).toBeUndefined();

@@ -50,14 +50,14 @@ describe("a sync that has to pause", () => {
     world.resources = () => [{ status: { ok: world.time.now() >= healsAt } }];
     const reasonToPause = async () => {
       if (healsAt > 0) return superseded;
-      healsAt = world.time.now() + 30_000;
+      if (world.log.includes("pull w1")) healsAt = world.time.now() + 30_000;
       return undefined;
     };
 
     const result = await scene.operate("sync w1", { reasonToPause });
 
     expect(result?.progress).toMatchObject({ state: "paused", reason: superseded });
-    expect(writesOf(scene, / w1$/)).toEqual([]);
+    expect(writesOf(scene, / w1$/)).toEqual(["pull w1"]);
   });
 
   it("succeeds if the nodes that are left need no change", async () => {
