@@ -50,7 +50,7 @@ describe("continueOperation()", () => {
 
   it("doesn't resume a running operation", async () => {
     const scene = await operateScene();
-    await scene.operate(upgrade, { process: scene.world.process("first", { at: 6 }) });
+    await scene.operate(upgrade, { process: scene.world.process("first", { at: 10 }) });
     const { lease } = scene.world;
     if (lease !== undefined) lease.process.dead = false;
     await expect(scene.continue().catch(code)).resolves.toBe("lock_held");
@@ -58,7 +58,7 @@ describe("continueOperation()", () => {
 
   it("refuses if the repository has changed", async () => {
     const scene = await operateScene();
-    await scene.operate(upgrade, { process: scene.world.process("first", { at: 6 }) });
+    await scene.operate(upgrade, { process: scene.world.process("first", { at: 10 }) });
     const before = scene.world.record;
     const result = await scene.continue({ revision: "1".repeat(40) });
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "plan_changed" } });

@@ -44,22 +44,25 @@ const keyOf = ({ node, image }: ImagePull) => `${node.name} ${image}`;
 interface Failure {
   readonly node: Node;
   readonly error: unknown;
+  /** In the plan. The earliest failure there is reported, whichever came first. */
+  readonly position: number;
 }
 
 /** After a failure or a stop, it starts no further pull, and waits for those under way. */
 async function pullAll(pulls: readonly ImagePull[], execution: Execution, failures: Failure[], detail: Detail) {
   let count = 0;
-  const attempt = async (pull: ImagePull) => {
+  const attempt = async (pull: ImagePull, position: number) => {
     if (failures.length > 0 || checkStop(execution)) return;
     try {
       await pullOne(pull, execution);
       detail(`${++count} of ${pulls.length} done`);
     } catch (error) {
-      failures.push({ node: pull.node, error });
+      failures.push({ node: pull.node, error, position });
     }
   };
 
   await pMap(pulls, attempt, { concurrency });
+  failures.sort((a, b) => a.position - b.position);
   if (failures[0]) throw failures[0].error;
 }
 

@@ -1,0 +1,39 @@
+/** A merge while a worker is off, through the example workflows and the built bundles. */
+import { expect, it } from "vitest";
+import { parseDocument } from "yaml";
+import { bundles } from "../support/bundles.ts";
+import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { startWhole } from "../support/whole-scene.ts";
+
+function withDesktop(settings: string): string {
+  const document = parseDocument(settings);
+  document.setIn(["clusters", "main", "nodes", "desktop"], { address: "192.168.5.210", role: "worker" });
+  document.setIn(["clusters", "main", "operations", "mayBeOff"], ["desktop"]);
+  document.setIn(["clusters", "main", "onMerge"], "sync");
+  return document.toString();
+}
+
+it("a merge upgrades the other nodes, names the worker that is off, and waits for it", async () => {
+  const scene = await startWhole({
+    drift: beforeUpdate,
+    speed: 200,
+    settings: withDesktop,
+    files: { "talos/nodes/desktop.yaml.j2": "machine: { type: worker, install: { disk: /dev/sda } }\n" },
+  });
+  const pull = await openRenovatePull(scene, bundles);
+  const lastComment = () => pull.issue.comments.at(-1)?.body;
+  const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
+
+  await pull.plan();
+  expect(lastComment()).toContain("Merging approves a sync of this plan");
+  expect(lastComment()).toContain("leaves this worker out while it is off");
+
+  await pull.merge("squash");
+  await pull.schedule();
+
+  expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+  expect(lastComment()).toMatch(/desktop is left out: it is off.*Each scheduled run checks again/s);
+  expect(outcomes()).toMatchObject([{ conclusion: "neutral" }]);
+  const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-drift"));
+  expect(drift?.body).toContain("desktop is left out: it is off");
+});
