@@ -98,6 +98,16 @@ describe("operate() with a time limit", () => {
     expect(outcomeOf(scene.world)).toEqual(outcomeOf(inOneJob.world));
   });
 
+  it("doesn't use up the job on pulling images ahead", async () => {
+    const scene = await operateScene({ ...cluster(21), ...syncing({}, { talos: "v1.13.9" }) });
+    scene.world.pullMs = 14 * 60_000;
+    const startedAt = scene.world.time.now();
+
+    const result = await scene.operate("upgrade all", { job: jobOf(scene.world, 40) });
+    expect(result?.progress.reason?.code).toBe("time_limit");
+    expect(scene.world.time.now() - startedAt).toBeLessThan(40 * 60_000);
+  });
+
   it("starts no run after a failure", async () => {
     const scene = await operateScene({ ...cluster(2), faults: { "worker-2": "never-returns" } });
     expect(ends(await operateOverJobs(scene, "reboot all", { minutes: 1 }))).toEqual(["time_limit", "node_timeout"]);

@@ -184,8 +184,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
 }
 
 /** Returns a reason to pause that a new job wouldn't remove: a newer commit, or a closed window. */
-async function reasonToWait({ disrupts, isRollout }: NextWork, { plan, ports }: OperationContext) {
-  if (isRollout) return undefined;
+async function reasonToWait({ disrupts, isMidStep }: NextWork, { plan, ports }: OperationContext) {
+  if (isMidStep) return undefined;
 
   const syncReason = plan.rounds && (await ports.reasonToPause?.());
   if (syncReason) return syncReason;

@@ -4,7 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 import type { Execution, NextWork } from "../execution/execution.ts";
 import type { NodeProgress, Reason, StepName } from "../state/operation.ts";
-import { hasStarted, timeLimitCode } from "../state/operation-record.ts";
+import { timeLimitCode } from "../state/operation-record.ts";
 import type { JobLimit } from "./planning/operation-spec.ts";
 
 const timeLimit: Reason = {
@@ -30,7 +30,7 @@ export function reasonToChangeJobs(
   const hasTime = clock.now() + reserveSeconds(cluster, mayDisrupt) * 1000 <= job.endsAt;
   if (hasTime) return undefined;
 
-  const mayPause = hasQueued || next.isRollout || progress.current().nodes.some((node) => hasAdvanced(node, execution));
+  const mayPause = hasQueued || next.isMidStep || progress.current().nodes.some(hasAdvanced);
   return mayPause ? timeLimit : undefined;
 }
 
@@ -65,7 +65,6 @@ const lastingSteps: ReadonlySet<StepName> = new Set([
 ]);
 
 /** Checks whether this job has done something on the node that no earlier job has. */
-function hasAdvanced({ name, steps }: NodeProgress, { journal }: Execution): boolean {
-  const isFirstPull = hasStarted(journal.entry(name), "pull") && !hasStarted(journal.previous(name), "pull");
-  return steps.some((step) => lastingSteps.has(step.name) || (step.name === "pull" && isFirstPull));
+function hasAdvanced({ steps }: NodeProgress): boolean {
+  return steps.some(({ name }) => lastingSteps.has(name));
 }

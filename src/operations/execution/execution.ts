@@ -49,8 +49,8 @@ export interface Execution extends Timing {
 
 export interface NextWork {
   readonly disrupts: boolean;
-  /** The operation only waits for a rollout that has just advanced. Nothing but the job's time limit pauses that. */
-  readonly isRollout?: boolean;
+  /** A long step, such as a rollout, has just advanced. Only the job's time limit interrupts it. */
+  readonly isMidStep?: boolean;
 }
 
 export interface ExecutionResult {

@@ -48,11 +48,21 @@ interface Failure {
   readonly position: number;
 }
 
-/** After a failure or a stop, it starts no further pull, and waits for those under way. */
+/**
+ * After a failure or a stop, it starts no further pull, and waits for those under way.
+ *
+ * The pulls must leave the job time for a batch. When that gets short, each image is only tried on one node.
+ */
 async function pullAll(pulls: readonly ImagePull[], execution: Execution, failures: Failure[], detail: Detail) {
   let count = 0;
+  const tried = new Set<string>();
   const attempt = async (pull: ImagePull, position: number) => {
     if (failures.length > 0 || checkStop(execution)) return;
+
+    const isTried = tried.has(pull.image);
+    tried.add(pull.image);
+    if (isTried && (await execution.reasonToPause?.({ disrupts: true, isMidStep: true }))) return;
+
     try {
       await pullOne(pull, execution);
       detail(`${++count} of ${pulls.length} done`);

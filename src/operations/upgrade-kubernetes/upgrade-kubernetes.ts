@@ -195,7 +195,7 @@ async function interruptRollout(execution: Execution): Promise<ExecutionResult |
   const stopped = checkStop(execution);
   if (stopped !== undefined) return stopped;
 
-  const reason = await execution.reasonToPause?.({ disrupts: false, isRollout: true });
+  const reason = await execution.reasonToPause?.({ disrupts: false, isMidStep: true });
   return reason && { state: "paused", reason };
 }
 

@@ -377,11 +377,13 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
       underLock(`meta ${node.name}`, () => {
         running(node).fallback = isOn ? "loaded" : undefined;
       }),
-    pullImage: (node, image) =>
-      act(node, "pull", (one) => {
+    pullImage: async (node, image, { signal }) => {
+      if (world.pullMs > 0) await world.time.sleep(world.pullMs, signal);
+      return act(node, "pull", (one) => {
         if (takeFault(one, "pull-fails")) throw failure("node_failed", "the registry does not answer");
         return `${image}@sha256:${createHash("sha256").update(image).digest("hex")}`;
-      }),
+      });
+    },
     installImage: (node, image) =>
       actBehindGate(
         node,

@@ -182,6 +182,8 @@ export class World {
   budgets: readonly DisruptionBudget[] = [];
   /** What earlier operations have measured. */
   durations: Durations = {};
+  /** How long a node takes to pull an image. */
+  pullMs = 0;
   raftIndex = 100n;
   /** The objects that the checks of the settings find. */
   resources: () => readonly unknown[] = () => [];
