@@ -17,7 +17,13 @@ export async function benchScale(): Promise<boolean> {
       budget: { times: 1.5, of: small.observationsPerNode },
     }),
     report({ name: "CPU per node, with the simulated cluster", value: large.cpuMsPerNode, unit: "ms" }),
-    report({ name: "memory, with the simulated cluster", value: large.memoryMiB, unit: "MiB" }),
+    report({
+      name: "memory, with the simulated cluster",
+      value: large.memoryMiB,
+      unit: "MiB",
+      budget: { times: 1, of: 1024 },
+      detail: "against 1 GiB",
+    }),
   ].every(Boolean);
 }
 

@@ -158,7 +158,9 @@ class Readings implements Observer {
       const known = findKubernetesNode(observed, kubernetes);
       const isOff = observed.reading.kind !== "read" && kubernetes.kind === "read" && known?.ready !== true;
       const offSince = isOff ? (this.#last.get(name)?.offSince ?? at) : undefined;
-      const isSuspect = known?.unschedulable === true || findSymptoms(observed, kubernetes).length > 0;
+      // A node with our own cordon is under way, and its own steps watch it.
+      const isCordonedByOther = known?.unschedulable === true && known.cordon === undefined;
+      const isSuspect = isCordonedByOther || findSymptoms(observed, kubernetes).length > 0;
       this.#last.set(name, { observed, known, turn, at, offSince, isSuspect });
     }
   }
@@ -176,7 +178,7 @@ function kubernetesNameOf({ observed: { node, reading }, known }: LastReading): 
 }
 
 /**
- * Checks whether a worker was unhealthy or cordoned, and is due again.
+ * Checks whether a worker was unhealthy or cordoned by someone else, and is due again.
  *
  * Asking one that is off costs a timeout, so the pause doubles each time. Its Node shows when it is back.
  */
