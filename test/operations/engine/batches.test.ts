@@ -216,6 +216,17 @@ describe("a worker that is down", () => {
     expect((await scene.operate(line))?.progress).toMatchObject({ state: "refused", reason: { code: "gate_refused" } });
   });
 
+  it.each([
+    { limit: 3, expected: ["w1", "w2 w3", "w4 w5"] },
+    { limit: 1, expected: ["w1", "w2", "w3", "w4", "w5"] },
+  ])("and left out pins no zone, and leaves at least one of $limit places", async ({ limit, expected }) => {
+    const scene = await fleet("aaaaab", `maxUnavailable: ${limit}, ${zoneKey}`, upgrade);
+    switchOff(scene, "w6");
+
+    expect(plannedBatches(await scene.prepare("sync workers --exclude w6"))).toEqual(expected);
+    expect(await run(scene, "sync workers --exclude w6")).toMatchObject({ state: "succeeded", batches: expected });
+  });
+
   it("is repaired alone and first, even if too many are down", async () => {
     const scene = await fleet("aabb", `maxUnavailable: 2, ${zoneKey}`, upgrade);
     const { world } = scene;
