@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { errorsOf } from "../../src/health/gate.ts";
-import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { inspectCluster } from "../../src/inspect/inspect-cluster.ts";
+import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { operateScene, portsOf, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import { threeAndOne } from "../support/world/world.ts";
 
@@ -154,6 +156,21 @@ describe("operations.mayBeOff", () => {
 
     expect(result?.progress).toMatchObject({ state: "succeeded" });
     expect(writesTo(scene, "w2")).toEqual([]);
+  });
+
+  it.each([
+    { settings: mayBeOff, code: "node_off", severity: "warning" },
+    { settings: "", code: "node_unreachable", severity: "error" },
+  ])("makes `health` report $code", async ({ settings, code, severity }) => {
+    const scene = await withWorkerOff({ settings });
+    const { cluster, files } = scene.request("sync");
+    const { access } = portsOf(scene.world, scene.world.process("laptop"), {});
+    const ports = { openAccess: async () => access, redactor: createRedactor() };
+
+    const request = { cluster, files, selectors: ["all"], runsChecks: true };
+    const { findings } = await inspectCluster(request, ports, new AbortController());
+
+    expect(findings.filter(({ node }) => node === "w2")).toMatchObject([{ code, severity }]);
   });
 
   it("leaves the quorum rules as they are", async () => {

@@ -149,7 +149,7 @@ it("an upgrade fails if kube-proxy crashes soon after its rollout", async () => 
   const { world, operate } = await operateScene(syncing({}, patch));
   const keep = world.keep.bind(world);
   world.keep = (object) => {
-    world.time.after(20_000, () =>
+    world.time.after(35_000, () =>
       keep({ ...object, status: { desiredNumberScheduled: 4, updatedNumberScheduled: 4 } }),
     );
     return keep(object);
