@@ -41,8 +41,14 @@ export async function benchPlan(): Promise<boolean> {
       unit: "MiB",
       budget: { times: 6, of: bare.memoryMiB },
     }),
-    report({ name: "1000 nodes: CPU", value: thousand.cpuMs, unit: "ms" }),
-    report({ name: "1000 nodes: peak memory", value: thousand.memoryMiB, unit: "MiB" }),
+    // If nodes shared no work, 100 of them would take about 115 times the baseline, and 1,000 about 580 times.
+    report({ name: "1000 nodes: CPU", value: thousand.cpuMs, unit: "ms", budget: { times: 500, of: bare.cpuMs } }),
+    report({
+      name: "1000 nodes: peak memory",
+      value: thousand.memoryMiB,
+      unit: "MiB",
+      budget: { times: 13, of: bare.memoryMiB },
+    }),
   ].every(Boolean);
 }
 
