@@ -21,8 +21,8 @@ const maxSections = 200;
 /** A shorter block is parsed faster at once. */
 const minLinesToSplit = 20;
 
-/** Syntax whose meaning reaches into other sections: document markers, directives, merge keys and other line breaks. */
-const farReaching = /^(\.\.\.|---.|%)|<<|\r/m;
+/** Syntax that affects other sections: document markers, directives, merge keys, tabs as indentation, `\r`. */
+const farReaching = /^(\.\.\.|---.|%| *\t)|<<|\r/m;
 
 /**
  * Returns the same trees as `parseYaml`, with the same lines, and throws the same errors. Only the file in an origin

@@ -29,6 +29,10 @@ test("parseSimilarConfig() names the node and the line of a key that two section
   );
 });
 
+test("parseSimilarConfig() refuses a tab that indents the first key of the next section", () => {
+  expect(() => parse(lines.toSpliced(5, 1, "  \t"))).toThrow("a tab is used as indentation");
+});
+
 const insertions = [
   ...["", "# comment", "---", "...", "--- |", "%YAML 1.2", "- item", "text", "? key", ": value", "!!map", "\tkey: 1"],
   ...["key:", "key: 1", "key: # comment", "type: again", "machine:", "my-key:", '"quoted": 1', "key: |+", "key: >2"],
