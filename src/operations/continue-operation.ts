@@ -31,7 +31,7 @@ import { bootSecondsLeft, settled } from "./execution/observe-settled.ts";
 import { poll } from "./execution/poll.ts";
 import type { HeldLock, LockState } from "./ports/cluster-lock.ts";
 import type { Reason } from "./state/operation.ts";
-import type { OperationRecord } from "./state/operation-record.ts";
+import { isStopped, type OperationRecord } from "./state/operation-record.ts";
 
 export interface ContinueRequest {
   /** From the settings of the default branch. */
@@ -42,7 +42,7 @@ export interface ContinueRequest {
   readonly defaultBranch?: RepositoryFiles;
   /** The operation keeps its original requester. */
   readonly requester: string;
-  /** Resume only the operation with this id. */
+  /** Resume only the operation with this id. Without `approval`, it must not have stopped. */
   readonly id?: string;
   /** From `prepareResume`. Undefined only if the operation's last approval still counts. */
   readonly approval?: ApprovedPlan;
@@ -149,7 +149,8 @@ function isFromSnapshot({ raftIndex = 0 }: OperationRecord, plan: ExecutablePlan
 }
 
 /** Reads the journal to resume, without acquiring the lock. */
-async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: OperatePorts, signal: AbortSignal) {
+async function findRecord(request: ContinueRequest, { write, holder }: OperatePorts, signal: AbortSignal) {
+  const { cluster, id, approval } = request;
   const state = await write.lock.read({ signal });
   if (state.kind === "person") throw heldBy(state.holder.name);
   if (state.kind === "operation" && !state.expired && state.holder.identity !== holder.identity) {
@@ -160,7 +161,17 @@ async function findRecord({ cluster, id }: ContinueRequest, { write, holder }: O
   if (record === undefined || record.cluster !== cluster.name) throw noJournal(state);
   if (record.state === "succeeded" || record.state === "refused") throw nothingToContinue();
   if (id !== undefined && id !== record.id) throw nothingToContinue();
+
+  // It may have stopped since the caller has verified its approval.
+  const inheritsApproval = id !== undefined && approval === undefined;
+  if (inheritsApproval && isStopped(record)) throw stoppedSince(record);
   return record;
+}
+
+function stoppedSince({ state }: OperationRecord): UserError {
+  const hint = "Run `continue` to get a new approval for the rest.";
+  const reason = state === "failed" ? "it has failed" : "it was aborted";
+  return new UserError(`Cannot resume: ${reason}`, { code: "plan_changed", hint });
 }
 
 /** Plans again under the lock, and returns a refusal if that isn't what was approved. */

@@ -114,6 +114,14 @@ describe("continueOperation() writes nothing", () => {
     expect(world.log).toEqual([]);
   });
 
+  it.each(["failed", "cancelled"] as const)("under an inherited approval, if it has %s since", async (state) => {
+    const { world, record, resume } = await interrupted();
+    world.record = { ...record, state };
+
+    await expect(resume({ id: record.id })).rejects.toMatchObject({ code: "plan_changed" });
+    expect(world.log).toEqual([]);
+  });
+
   it("while another process holds the lock", async () => {
     const { world, resume } = await interrupted();
     assert(world.lease);

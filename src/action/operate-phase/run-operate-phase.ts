@@ -185,9 +185,6 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
 
 async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
   const { cluster, context } = verified;
-  const isAborted = state.kind !== "person" && state.record?.state === "cancelled";
-  if (verified.resumes && isAborted) throw planChangedError("it was aborted");
-
   const request = await resumeRequest(cluster, context);
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
 
