@@ -90,6 +90,18 @@ describe.concurrent("a command that needs several jobs", () => {
     expect(reboots(scene)).toBe(1);
   });
 
+  it("gives a writer nothing who has read the ticket in a diagnostic log", async () => {
+    const { scene, next } = await startPaused();
+    const { "pull-request": _, ...elsewhere } = next.inputs;
+    const moved = await runAsBot(scene, elsewhere);
+    expect(states(moved).at(-1)).toBe("operate skipped");
+    expect(moved.jobs[0]?.step?.log).toContain("the operation didn't start this run");
+
+    Object.assign(next, { createdAt: new Date(Date.now() + 86_400_000).toISOString() });
+    await expectRefused(runNext(scene, next), "start this run");
+    expect(reboots(scene)).toBe(1);
+  });
+
   it("doesn't continue without the approval's conditions, under a lock, or after an abort", async () => {
     const { scene, next } = await startPaused();
     const { repository, world } = scene;

@@ -2,8 +2,10 @@
  * An operation that pauses for its job's time limit passes its approval on to one run.
  *
  * Any workflow can start a run as `github-actions[bot]`. So that run gets a random ticket, and the signed journal its hash.
+ * A writer can read the ticket in the diagnostic log of a re-run, so it counts only for a run that started at the pause.
  */
 import { createHash, randomBytes } from "node:crypto";
+import { readRun } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { approvalDays } from "../../cluster/check-order.ts";
@@ -38,17 +40,30 @@ export function runApprovalOf(event: CommandEvent, cluster: Cluster, approvedBy:
  * @throws UserError `approval_missing`
  */
 export async function requireRunApproval(
-  { runApproval: approval }: Pick<OperationRecord, "runApproval">,
+  { runApproval: approval, pausedAt = 0 }: Pick<OperationRecord, "runApproval" | "pausedAt">,
   { command, cluster }: { readonly command: Command; readonly cluster: Cluster },
-  context: Pick<CommandContext, "rightsOf">,
+  context: Pick<CommandContext, "event" | "repository" | "rightsOf">,
 ): Promise<void> {
   if (approval === undefined) throw approvalEnded("the operation has no approval from GitHub");
   if (Date.now() - approval.at > approvalMs) throw approvalEnded(`the approval has expired after ${approvalDays} days`);
   if (approval.rules !== rulesOf(cluster)) throw approvalEnded("the settings for approvals have changed");
 
+  // The run stops if its pull request is closed, so it can't choose another one.
+  const isNextRun = context.event.pullRequest === approval.pullRequest && (await startedAtPause(pausedAt, context));
+  if (!isNextRun) throw approvalEnded("the operation didn't start this run");
+
   const { requester } = approval;
   const decision = authorizeCommand(command, cluster, await context.rightsOf(requester, cluster));
   if (decision.kind !== "allowed") throw approvalEnded(`${requester.login} no longer has permission`);
+}
+
+/** From the pause to the dispatch, with the difference between the runner's clock and GitHub's. */
+const maxDispatchMs = 180_000;
+
+/** Checks when GitHub created the run. It may have waited for a runner since then. */
+async function startedAtPause(pausedAt: number, { repository }: Pick<CommandContext, "repository">) {
+  const run = await readRun(repository.github, Number(repository.run.id), repository);
+  return run !== undefined && Date.parse(run.createdAt) <= pausedAt + maxDispatchMs;
 }
 
 function hashOf(ticket: string): string {
