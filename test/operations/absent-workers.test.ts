@@ -206,6 +206,29 @@ describe("an excluded worker", () => {
   });
 });
 
+it.each(["on", "off"])("a control plane node that is %s can't be left out by calling it a worker", async (power) => {
+  const declared = nodes.map((node) => (node.name === "m3" ? { ...node, role: "worker" as const } : node));
+  const { cluster } = (await operateScene({ nodes: declared })).request("sync");
+  const repository = { cluster, files: { "talos/base.yaml": newConfig.desired } };
+  const scene = await operateScene({ nodes, ...newConfig, repository });
+  if (power === "off") await switchOff(scene, "m3");
+
+  await expect(scene.operate("sync --exclude m3")).rejects.toThrow("knows it as a control plane node");
+});
+
+it.each([
+  { flags: "--exclude w2", warnings: 1 },
+  { flags: "--exclude w2 --allow identity", warnings: 1 },
+  { flags: "--allow identity", warnings: 0 },
+])("a new endpoint with $flags gives $warnings warnings of workers that it cuts off", async ({ flags, warnings }) => {
+  const configFor = (host: string) => `${versionedConfig()}  controlPlane: { endpoint: "https://${host}:6443" }\n`;
+  const scene = await operateScene({ nodes, config: configFor("old.example"), desired: configFor("new.example") });
+
+  const { findings } = await scene.prepare(`sync ${flags}`);
+
+  expect(findings.filter(({ message }) => /cut off.*: w2$/.test(message))).toHaveLength(warnings);
+});
+
 describe("the versions of an absent worker", () => {
   it("catch up over two minor versions of Talos and Kubernetes", async () => {
     const live = { talos: "v1.11.6", kubernetes: "v1.32.13" };

@@ -30,6 +30,7 @@ export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "identity",
     change: "The cluster's endpoint changes",
+    strandsWorkers: true,
     reason:
       "Nodes and kubeconfigs connect to it. By default, the tokens of running pods are valid only for the old one.",
     find: lost(at(...endpoint)),
@@ -112,6 +113,7 @@ export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "network",
     change: "A virtual IP is removed or replaced",
+    strandsWorkers: true,
     reason: "It works until the last node drops it, so the first node shows no harm.",
     find: lost(
       at(
@@ -131,6 +133,7 @@ export const clusterRules: readonly ConfigRule[] = [
   {
     consent: "control-plane",
     change: "The API server gets another port",
+    strandsWorkers: true,
     reason: "Clients of the old port fail only after the last node has changed.",
     isControlPlaneOnly: true,
     find: changed(

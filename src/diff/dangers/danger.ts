@@ -9,6 +9,8 @@ export interface DangerRule {
   /** What happens, as a sentence without a full stop. */
   readonly change: string;
   readonly reason: string;
+  /** A worker that keeps the old value can lose its way into the cluster. */
+  readonly strandsWorkers?: true;
 }
 
 export interface Danger {

@@ -8,12 +8,14 @@ export const keyRules: readonly ConfigRule[] = [
   {
     consent: "keys",
     change: "The Talos CA changes",
+    strandsWorkers: true,
     reason: "It decides which talosconfigs work. A node that rejects ours can't be reverted.",
     find: changed(at("machine.ca.crt", "machine.ca.key", "machine.acceptedCAs.*.crt")),
   },
   {
     consent: "keys",
     change: "The Kubernetes CA changes",
+    strandsWorkers: true,
     reason: "It decides which kubelets, pods and kubeconfigs can connect.",
     find: changed(
       at("cluster.ca.crt", "cluster.ca.key", "cluster.acceptedCAs.*.crt", ...authorityIn("KubeAPIServerCAConfig")),
@@ -53,12 +55,14 @@ export const keyRules: readonly ConfigRule[] = [
   {
     consent: "keys",
     change: "A join token changes",
+    strandsWorkers: true,
     reason: "A node with the wrong token gets no certificates. This can show as late as its next boot.",
     find: lost(at("machine.token"), at("cluster.token")),
   },
   {
     consent: "keys",
     change: "The cluster's id or secret changes",
+    strandsWorkers: true,
     reason: "Nodes with different values don't discover each other, and KubeSpan disconnects them.",
     find: lost(
       at("cluster.id", "DiscoveryIdentityConfig:clusterID"),

@@ -4,6 +4,7 @@ import pMap from "p-map";
 import { isCustomInstaller } from "../../../config/images/image-reference.ts";
 import { atLeast } from "../../../config/images/talos-version.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import type { Danger } from "../../../diff/dangers/danger.ts";
 import { findDangers } from "../../../diff/dangers/find-dangers.ts";
 import type { LiveReading } from "../../../diff/live-nodes.ts";
 import type { GateFinding } from "../../../health/gate.ts";
@@ -52,8 +53,20 @@ export async function gateDangers(
   return [
     ...unanswered.map(({ node }) => unplannable(node.name, unread(node))),
     ...findings,
+    ...gateStranded(found, inputs),
     ...gateKubernetesDowngrade(plan, inputs),
   ];
+}
+
+/** Warns that an absent worker misses a change that it needs to stay in the cluster. */
+function gateStranded(dangers: readonly Danger[], { absences }: PlanInputs): readonly GateFinding[] {
+  const changes = new Set(dangers.flatMap(({ rule }) => (rule.strandsWorkers ? [rule.change] : [])));
+  const names = absences.flatMap(({ name, reason }) => (reason === "new" ? [] : [name]));
+  if (changes.size === 0 || names.length === 0) return [];
+
+  const message = `This change can cut off the workers that are left out: ${names.join(", ")}`;
+  const hint = "A later sync may not reach them. Include them now, or be ready to reset them at their console.";
+  return [{ code: "dangerous_change", severity: "warning", message, evidence: [...changes], hint }];
 }
 
 /**

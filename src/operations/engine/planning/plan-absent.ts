@@ -8,6 +8,7 @@ import { findOptionalWorkers, selectWorkers } from "../../../cluster/optional-wo
 import type { IdentifiedNode } from "../../../config/identify-nodes.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { type Absence, absenceReasons, hasOurCordon, isNewWorker, isOff } from "../../../health/absent-workers.ts";
+import { etcdSources, hasPeerAddress } from "../../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
@@ -63,6 +64,7 @@ export function findAbsent({ command, cluster, previous }: OperationSpec, known:
     return reason ? [{ name: observed.node.name, reason }] : [];
   });
 
+  requireWorkers(absent, observation);
   requireNodesLeft(chosen, absent);
   return absent;
 }
@@ -82,6 +84,25 @@ function suspectsOf({ unfinished, observation }: Attendance): (name: string) => 
   const entries = unfinished?.nodes ?? [];
   const changed = changedNodes(entries);
   return (name) => changed.has(name) || entries.some((entry) => entry.name === name && entry.before);
+}
+
+/** A pull request can call any node a worker, and no gate checks the role of an absent one. */
+function requireWorkers(absent: readonly Absence[], { nodes, kubernetes }: ClusterObservation): void {
+  const names = new Set(absent.map(({ name }) => name));
+  const members = etcdSources(nodes).flatMap(({ facts }) => facts.members ?? []);
+  const isControlPlane = (observed: ObservedNode) => {
+    const { node, reading } = observed;
+    if (reading.kind === "read") return reading.facts.role === "controlplane";
+    const isMember = members.some((member) => hasPeerAddress(member, node));
+    return isMember || findKubernetesNode(observed, kubernetes)?.controlPlane;
+  };
+
+  const disguised = nodes.find((observed) => names.has(observed.node.name) && isControlPlane(observed));
+  if (disguised === undefined) return;
+  throw new UserError(`Cannot leave out ${disguised.node.name}: the cluster knows it as a control plane node`, {
+    code: "input_invalid",
+    hint: "Correct its role or address in the repository. If it is dead, run `replace <node>`.",
+  });
 }
 
 function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Absence[]): void {
