@@ -41,6 +41,8 @@ export interface ApprovedSync {
   readonly digest: string;
   /** The id of the operation to resume. */
   readonly resumes?: string;
+  /** What the cluster waits for under `after`. The operation only finishes the nodes that a kill has left drained. */
+  readonly hold?: string;
 }
 
 /**
@@ -84,30 +86,39 @@ async function decideUnlocked(merge: Merge | undefined, context: SyncContext): P
 }
 
 /** Decides for a cluster with an unfinished sync. A plan reads every secret and node, so the reasons to wait come first. */
-async function decideResumable(journal: SignedJournal, merge: Merge | undefined, context: SyncContext) {
+async function decideResumable(
+  journal: SignedJournal,
+  merge: Merge | undefined,
+  context: SyncContext,
+): Promise<SyncDecision> {
   const { approval } = journal;
   const hasNewerMerge = merge !== undefined && merge.number !== approval.pullRequest;
   const hasEnded = findEnd(approval.at, context) !== undefined;
   if (waitsForWindow(journal, context) && !hasNewerMerge && !hasEnded) return resume(journal, undefined, context);
 
-  // `after` doesn't overrule a person's approval, and doesn't keep a killed run from finishing its node.
-  const followsOrder = approval.kind === "merge" && journal.state !== "running";
-  const waiting = followsOrder ? await waitForOthers(merge, context) : undefined;
-  if (waiting) return waiting;
+  // `after` doesn't overrule a person's approval.
+  const followsOrder = approval.kind === "merge";
+  const hold = followsOrder ? await findHold(context) : undefined;
+  const mustFinishNode = journal.state === "running" && hasCordon(journal);
+  if (hold !== undefined && !mustFinishNode) return waitFor(hold, merge);
 
   const plan = await planSync(context);
   const decision = await decideUnfinished(journal, merge, plan, context);
+  if (decision?.kind === "execute") return { ...decision, sync: { ...decision.sync, hold } };
   if (decision !== undefined) return decision;
   if (merge === undefined) return wait(undefined, "No approved sync is waiting");
 
-  const mergeWaiting = followsOrder ? undefined : await waitForOthers(merge, context);
-  return mergeWaiting ?? decideMerge(merge, plan, context);
+  const mergeHold = followsOrder ? hold : await findHold(context);
+  return mergeHold === undefined ? decideMerge(merge, plan, context) : waitFor(mergeHold, merge);
 }
 
 /** Decides to wait if a cluster under `after` hasn't passed this commit. */
-async function waitForOthers(pull: Merge | undefined, context: OnMergeContext): Promise<SyncDecision | undefined> {
-  const reason = await findHold(context);
-  if (reason === undefined) return undefined;
+async function waitForOthers(pull: Merge, context: OnMergeContext): Promise<SyncDecision | undefined> {
+  const hold = await findHold(context);
+  return hold === undefined ? undefined : waitFor(hold, pull);
+}
+
+function waitFor(reason: string, pull: Merge | undefined): SyncDecision {
   return pull ? { kind: "notify", pull, notice: { kind: "held", reason } } : { kind: "idle", reason };
 }
 

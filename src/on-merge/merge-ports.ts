@@ -65,7 +65,7 @@ export interface MergeHistory {
   saveSoak(sha: string, soak: Soak): Promise<void>;
   /** The workers that the merge still waits for, if it has synced all other nodes. Its approval covers only them. */
   readLeftOut(merge: Merge): Promise<readonly string[] | undefined>;
-  /** Can only shorten that list. */
+  /** Limits the approval for good: without the list, the merge approves nothing. An outcome removes the list. */
   saveLeftOut(merge: Merge, names: readonly string[]): Promise<void>;
   readPlanComment(merge: Pick<Merge, "number">): Promise<PlanComment | undefined>;
   /** True if a part of the plan comment is collapsed on the pull request. */

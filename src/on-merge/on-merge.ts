@@ -52,13 +52,15 @@ export async function findApprovedSync(context: OnMergeContext): Promise<Approve
 }
 
 /** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
-export function syncPorts({ origin, validAt }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
+export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
     signApproval: (_, { evidence }) => approvalOf(origin, evidence),
     onEarlierAbort(abortedAt) {
       if (isAborted(origin.at, { abortedAt })) throw new UserError("It was aborted", { code: "cancelled" });
     },
     async reasonToPause() {
+      if (hold !== undefined) return { code: "held", message: hold, hint: "Each scheduled run checks again." };
+
       const head = await history.readHead().catch(() => undefined);
       if (head === validAt) return undefined;
 
@@ -219,7 +221,11 @@ async function keepOpen(merge: Merge, findings: readonly GateFinding[], { cluste
   const names = off.filter((name) => earlier?.includes(name) ?? true);
   if (names.length === 0) return false;
 
-  if (names.length !== earlier?.length) await history.saveLeftOut(merge, names);
+  if (names.length === earlier?.length) return true;
+
+  // Otherwise a list would revive an edited plan, or a deleted list would come back with more workers.
+  const isIntact = (await history.readPlanComment(merge))?.isEdited === false;
+  if (isIntact) await history.saveLeftOut(merge, names);
   return true;
 }
 

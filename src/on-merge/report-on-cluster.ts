@@ -86,6 +86,8 @@ async function examine(merge: Merge | undefined, context: OnMergeContext): Promi
 
   const failure = record?.state === "failed" ? record.approval : undefined;
   if (merge && failure?.pullRequest === merge.number) return failed;
+  // The CLI and most commands store no approval.
+  if (record?.state === "failed" && [context.sha, merge?.sha].includes(record.revision)) return failed;
 
   const plan = await planSync(context);
   return examineNodes(plan, { failure, excused: await findExcused(plan, merge, context) }, context);
@@ -112,6 +114,11 @@ async function examineNodes(
     const codes = new Set(errors.map(({ code }) => code));
     return { kind: "broken", reason: `is unhealthy (${[...codes].join(", ")})` };
   }
+
+  // No control plane node can show what a commit does to a worker.
+  const workers = plan.observation.nodes.filter(({ node }) => node.role === "worker");
+  const lacksWorkers = workers.length > 0 && workers.every(({ node }) => excused.includes(node.name));
+  if (lacksWorkers) return { kind: "broken", reason: "has left out all its workers" };
 
   const signer = openSigner(plan.evidence);
   const isCompared = plan.evidence.every(({ name, desired, live }) => (desired && live) || excused.includes(name));

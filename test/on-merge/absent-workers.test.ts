@@ -5,6 +5,7 @@ import { fleetScene } from "../support/world/fleet-scene.ts";
 import { type MergeScene, mergeScene } from "../support/world/merge-scene.ts";
 import { portsOf } from "../support/world/operate-scene.ts";
 import { versionedConfig } from "../support/world/sync-configs.ts";
+import { threeAndOne } from "../support/world/world.ts";
 
 const countOn = ({ world }: MergeScene, name: string) =>
   /count: "(\d+)"/.exec(Buffer.from(world.at(name).config).toString())?.[1];
@@ -77,6 +78,18 @@ describe("a merge while a worker is off", () => {
     expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("The plan was incomplete") });
   });
 
+  it("doesn't start a new list of workers once the approval has ended", async () => {
+    const scene = await withWorkerOff();
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+
+    // That is what a writer gets by deleting the list.
+    Object.assign(pull, { leftOut: undefined, comment: { ...pull.comment, isEdited: true } });
+    await scene.run();
+
+    expect(pull.leftOut).toBeUndefined();
+  });
+
   it("gets a diff even if the settings name a worker that is gone", async () => {
     const { cluster, world } = await mergeScene({ settings: "    operations: { mayBeOff: [w9] }\n" });
     const { access } = portsOf(world, world.process("plan"), {});
@@ -99,21 +112,27 @@ describe("a merge while a worker is off", () => {
 });
 
 describe("a worker in staging that may be off", () => {
+  const twoWorkers = [...threeAndOne, { name: "w2", role: "worker" }] as const;
+
   it.each([
-    { when: "before", outcome: "succeeded" },
-    { when: "after", outcome: undefined },
-  ])("gives production the outcome $outcome if it goes off $when its sync", async ({ when, outcome }) => {
-    const fleet = await fleetScene({ staging: {}, production: { after: ["staging"], soakSeconds: 3600 } });
-    const staging = fleet.at("staging");
-    staging.cluster = { ...staging.cluster, operations: { ...staging.cluster.operations, mayBeOff: ["w1"] } };
-    const delayMs = when === "before" ? 0 : 30 * 60_000;
-    fleet.time.after(delayMs, () => staging.world.goDown(staging.world.at("w1"), "off"));
-    await fleet.time.elapse(60_000);
-    await fleet.merge({ staging: { sysctl: 2 }, production: { sysctl: 2 } });
+    { when: "before", nodes: twoWorkers, others: 1, outcome: "succeeded" },
+    { when: "before", nodes: threeAndOne, others: 0, outcome: undefined },
+    { when: "after", nodes: twoWorkers, others: 1, outcome: undefined },
+  ])(
+    "gives production $outcome if it goes off $when its sync, beside $others others",
+    async ({ when, nodes, outcome }) => {
+      const fleet = await fleetScene({ staging: {}, production: { after: ["staging"], soakSeconds: 3600 } }, { nodes });
+      const staging = fleet.at("staging");
+      staging.cluster = { ...staging.cluster, operations: { ...staging.cluster.operations, mayBeOff: ["w1"] } };
+      const delayMs = when === "before" ? 0 : 30 * 60_000;
+      fleet.time.after(delayMs, () => staging.world.goDown(staging.world.at("w1"), "off"));
+      await fleet.time.elapse(60_000);
+      await fleet.merge({ staging: { sysctl: 2 }, production: { sysctl: 2 } });
 
-    await fleet.run();
-    await fleet.run(90);
+      await fleet.run();
+      await fleet.run(90);
 
-    expect(fleet.lastPull("production")?.outcome).toBe(outcome);
-  });
+      expect(fleet.lastPull("production")?.outcome).toBe(outcome);
+    },
+  );
 });

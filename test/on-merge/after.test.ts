@@ -97,6 +97,61 @@ describe("a cluster with `after`", () => {
     expectHeld(fleet, "has failed to sync this commit");
   });
 
+  it("doesn't get a change whose sync by hand has failed on staging's last node", async () => {
+    const fleet = await start({}, { onMerge: "ask" });
+    const { world, cluster } = fleet.at("staging");
+    Object.assign(cluster.operations, { autoRevert: false });
+    await fleet.merge(both({ sysctl: 2 }));
+    await fleet.run();
+
+    fleet.processFor = (scene) => {
+      const process = scene.process();
+      process.afterWrite = (what) => {
+        if (what === "apply-no-reboot m1") world.at("m1").kubeletReady = false;
+      };
+      return process;
+    };
+    await fleet.syncByHand("staging");
+    world.at("m1").kubeletReady = true;
+    await fleet.run(30);
+    expectHeld(fleet, "has failed to sync this commit");
+
+    await fleet.syncByHand("staging");
+    await fleet.run();
+    expectSynced(fleet);
+  });
+
+  it.each([
+    { killedAt: "reboot w1", change: upgrade },
+    { killedAt: "apply-no-reboot w1", change: { sysctl: 2 } },
+  ])(
+    "reaches no further node after a kill at `$killedAt` if staging has broken since",
+    async ({ killedAt, change }) => {
+      const fleet = await start({ soakSeconds: 60 });
+      const production = fleet.at("production");
+      await fleet.merge(both(change));
+      await fleet.run();
+      await fleet.time.elapse(60_000);
+
+      const process = production.process();
+      process.afterWrite = (what) => {
+        process.dead = what === killedAt;
+      };
+      await production.run(process);
+      expect(production.world.record?.state).toBe("running");
+
+      fleet.at("staging").world.at("w1").kubeletReady = false;
+      await fleet.run(30);
+      expect(changes(production).filter((line) => !line.endsWith(" w1"))).toEqual([]);
+      expect(production.world.at("w1").cordon).toBeUndefined();
+
+      fleet.at("staging").world.at("w1").kubeletReady = true;
+      await fleet.run(30);
+      await fleet.run(30);
+      expectSynced(fleet);
+    },
+  );
+
   it("waits while staging waits for its window", async () => {
     const fleet = await start({}, atNoon);
     await fleet.merge(both(upgrade));

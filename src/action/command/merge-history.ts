@@ -18,6 +18,7 @@ import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
+import { limitedLine, openLeftOut } from "./signed-left-out.ts";
 import { hasSignedOutcome, outcomeLine, signOutcome } from "./signed-outcome.ts";
 import { openSoaks } from "./signed-soak.ts";
 import { verifyRun } from "./verify-command.ts";
@@ -55,9 +56,6 @@ const checks = {
   superseded: { conclusion: "neutral", title: "Part of a later merge" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
-/** It needs no signature: only the names that all such lines have count, so a forged one can't widen an approval. */
-const leftOutLine = /\n<!-- talos-chatops waits for (.+) -->\s*$/;
-
 /**
  * Gives access to the merges that affect a cluster, with their plan comments and outcomes.
  *
@@ -74,6 +72,7 @@ export function openMergeHistory(
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
   const planOf = ({ number }: Pick<Merge, "number">) => ({ number, key: `plan ${cluster.name}` });
   const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
+  const leftOut = openLeftOut(cluster, repository, publisher, signer);
 
   return {
     ...openSoaks(cluster.name, repository, signer),
@@ -88,33 +87,36 @@ export function openMergeHistory(
     async saveOutcome(merge, outcome) {
       const abortable = { signal: publisher.finalSignal() };
       const line = signOutcome({ ...merge, cluster: cluster.name }, signer);
-      if (outcome !== "superseded") await appendToComment(github, planOf(merge), line, abortable);
+      if (outcome !== "superseded") {
+        await leftOut.remove(merge);
+        await appendToComment(github, planOf(merge), line, abortable);
+      }
 
       const summary = `See the comments on #${merge.number}.${line}`;
       await recordCheckRun(github, { ...checkOf(merge), ...checks[outcome], summary }, abortable);
     },
-    async readLeftOut(merge) {
-      if (cluster.operations.mayBeOff === undefined) return undefined;
-
-      const summaries = await listCheckSummaries(github, checkOf(merge), { signal });
-      const [first, ...others] = summaries
-        .flatMap((text) => leftOutLine.exec(text)?.[1] ?? [])
-        .map((list) => list.split(" "));
-      return first?.filter((name) => others.every((names) => names.includes(name)));
-    },
+    readLeftOut: leftOut.read,
     async saveLeftOut(merge, names) {
-      const summary = `See the comments on #${merge.number}.\n<!-- talos-chatops waits for ${names.join(" ")} -->`;
-      const check = { ...checkOf(merge), ...checks.partial, summary };
-      await recordCheckRun(github, check, { signal: publisher.finalSignal() });
+      const abortable = { signal: publisher.finalSignal() };
+      // In this order, a kill can only end the approval.
+      await appendToComment(github, planOf(merge), limitedLine, abortable);
+      await leftOut.replace(merge, names);
+
+      const summary = `See the comments on #${merge.number}.`;
+      await recordCheckRun(github, { ...checkOf(merge), ...checks.partial, summary }, abortable);
     },
     async readPlanComment(merge) {
       const comments = await listOwnComments(github, planOf(merge), { signal });
       if (comments.length === 0) return undefined;
 
+      const isTouched = comments.some(({ createdAt, updatedAt }) => createdAt !== updatedAt);
+      // The list was signed while the plan was unedited.
+      const isLimited = isTouched && (await leftOut.read(merge)) !== undefined;
+      const bodies = comments.toSorted((a, b) => a.part - b.part).map(({ body }) => body);
       return {
-        parts: comments.toSorted((a, b) => a.part - b.part).map(({ body }) => body.slice(body.indexOf("-->") + 3)),
+        parts: bodies.map((body) => body.slice(body.indexOf("-->") + 3).replace(limitedLine, "")),
         postedAt: Math.max(...comments.map(({ createdAt }) => Date.parse(createdAt))),
-        isEdited: comments.some(({ body, createdAt, updatedAt }) => createdAt !== updatedAt || outcomeLine.test(body)),
+        isEdited: (isTouched && !isLimited) || bodies.some((body) => outcomeLine.test(body)),
       };
     },
     async isPlanHidden(merge) {

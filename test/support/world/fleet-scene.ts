@@ -7,17 +7,20 @@ import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { operate } from "../../../src/operations/operate.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "./merge-scene.ts";
-import { portsOf } from "./operate-scene.ts";
+import { portsOf, type SceneOptions } from "./operate-scene.ts";
 import { requirePlan } from "./require-plan.ts";
 import { VirtualTime } from "./virtual-time.ts";
 import type { Process } from "./world.ts";
 
 /** @param settings by cluster. Each comes after those under its `after`. */
-export async function fleetScene<Name extends string>(settings: Readonly<Record<Name, Partial<Cluster>>>) {
+export async function fleetScene<Name extends string>(
+  settings: Readonly<Record<Name, Partial<Cluster>>>,
+  options: SceneOptions = {},
+) {
   const time = new VirtualTime();
   const scenes: MergeScene[] = [];
   for (const [name, own] of Object.entries<Partial<Cluster>>(settings)) {
-    const scene = await mergeScene({ time });
+    const scene = await mergeScene({ ...options, time });
     scene.cluster = { ...scene.cluster, ...own, name };
     scenes.push(scene);
   }

@@ -234,8 +234,8 @@ export class MergeScene {
       hasOutcome: async ({ number }) => pulls[number - 1]?.outcome !== undefined,
       saveOutcome({ number }, outcome) {
         const { comment } = pulls[number - 1] ?? {};
-        const isClosed = comment && outcome !== "superseded";
-        return write(number, { outcome, comment: isClosed ? { ...comment, isEdited: true } : comment });
+        if (outcome === "superseded") return write(number, { outcome });
+        return write(number, { outcome, leftOut: undefined, comment: comment && { ...comment, isEdited: true } });
       },
       readSoak: async (sha) => this.soaks.get(sha),
       saveSoak: async (sha, soak) => void this.soaks.set(sha, soak),
