@@ -2,6 +2,7 @@
 
 import type { OptionalWorkers } from "../cluster/optional-workers.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
+import type { ConfigNode } from "../config/tree/config-node.ts";
 import { documentKey } from "../config/tree/machine-config.ts";
 import type { Note } from "../shared/errors.ts";
 import { compareConfigs } from "./compare-configs.ts";
@@ -71,8 +72,10 @@ const unseen: Note = {
 function listEdits({ head, base }: NodeSides): readonly string[] {
   if (head === undefined || base === undefined) return [];
 
+  const textOf = (value: ConfigNode | undefined) => value && canonicalText(value, "names");
+  // The old value counts too: the same place in a list can hold another item.
   const edits = compareConfigs(head.config, base.config).flatMap(({ id, changes }) =>
-    changes.map(({ kind, path, desired }) => [documentKey(id), kind, path, desired && canonicalText(desired, "names")]),
+    changes.map(({ kind, path, desired, live }) => [documentKey(id), kind, path, textOf(desired), textOf(live)]),
   );
   const placeOf = ({ node }: DesiredNode) => `${node.role} ${node.address}`;
   const imageOf = ({ image, schematic }: DesiredNode) => `${image} ${schematic?.id}`;

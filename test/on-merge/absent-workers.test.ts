@@ -78,6 +78,21 @@ describe("a merge while a worker is off", () => {
     expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("The plan was incomplete") });
   });
 
+  it("doesn't approve that it loses a list item because other nodes lose another one", async () => {
+    const scene = await withWorkerOff();
+    const patches = [{ path: "talos/{node}.yaml", optional: true }];
+    scene.cluster = { ...scene.cluster, config: { ...scene.cluster.config, patches } };
+    const filesWith = (shown: string, unseen: string) => ({
+      "talos/m1.yaml": `machine: { certSANs: [kept${shown}] }`,
+      "talos/w1.yaml": `machine: { certSANs: [kept${unseen}] }`,
+    });
+    scene.push({ files: filesWith(", shown", ", unseen") });
+
+    const pull = await scene.open({ files: filesWith("", "") });
+
+    expect(pull.comment?.parts).toEqual(["Incomplete"]);
+  });
+
   it("doesn't start a new list of workers once the approval has ended", async () => {
     const scene = await withWorkerOff();
     const pull = scene.merge(await scene.open({ sysctl: 2 }));
