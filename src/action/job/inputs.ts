@@ -60,10 +60,14 @@ export function readInputs() {
 
 /** The job's token expires after 24 hours, even if the job may run longer. */
 const tokenMinutes = 24 * 60;
+/** GitHub ends a job on its own runners then, whatever `timeout-minutes` says. */
+const hostedMinutes = 6 * 60;
 
 function readJobMinutes(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) refuse("timeout-minutes", "must be a positive whole number");
-  return Math.min(Number(text), tokenMinutes);
+
+  const isHosted = process.env["RUNNER_ENVIRONMENT"] === "github-hosted";
+  return Math.min(Number(text), isHosted ? hostedMinutes : tokenMinutes);
 }
 
 function refuse(name: InputName, rule: string): never {
