@@ -1,5 +1,5 @@
 /** What a running operation saves for the post step, which also runs if the main step is killed. */
-import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getState, saveState } from "@actions/core";
 import type { OperationProgress } from "../../operations/state/operation.ts";
@@ -32,23 +32,62 @@ export function readSavedState(): { readonly held?: Held; readonly note?: NoteSu
   return { held: read("held"), note: read("note") };
 }
 
-/** Writes an operation's progress to a private file, for the post step. */
-export function saveProgress(progress: SafeProgress): void {
+/** A line of the progress file after the first. It has only the nodes that have changed, by their position. */
+interface Update extends Omit<SafeProgress, "findings" | "nodes"> {
+  readonly nodes: Readonly<Record<number, SafeProgress["nodes"][number]>>;
+}
+
+/**
+ * Creates the function that writes an operation's progress to a private file, for the post step.
+ *
+ * The progress of 1,000 nodes has megabytes, and most updates change one node. So they are appended,
+ * and the file is replaced after as many updates as there are nodes.
+ */
+export function createProgressSaver(): (progress: SafeProgress) => void {
+  let saved: SafeProgress | undefined;
+  let appended = 0;
+
+  return (progress) => {
+    const update = saved && appended < progress.nodes.length ? updateBetween(saved, progress) : undefined;
+    if (update === undefined) replaceProgress(progress);
+    else appendFileSync(progressFile(progress.id), `${JSON.stringify(update)}\n`, { mode: 0o600 });
+
+    saved = progress;
+    appended = update === undefined ? 0 : appended + 1;
+  };
+}
+
+/** Returns undefined if an update can't express the change. */
+function updateBetween(before: SafeProgress, { findings, nodes, ...rest }: SafeProgress): Update | undefined {
+  const isSamePlan = rest.id === before.id && findings === before.findings && nodes.length === before.nodes.length;
+  if (!isSamePlan) return undefined;
+
+  const changed = nodes.flatMap((node, index) => (node === before.nodes[index] ? [] : [[index, node] as const]));
+  return { ...rest, nodes: Object.fromEntries(changed) };
+}
+
+function replaceProgress(progress: SafeProgress): void {
   const file = progressFile(progress.id);
   mkdirSync(temporaryFolder(), { recursive: true, mode: 0o700 });
   // A kill must not leave half a file.
-  writeFileSync(`${file}.new`, JSON.stringify(progress), { mode: 0o600 });
+  writeFileSync(`${file}.new`, `${JSON.stringify(progress)}\n`, { mode: 0o600 });
   renameSync(`${file}.new`, file);
 }
 
 /** Reads an operation's saved progress. Returns undefined if it is missing or unreadable. */
 export function readProgress(operation: string): SafeProgress | undefined {
   try {
-    // `saveProgress` wrote it, in a folder that only this job's user can access.
-    return JSON.parse(readFileSync(progressFile(operation), "utf8")) as SafeProgress;
+    // A kill can cut off the last line.
+    const [first = "", ...updates] = readFileSync(progressFile(operation), "utf8").split("\n").slice(0, -1);
+    // This job wrote the lines, in a folder that only its user can access.
+    return updates.map((line) => JSON.parse(line) as Update).reduce(withUpdate, JSON.parse(first) as SafeProgress);
   } catch {
     return undefined;
   }
+}
+
+function withUpdate({ findings, nodes }: SafeProgress, update: Update): SafeProgress {
+  return { ...update, findings, nodes: nodes.map((node, index) => update.nodes[index] ?? node) };
 }
 
 /** Deletes an operation's saved progress, if there is any. */

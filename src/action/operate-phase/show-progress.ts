@@ -18,7 +18,7 @@ import { internalError } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
 import type { Held, SafeProgress } from "./saved-state.ts";
-import { removeProgress, saveHeld, saveProgress } from "./saved-state.ts";
+import { createProgressSaver, removeProgress, saveHeld } from "./saved-state.ts";
 import type { PacedUpdates } from "./throttle-updates.ts";
 import { commentPacing, throttleUpdates } from "./throttle-updates.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -67,6 +67,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
     return publisher.isClean([text], planRedactor) ? text : redactionFailed;
   };
 
+  const saveProgress = createProgressSaver();
   let latest: SafeProgress | undefined;
   let deployment: Promise<number | undefined> | undefined;
 
