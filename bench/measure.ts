@@ -57,7 +57,7 @@ export interface Measurement {
 /** Prints a measurement. Returns false if it is over its budget. */
 export function report({ name, value, unit, budget, detail }: Measurement): boolean {
   const isWithin = budget === undefined || value <= budget.times * budget.of;
-  const ratio = budget && `${(value / budget.of).toFixed(1)} × baseline (budget: ${budget.times})`;
+  const ratio = budget && `${formatRatio(value / budget.of)} × baseline (budget: ${budget.times})`;
   const columns = [
     name.padEnd(48),
     `${value.toFixed(1).padStart(9)} ${unit}`,
@@ -68,3 +68,5 @@ export function report({ name, value, unit, budget, detail }: Measurement): bool
   console.log(columns.filter(Boolean).join("  "));
   return isWithin;
 }
+
+const formatRatio = (ratio: number) => ratio.toFixed(ratio < 2 ? 2 : 1);

@@ -3,11 +3,13 @@
 import assert from "node:assert/strict";
 import type { OperationResult } from "../../../src/operations/operate.ts";
 import type { RunOptions, Scene } from "./operate-scene.ts";
-import type { World } from "./world.ts";
+import type { Process, World } from "./world.ts";
 
 export interface JobsOptions extends Omit<RunOptions, "job" | "process"> {
   /** The limit of each job. Default: 360. */
   readonly minutes?: number;
+  /** Settings for the process of each job. */
+  readonly process?: Pick<Process, "failsRead" | "slowWrite">;
   /** Called after a job that has started another one. */
   readonly between?: (job: FinishedJob) => void | Promise<void>;
 }
@@ -33,7 +35,7 @@ export function jobOf({ time }: World, minutes: number): NonNullable<RunOptions[
 export async function operateOverJobs(
   scene: Scene,
   line: string,
-  { minutes = 360, between, ...options }: JobsOptions = {},
+  { minutes = 360, between, process, ...options }: JobsOptions = {},
 ): Promise<readonly FinishedJob[]> {
   const { world } = scene;
   const jobs: FinishedJob[] = [];
@@ -41,7 +43,7 @@ export async function operateOverJobs(
   for (;;) {
     const startedAt = world.time.now();
     const job = jobOf(world, minutes);
-    const run = { ...options, job, process: world.process(`job-${jobs.length + 1}`) };
+    const run = { ...options, job, process: { ...world.process(`job-${jobs.length + 1}`), ...process } };
     const result = await (jobs.length === 0 ? scene.operate(line, run) : scene.continue(run));
     assert(result, "the job was killed");
 

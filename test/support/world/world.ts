@@ -121,7 +121,6 @@ export interface Process {
   shortestSleepMs?: number;
 }
 
-const bootMs = 30_000;
 const componentMs = 12_000;
 const podStatusMs = 15_000;
 const lateMs = 300_000;
@@ -184,6 +183,8 @@ export class World {
   durations: Durations = {};
   /** How long a node takes to pull an image. */
   pullMs = 0;
+  /** How long a node is down in a reboot. */
+  bootMs = 30_000;
   raftIndex = 100n;
   /** The objects that the checks of the settings find. */
   resources: () => readonly unknown[] = () => [];
@@ -193,6 +194,8 @@ export class World {
   logLines: readonly string[] = [];
   /** Called when a node tries a config. */
   onTry: (one: WorldNode) => void = () => undefined;
+  /** Called with each journal that is saved. */
+  onSave: (record: OperationRecord) => void = () => undefined;
 
   readonly #byName: ReadonlyMap<string, WorldNode>;
 
@@ -259,6 +262,7 @@ export class World {
 
   /** Stores a journal as JSON would. Most are replaced unread, so that waits for the next read. */
   saveRecord(record: OperationRecord): void {
+    this.onSave(record);
     this.#record = record;
     this.#isSerialized = false;
   }
@@ -373,7 +377,7 @@ export class World {
     if (needsFallback && !one.fallback)
       this.violate("boot-entry-lost", `${one.node.name} boots ${boots.version} without a fallback`);
     if (fault === "never-returns") return;
-    this.time.after(fault === "comes-back-late" ? lateMs : bootMs, () => {
+    this.time.after(fault === "comes-back-late" ? lateMs : this.bootMs, () => {
       one.phase = "booting";
       one.bootTime = Math.floor(this.time.now() / 1000) - 5;
       this.time.after(5_000, () =>
