@@ -56,7 +56,7 @@ export const lockCommands: Pick<CommandTable, LockCommand["name"]> = {
     sources,
     args: [],
     flags: [],
-    summary: "stop after the current node",
+    summary: "stop after the current nodes",
     description: "The current node or batch finishes. Use continue to resume the rest later.",
     examples: [{ line: "abort", does: "stop after this node" }],
   },

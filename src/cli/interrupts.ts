@@ -1,4 +1,4 @@
-/** Ctrl-C stops at once. During an operation, the first Ctrl-C stops after the current node. */
+/** Ctrl-C stops at once. During an operation, the first Ctrl-C stops after the current nodes. */
 import type { CommandCall } from "../terminal/command.ts";
 
 /** 128 plus the signal's number, as in shells. */

@@ -57,7 +57,7 @@ function createLiveProgress(output: Output) {
   const timer = output.isLive ? setInterval(draw, redrawMs) : undefined;
 
   return {
-    unit: () => (latest?.stages ? "stage" : "node"),
+    unit: () => unitOf(latest),
     update(progress: Progress) {
       if (!output.isLive) for (const line of progressEvents(latest, progress)) output.say(line);
       latest = progress;
@@ -111,4 +111,11 @@ function nextStep(plan: OperationPlan): NextStep {
   if (plan.findings.some(isBlocking)) return { kind: "refused" };
   if (plan.command.dryRun) return { kind: "dry-run" };
   return { kind: hasWork(plan) ? "starts" : "nothing-to-do" };
+}
+
+/** Names what a stop waits for. */
+function unitOf(progress: OperationProgress | undefined): string {
+  if (progress?.stages) return "stage";
+  const running = progress?.nodes.filter(({ state }) => state === "running") ?? [];
+  return running.length > 1 ? "batch" : "node";
 }

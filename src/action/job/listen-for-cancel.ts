@@ -31,7 +31,7 @@ export function listenForCancel(log: RunLog): Cancel {
     if (stop.signal.aborted || !isGraceful) abort.abort();
     if (stop.signal.aborted) return;
 
-    if (isGraceful) log.info("Cancelled: stopping after the current node");
+    if (isGraceful) log.info("Cancelled: stopping after the current nodes");
     else log.info("Cancelled: nothing on the cluster was changed");
     stop.abort();
     if (isGraceful) timer = setTimeout(() => abort.abort(), graceMs).unref();

@@ -35,7 +35,7 @@ interface AbortOptions extends WatchOptions {
 }
 
 /**
- * Asks the running operation to stop after the current node, and waits for its next heartbeat.
+ * Asks the running operation to stop after the current nodes, and waits for its next heartbeat.
  * That proves receipt: the holder can't write to the Lease again without reading the abort first.
  *
  * @returns what happened, for the requester
@@ -79,7 +79,7 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
     });
   }
   if (isRequested && identity === before.holder.identity) {
-    return `${name} received the abort and stops after the current node`;
+    return `${name} received the abort and stops after the current nodes`;
   }
   throw new UserError(`Abort not confirmed: ${name} has acquired the lock in the meantime`, {
     code: "lock_held",

@@ -117,6 +117,6 @@ export function checkStop({ stop, signal, journal }: Execution): ExecutionResult
   const by = journal.abortedBy();
   if (by === undefined && !stop.aborted && !signal.aborted) return undefined;
 
-  const message = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current node`;
+  const message = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current nodes`;
   return { state: "cancelled", reason: { code: "cancelled", message } };
 }

@@ -67,7 +67,7 @@ export interface ClusterLock {
   /** `/talos unlock`: releases a person's lock or an expired one. @throws UserError `lock_held` */
   unlock(abortable: Abortable): Promise<void>;
   /**
-   * `/talos abort`: asks the holder to stop after the current node, and cancels a journal that waits.
+   * `/talos abort`: asks the holder to stop after the current nodes, and cancels a journal that waits.
    * @returns false if no operation is running
    */
   requestAbort(by: string, abortable: Abortable): Promise<boolean>;

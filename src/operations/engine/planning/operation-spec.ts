@@ -183,7 +183,7 @@ export interface JobLimit {
 export interface OperateOptions {
   /** Stops immediately: a second Ctrl-C, or the end of the grace period. */
   readonly signal: AbortSignal;
-  /** Stops after the current node. */
+  /** Stops after the current nodes. */
   readonly stop: AbortSignal;
 }
 
