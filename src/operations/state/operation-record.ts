@@ -86,6 +86,8 @@ export interface NodeRecord {
   readonly before?: Baseline;
   /** The node has stayed healthy after a change. It is looked at again before each further node. */
   readonly verified?: boolean;
+  /** Its key in `verifiedKinds`, until its work has ended. A change that is partly made looks like another kind. */
+  readonly kind?: string;
   /** When Talos ends an unconfirmed try, Unix milliseconds. */
   readonly revertsAt?: number;
   /** Why the node is being reverted. It is only shown. */

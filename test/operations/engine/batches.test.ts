@@ -13,18 +13,19 @@ const upgrade = syncing({}, { talos: "v1.13.9" });
 const sysctl = syncing({}, { machine: needsNoReboot });
 
 /** Three control plane nodes, and one worker for each letter, which is its zone. `-` has none. */
-function fleet(zones: string, operations: string, { settings = "", ...options }: SceneOptions = {}) {
+async function fleet(zones: string, operations: string, { settings = "", ...options }: SceneOptions = {}) {
   const controlPlane = ["m1", "m2", "m3"].map((name) => ({ name, role: "controlplane" as const }));
   const workers = [...zones].map((zone, index) => ({
     name: `w${index + 1}`,
     role: "worker" as const,
     zone: zone === "-" ? undefined : zone,
   }));
-  return operateScene({
+  const all = {
     ...options,
     nodes: [...controlPlane, ...workers],
     settings: `    operations: { ${operations}, stabilization: 5s }\n${settings}`,
-  });
+  };
+  return { ...(await operateScene(all)), options: all };
 }
 
 /** Collects the nodes that run side by side, as `w2 w3`. Nodes that end without a change don't count. */
@@ -292,6 +293,17 @@ describe("the checks", () => {
     expect(inState(result, "failed")).toEqual(["w2", "w3"]);
     expect(["w1", "w2", "w3", "w4", "w5"].filter(hasChange)).toEqual(["w1"]);
   });
+
+  it("don't block the revert of the commit if the batch that broke them was killed", async () => {
+    const scene = await fleet("---", "maxUnavailable: 2", { ...sysctl, settings: check });
+    const hasChange = (name: string) => String(scene.world.at(name).config).includes("sysctls");
+    scene.world.resources = () => [{ status: { ok: !hasChange("w3") } }];
+    await scene.operate("sync workers", killedAfter(scene, "apply-no-reboot w3"));
+    scene.options.desired = sysctl.config;
+
+    expect((await run(scene, "sync workers")).state).toBe("succeeded");
+    expect(["w1", "w2", "w3"].filter(hasChange)).toEqual([]);
+  });
 });
 
 describe("a batch ends the operation", () => {
@@ -361,6 +373,45 @@ describe("after a kill in a batch", () => {
 
     expect(result).toMatchObject({ state: "succeeded", batches: ["w2 w3", "w4"] });
     expect(changes(scene)).toEqual(onceEach);
+  });
+
+  it("only a node whose install may have been cut off reboots twice, as it would alone", async () => {
+    const scene = await fleet("---", "maxUnavailable: 2", upgrade);
+    const { process } = killedAfter(scene, "reboot w2");
+    process.slowWrite = (what) => (what === "install w3" ? 30_000 : 0);
+    await scene.operate("sync workers", { process });
+    expect(scene.world.at("w3")).toMatchObject({ install: { state: "started" }, isPending: false });
+
+    expect((await scene.continue())?.progress.state).toBe("succeeded");
+    expect(changes(scene).join()).toBe("install w1,install w2,install w3,reboot w1,reboot w2,reboot w3,reboot w3");
+  });
+
+  it("the canary counts, although its work looks different by then", async () => {
+    const scene = await fleet("----", "maxUnavailable: 3", upgrade);
+    await scene.operate("sync workers", killedAfter(scene, "uncordon w1"));
+    expect(await run(scene, "continue")).toMatchObject({ state: "succeeded", batches: ["w1", "w2 w3", "w4"] });
+  });
+
+  it("the canary of a second kind of change is reverted if the checks fail", async () => {
+    const nodeSettings = { w2: 'patches: [{ inline: "machine: { nodeLabels: { a: bad } }" }]' };
+    const scene = await fleet("--", "maxUnavailable: 2", { ...upgrade, nodeSettings, settings: check });
+    const canary = scene.world.at("w2");
+    scene.world.resources = () => [{ status: { ok: canary.runs.version === "v1.13.8" } }];
+    await scene.operate("sync workers", killedAfter(scene, "reboot w2"));
+
+    expect((await run(scene, "continue")).reason?.code).toBe("canary_failed");
+    expect(canary.runs.version).toBe("v1.13.8");
+  });
+
+  it("a runner on a cordoned node returns it to service until the hand-over", async () => {
+    const scene = await fleet("abb", `maxUnavailable: 2, ${zoneKey}`);
+    await scene.operate("reboot workers", killedAfter(scene, "cordon w1"));
+    const result = await run(scene, "continue", { runner: { inCluster: true, node: "w1" } });
+
+    expect(result.state).toBe("handed-over");
+    expect(writes(scene, /cordon/).slice(0, 3)).toEqual(["cordon w1", "uncordon w1", "cordon w2"]);
+    expect((await run(scene, "continue")).state).toBe("succeeded");
+    expect(writes(scene, /^reboot/)).toEqual(["reboot w2", "reboot w3", "reboot w1"]);
   });
 
   it("a pause waits until the drained nodes are back", async () => {

@@ -60,6 +60,7 @@ export const recordSchema = z.looseObject({
       changedEarlier: z.optional(z.boolean()),
       before: z.optional(baselineSchema),
       verified: z.optional(z.boolean()),
+      kind: z.optional(z.string()),
       revertsAt: z.optional(z.number()),
       failure: z.optional(z.string()),
       sent: z.optional(z.array(z.string())),

@@ -15,19 +15,22 @@ import type { LockReading } from "./gate-lock.ts";
  * Names the nodes on which the plan replaces the change of a failed operation. They don't wait for the checks.
  *
  * A reboot can make things worse, so it counts only on the node whose change the checks have failed after.
+ * If the operation was interrupted instead, only configs without a reboot count, on the nodes that it left unverified.
  */
 export function findUndone({ intent, prepared }: ExecutablePlan, lock: LockReading): readonly string[] {
   const record = "record" in lock ? lock.record : undefined;
-  if (intent.repairs === undefined || record?.state !== "failed" || prepared.taskKinds?.includes("kubernetes"))
-    return [];
+  if (intent.repairs === undefined || record === undefined || prepared.taskKinds?.includes("kubernetes")) return [];
 
   const changed = changedNodes(record.nodes);
   const isCause = (name: string) => record.nodes.some((node) => node.name === name && node.before?.passedChecks);
   const hasNewConfig = (name: string) =>
     !isSameHash(record.digestParts[`desired/${name}`], prepared.digest.parts[`desired/${name}`]);
 
+  const isSuspect = (name: string, disrupts: boolean) =>
+    record.state === "failed" ? !disrupts || isCause(name) : !disrupts && isCause(name);
+
   return intent.nodes
-    .filter(({ node: { name }, disrupts }) => changed.has(name) && hasNewConfig(name) && (!disrupts || isCause(name)))
+    .filter(({ node: { name }, disrupts }) => changed.has(name) && hasNewConfig(name) && isSuspect(name, disrupts))
     .map(({ node }) => node.name);
 }
 

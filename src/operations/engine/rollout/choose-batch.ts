@@ -67,7 +67,9 @@ export function interruptedFirst<Task extends PlannedTask>(
   const mark = (candidate: Candidate<Task>): Candidate<Task> => {
     const { name, task } = candidate;
     if (staysLast(candidate)) return candidate;
-    if (isInterrupted(journal.previous(name))) return { ...candidate, interrupted: "resumed" };
+    const previous = journal.previous(name);
+    if (isInterrupted(previous))
+      return { ...candidate, kind: previous?.kind ?? candidate.kind, interrupted: "resumed" };
     if (journal.entry(name)?.before === undefined) return candidate;
     return { ...candidate, interrupted: task.unchanged ? "resumed" : "inherited" };
   };

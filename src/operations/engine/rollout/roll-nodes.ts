@@ -1,6 +1,7 @@
 /** Changes nodes in batches, and stops at the first failure. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import { findSymptoms } from "../../../health/node-symptoms.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import { guardedWrite } from "../../execution/guarded-write.ts";
@@ -30,7 +31,10 @@ export async function rollNodes(tasks: readonly NodeTask[], execution: Execution
 
 /** Processes the nodes of one batch. Returns a result if the operation pauses, is handed over or fails. */
 async function rollBatch(batch: NextBatch<Candidate<NodeTask>>, execution: Execution): Promise<BatchEnd | undefined> {
-  const { members } = batch;
+  const { members, later } = batch;
+  const last = later.find(({ task }) => takesRunnerDown(task, execution));
+  if (last !== undefined) await uncordonUntilItsTurn(last.task, execution);
+
   const checkPause = () => reasonToPause(members, execution);
   let reason = await checkPause();
   if (reason !== undefined) return { result: { state: "paused", reason }, unreached: members };
@@ -46,7 +50,7 @@ async function rollBatch(batch: NextBatch<Candidate<NodeTask>>, execution: Execu
     const lateReason = await processNode(member.task, execution, checkPause);
     reason ??= lateReason;
     if (lateReason !== undefined) paused.push(member);
-    return lateReason === undefined && !member.task.unchanged;
+    return lateReason === undefined;
   });
 
   if (failed !== undefined) return { result: failed, unreached: paused };
@@ -79,6 +83,22 @@ async function reasonToPause(members: Pending, execution: Execution) {
 
 function takesRunnerDown({ intent, unchanged }: NodeTask, { runnerNode }: Execution): boolean {
   return intent.node.name === runnerNode && intent.disrupts && !unchanged;
+}
+
+/** The runner's node goes last, even if it was interrupted. Left drained, it would add to each batch before it. */
+async function uncordonUntilItsTurn({ intent }: NodeTask, execution: Execution): Promise<void> {
+  const { journal, ports, signal } = execution;
+  const { node } = intent;
+  const entry = journal.entry(node.name);
+  if (entry === undefined || !hasStarted(entry, "cordon")) return;
+
+  const { reading, observation } = await observeSettled(intent, undefined, execution, () => undefined);
+  const known = findKubernetesNode({ node, reading }, observation.kubernetes);
+  if (known?.cordon === undefined || findSymptoms({ node, reading }, observation.kubernetes).length > 0) return;
+
+  await guardedWrite(execution, { name: node.name, state: entry.state, step: "uncordon" }, () =>
+    ports.kubernetesControl.uncordon(known.name, { signal }),
+  );
 }
 
 /** If a handed over run lands on the same node again, cordons the node so that the next run can't. */

@@ -95,7 +95,7 @@ async function readPods(
 /**
  * Runs the work on all nodes of a batch, and waits for each of them, also after a failure. Never rejects.
  *
- * @param work resolves to false if it has left the node as it was
+ * @param work resolves to false if it has paused, or the node has no part in this step
  * @returns a result only if a node has failed
  */
 export async function runBatch<Chosen extends Candidate>(
@@ -103,20 +103,25 @@ export async function runBatch<Chosen extends Candidate>(
   execution: Execution,
   work: (member: Chosen) => Promise<boolean>,
 ): Promise<ExecutionResult | undefined> {
-  const { journal, cluster } = execution;
-  const isCounted = (member: Candidate) => !isOneByOne(cluster.operations) && nodeOf(member).role === "worker";
+  const { journal } = execution;
+  const counted = members.filter((member) => isCounted(member, execution));
+  for (const { name, kind } of counted) journal.note(name, { kind });
+
   const batch = new Batch({
     nodes: members.map(nodeOf),
     leftovers: later.filter(({ interrupted }) => interrupted).map(nodeOf),
-    isFirstOfKind: members.some((member) => isCounted(member) && isNewKind(member, execution)),
+    isFirstOfKind: counted.some(({ kind }) => !journal.current().verifiedKinds?.[kind]),
   });
 
   const failures: Failure[] = [];
   const run = async (member: Chosen) => {
     const node = nodeOf(member);
     try {
-      const hasChanged = await work(member);
-      if (hasChanged && isCounted(member)) journal.countVerified(member.kind);
+      const isFinished = await work(member);
+      if (!counted.includes(member)) return;
+
+      journal.note(member.name, { kind: undefined });
+      if (isFinished) journal.countVerified(member.kind);
     } catch (error) {
       batch.hasFailure = true;
       failures.push({ node, error });
@@ -131,9 +136,10 @@ export async function runBatch<Chosen extends Candidate>(
   return reportFailures(failures, execution);
 }
 
-/** A resumed node may have its change already, and then its task no longer shows the kind. */
-function isNewKind({ kind, interrupted }: Candidate, { journal }: Execution): boolean {
-  return interrupted !== "resumed" && !journal.current().verifiedKinds?.[kind];
+/** Checks for a worker whose change lets the batches grow. A resumed one may have that change already. */
+function isCounted({ name, task, interrupted }: Candidate, { cluster, journal }: Execution): boolean {
+  if (isOneByOne(cluster.operations) || task.intent.node.role !== "worker") return false;
+  return interrupted === "resumed" ? journal.previous(name)?.kind !== undefined : !task.unchanged;
 }
 
 interface Failure {
