@@ -1,22 +1,25 @@
 /** Runs two random fault schedules per seed, or one merge or bad change. A single seed also prints its log. */
 
 import { randomInt } from "node:crypto";
-import { runBadChange } from "../test/fuzz/run-bad-change.ts";
+import { runBadBatchChange, runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { runFleetSchedule } from "../test/fuzz/run-fleet-schedule.ts";
 import { runMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
-import { runSchedule } from "../test/fuzz/run-schedule.ts";
+import { runBatchSchedule, runSchedule } from "../test/fuzz/run-schedule.ts";
 
 const faults = { runs: [runSchedule, runRecoverySchedule], seeds: 1000 };
 const chosen = new Map([
   ["--merges", { runs: [runMergeSchedule], seeds: 2000 }],
   ["--fleets", { runs: [runFleetSchedule], seeds: 300 }],
+  ["--batches", { runs: [runBatchSchedule, runBadBatchChange], seeds: 1000 }],
   ["--bad-changes", { runs: [runBadChange], seeds: 3000 }],
 ]).get(process.argv[2] ?? "");
 const { runs, seeds } = chosen ?? faults;
 const [count = seeds, first = randomInt(1e9)] = process.argv.slice(chosen ? 3 : 2).map(Number);
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(first)) {
-  console.error("Usage: npm run fuzz -- [--merges | --fleets | --bad-changes] [number of seeds] [first seed]");
+  console.error(
+    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes] [number of seeds] [first seed]",
+  );
   process.exit(2);
 }
 

@@ -10,8 +10,10 @@ import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
 import type { WorldNode } from "../support/world/world.ts";
-import { sample, sometimes } from "./create-schedule.ts";
+import { BatchLaws } from "./batch-laws.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
+import { sample, sometimes } from "./sample.ts";
+import { createPool, type Pool, poolOptions, setUpPool } from "./worker-pool.ts";
 
 const hasConfig = (text: string) => (one: WorldNode) => Buffer.from(one.config).includes(text);
 
@@ -54,19 +56,58 @@ const badChange = fc.record({
   secondsUntilNext: fc.constantFrom(0, 40, 400),
 });
 
-type BadChange = typeof badChange extends fc.Arbitrary<infer Value> ? Value : never;
+/** What differs in a pool of workers. */
+const inPool = fc.record({
+  cause: fc.constantFrom(
+    ...breaking("config", ["kubelet", "node", "network"]),
+    ...breaking("reboot", ["kubelet", "node"]),
+    ...breaking("talos", ["kubelet", "node"]),
+    ...breaking("kubernetes", ["kubelet"]),
+  ),
+  /** The nodes stay healthy, and the user's checks fail instead. */
+  failsChecks: sometimes(25, fc.constant(true)),
+  /** The change is bad only on each nth worker. */
+  every: sometimes(50, fc.constantFrom(2, 3, 5)),
+  /** It fails after the node was verified. */
+  lateSeconds: sometimes(20, fc.integer({ min: 45, max: 200 })),
+});
+
+type ValueOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
+type BadChange = ValueOf<typeof badChange> & Partial<ValueOf<typeof inPool>> & { readonly pool?: Pool };
 
 interface Trial extends BadChange {
   readonly scene: Scene;
+  readonly laws: BatchLaws | undefined;
   /** The nodes on which the bad change has been active. */
   readonly harmed: Set<string>;
 }
 
-export async function runBadChange(seed: number): Promise<ScheduleResult> {
-  const sampled = sample(badChange, seed);
+export function runBadChange(seed: number): Promise<ScheduleResult> {
+  return runTrial(sample(badChange, seed), `--bad-changes 1 ${seed}`);
+}
+
+export function runBadBatchChange(seed: number): Promise<ScheduleResult> {
+  const [common, own] = sample(fc.tuple(badChange, inPool), seed);
+  const pool = createPool(seed);
+  // No consent lets the Kubernetes version change while the checks fail.
+  const failsChecks = own.cause.kind === "kubernetes" ? undefined : own.failsChecks;
+  // Nothing brings back a node that is cut off after its try was confirmed.
+  const isNeverLate = failsChecks || own.cause.part === "network";
+  const lateSeconds = isNeverLate ? undefined : own.lateSeconds;
+  const hasChecks = pool.hasChecks || failsChecks === true;
+  const change = { ...common, ...own, failsChecks, lateSeconds, pool: { ...pool, hasChecks } };
+  return runTrial(change, `--batches 1 ${seed}`);
+}
+
+/** @param repeat the arguments that repeat it */
+async function runTrial(sampled: BadChange, repeat: string): Promise<ScheduleResult> {
   const schedule = { ...sampled, autoRevert: sampled.autoRevert || sampled.cause.part === "network" };
   const repository = sceneOptions(schedule);
-  const trial: Trial = { ...schedule, scene: await operateScene(repository), harmed: new Set() };
+  const scene = await operateScene(repository);
+  const { pool } = schedule;
+  if (pool) await setUpPool(scene.world, pool);
+
+  const trial: Trial = { ...schedule, scene, laws: pool && new BatchLaws(scene.world, pool), harmed: new Set() };
   const { log } = trial.scene.world;
   log.push(JSON.stringify(schedule));
 
@@ -76,57 +117,73 @@ export async function runBadChange(seed: number): Promise<ScheduleResult> {
     await syncRevert(trial);
     return { log };
   } catch (error) {
-    return { log, failure: `${error} (npm run fuzz -- --bad-changes 1 ${seed})` };
+    return { log, failure: `${error} (npm run fuzz -- ${repeat})` };
   }
 }
 
-function sceneOptions({ cause, size, autoRevert }: BadChange) {
+function sceneOptions({ cause, size, autoRevert, pool }: BadChange) {
   const nodes = Array.from({ length: size }, (_, index) =>
     index < 3
       ? { name: `m${index + 1}`, role: "controlplane" as const }
       : { name: `w${index - 2}`, role: "worker" as const },
   );
-  const settings = `    operations: { rebootTimeout: 2m, autoRevert: ${autoRevert} }\n`;
-  return { ...syncing({}, changes[cause.kind].desired), nodes, settings };
+  const operations = `rebootTimeout: 2m, autoRevert: ${autoRevert}`;
+  const cluster = pool ? poolOptions(pool, operations) : { nodes, settings: `    operations: { ${operations} }\n` };
+  return { ...syncing({}, changes[cause.kind].desired), ...cluster };
 }
 
-const affects = ({ cause }: Trial, { node }: WorldNode) =>
-  node.role === "controlplane" || ["kubelet", "network", "node"].includes(cause.part);
+function affects({ cause, every, lateSeconds }: Trial, { node }: WorldNode): boolean {
+  if (every ?? lateSeconds) return node.role === "worker" && Number(node.name.slice(1)) % (every ?? 1) === 0;
+  return node.role === "controlplane" || ["kubelet", "network", "node"].includes(cause.part);
+}
+
 const isBad = (trial: Trial, one: WorldNode) =>
   affects(trial, one) && changes[trial.cause.kind].isActive(one, trial.cause.part);
 
 async function mergeBadChange(trial: Trial): Promise<void> {
-  const { scene, cause, afterSeconds, absent, harmed } = trial;
+  const { scene, cause, afterSeconds, absent, harmed, laws, failsChecks, lateSeconds } = trial;
   const { world } = scene;
   world.defects = (one): readonly Defect[] => {
     if (!isBad(trial, one)) return [];
     harmed.add(one.node.name);
-    return [{ part: cause.part, afterMs: afterSeconds * 1000, absent }];
+    return failsChecks ? [] : [{ part: cause.part, afterMs: (lateSeconds ?? afterSeconds) * 1000, absent }];
   };
+  if (laws && failsChecks) laws.passesChecks = () => !world.nodes.some((one) => isBad(trial, one));
 
   const command = `${trial.usesSync ? "sync" : changes[cause.kind].command} --accept-downtime`;
   const first = await run(trial, command, trial.kill);
+  // The canary can't show a change that fails late, and the change may be good for all workers that there are.
+  if (lateSeconds !== undefined || (first !== undefined && harmed.size === 0)) return world.time.elapse(600_000);
+
   const isReverted = first?.reason?.code === "canary_failed";
-  assert(first === undefined || isReverted === trial.autoRevert, `wrong outcome: ${first?.reason?.message}`);
+  // If only the checks fail, a reboot is undone only on the canary.
+  const mayStay = failsChecks && trial.every !== undefined && ["reboot", "talos"].includes(cause.kind);
+  const isExpected = isReverted === trial.autoRevert || (mayStay && !isReverted);
+  assert(first === undefined || isExpected, `wrong outcome: ${first?.reason?.message}`);
 
   await world.time.elapse(trial.secondsUntilNext * 1000);
   const second = isReverted ? undefined : await run(trial, trial.next === "again" ? command : "continue");
   await world.time.elapse(600_000);
 
   assert(first?.state !== "succeeded" && second?.state !== "succeeded", "false done: the bad change succeeded");
-  assert(harmed.size === 1, `${harmed.size} nodes were harmed`);
+  const mayHarm = trial.every === undefined ? 1 : world.limit.workers;
+  assert(harmed.size >= 1 && harmed.size <= mayHarm, `${harmed.size} nodes were harmed`);
   if (isReverted) requireWell(trial);
 }
 
 async function syncRevert(trial: Trial): Promise<void> {
-  const outcome = await run(trial, "sync --accept-downtime");
+  const { every, lateSeconds, failsChecks, cause } = trial;
+  // Healthy nodes may run the new version, and may have to restart while the checks fail.
+  const downgrade = (every ?? lateSeconds ?? failsChecks) ? " --allow downgrade" : "";
+  const failingChecks = failsChecks && cause.kind !== "config" ? " --allow failing-checks" : "";
+  const outcome = await run(trial, `sync --accept-downtime${downgrade}${failingChecks}`);
   assert(outcome?.state === "succeeded", `locked out: ${outcome?.reason?.message}`);
   await trial.scene.world.time.elapse(600_000);
   requireWell(trial);
 }
 
 function requireWell(trial: Trial): void {
-  for (const one of trial.scene.world.nodes) {
+  for (const one of trial.scene.world.nodes.filter(({ node }) => node.name !== trial.pool?.absent?.name)) {
     const isWell = one.phase === "running" && one.broken.size === 0 && !isBad(trial, one);
     assert(isWell && one.cordon === undefined && one.staged === undefined, `${one.node.name} hasn't recovered`);
   }
@@ -145,17 +202,20 @@ async function run(trial: Trial, line: string, kill?: number): Promise<Operation
   };
 
   world.log.push(`# starts ${line}`);
-  const running = line === "continue" ? scene.continue({ process }) : scene.operate(line, { process });
+  const options = trial.laws?.watch({ process }) ?? { process };
+  const running = line === "continue" ? scene.continue(options) : scene.operate(line, options);
   const result = await running.catch((error: unknown): undefined => {
     if (!(error instanceof UserError)) throw error;
     world.log.push(`# ${error}`);
   });
   process.dead = true;
+  trial.laws?.require();
 
   const progress = result?.progress;
   world.log.push(`# ${progress?.state ?? "no outcome"}: ${progress?.reason?.message ?? ""}`);
   for (const { name, state } of progress?.nodes ?? []) {
-    assert(state !== "done" || !isBad(trial, world.at(name)), `false done: ${name} has the bad change`);
+    const isFalse = state === "done" && isBad(trial, world.at(name)) && trial.lateSeconds === undefined;
+    assert(!isFalse, `false done: ${name} has the bad change`);
   }
   return progress;
 }

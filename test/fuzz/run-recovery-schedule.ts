@@ -10,9 +10,10 @@ import { UserError } from "../../src/shared/errors.ts";
 import type { RunOptions, Scene } from "../support/world/operate-scene.ts";
 import { type RecoveryOptions, recoveryScene } from "../support/world/recovery-scene.ts";
 import type { Fault, World } from "../support/world/world.ts";
-import { type ProcessFaults, processFaults, sample, sometimes } from "./create-schedule.ts";
+import { type ProcessFaults, processFaults } from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
+import { sample, sometimes } from "./sample.ts";
 
 const restore = "restore latest --confirm main";
 const scenarios: readonly (RecoveryOptions & { readonly command: string })[] = [

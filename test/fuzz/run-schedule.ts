@@ -10,9 +10,11 @@ import type { OperationProgress } from "../../src/operations/state/operation.ts"
 import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
-import { createSchedule, type ProcessFaults, type Schedule } from "./create-schedule.ts";
+import { BatchLaws } from "./batch-laws.ts";
+import { createBatchSchedule, createSchedule, type ProcessFaults, type Schedule } from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
 import type { Scenario } from "./scenarios.ts";
+import { poolOptions, setUpPool } from "./worker-pool.ts";
 
 export interface ScheduleResult {
   /** The invariant that was broken, and the command to reproduce it. */
@@ -23,25 +25,34 @@ export interface ScheduleResult {
 interface Trial extends Schedule {
   readonly scene: Scene;
   readonly world: World;
+  readonly laws: BatchLaws | undefined;
   /** By operation id. */
   readonly operations: Map<string, Scenario>;
   readonly disruptions: { readonly id: string | undefined; readonly node: string }[];
 }
 
-const settings = "    operations: { rebootTimeout: 4m, drainTimeout: 1m }\n";
+const timeouts = "rebootTimeout: 4m, drainTimeout: 1m";
 
-export async function runSchedule(seed: number): Promise<ScheduleResult> {
-  const schedule = createSchedule(seed);
-  const scene = await operateScene({ ...schedule.scenario.options, faults: schedule.nodeFaults, settings });
+export const runSchedule = (seed: number) => run(createSchedule(seed), `1 ${seed}`);
+export const runBatchSchedule = (seed: number) => run(createBatchSchedule(seed), `--batches 1 ${seed}`);
+
+/** @param repeat the arguments that repeat it */
+async function run(schedule: Schedule, repeat: string): Promise<ScheduleResult> {
+  const { pool } = schedule;
+  const cluster = pool ? poolOptions(pool, timeouts) : { settings: `    operations: { ${timeouts} }\n` };
+  const scene = await operateScene({ ...schedule.scenario.options, faults: schedule.nodeFaults, ...cluster });
   const { world } = scene;
-  const trial: Trial = { ...schedule, scene, world, operations: new Map(), disruptions: [] };
+  if (pool) await setUpPool(world, pool);
+
+  const laws = pool && new BatchLaws(world, pool);
+  const trial: Trial = { ...schedule, scene, world, laws, operations: new Map(), disruptions: [] };
   world.log.push(JSON.stringify(schedule));
   try {
     await runWithFaults(trial);
     await repairAndFinish(trial);
     return { log: world.log };
   } catch (error) {
-    return { log: world.log, failure: `${error} (${schedule.scenario.command}; npm run fuzz -- 1 ${seed})` };
+    return { log: world.log, failure: `${error} (${schedule.scenario.command}; npm run fuzz -- ${repeat})` };
   }
 }
 
@@ -66,9 +77,9 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   for (const one of world.nodes) {
     one.fault = undefined;
     if (one.phase === "down") world.reboot(one);
-    if (one.phase === "running") one.kubeletReady = true;
+    if (one.phase === "running") Object.assign(one, { kubeletReady: true, isTakenDown: false });
   }
-  await world.time.elapse(60_000);
+  await world.time.elapse(120_000);
   // The first one may have to report that Talos rolled a node back.
   await runProcess(trial, "repaired-1", {});
   await runProcess(trial, "repaired-2", {});
@@ -78,6 +89,7 @@ async function repairAndFinish(trial: Trial): Promise<void> {
     await runProcess(trial, "unstaged", {}, { command, isDone: ({ runs }) => runs.version === "v1.13.9" });
   }
   assert(world.record === undefined, "stuck: continue can't finish on a repaired cluster");
+  assert(cordonedByUs(world).length === 0, "forgotten: a cordon is left");
 }
 
 /** @param scenario default: `continue` */
@@ -101,14 +113,14 @@ async function runProcess(trial: Trial, name: string, faults: ProcessFaults, sce
     checkMessages(world, progress, replaced);
   };
   world.log.push(`# ${name} starts ${scenario?.command ?? "continue"}`);
-  const running = scenario
-    ? scene.operate(scenario.command, { ...options, onOperation })
-    : scene.continue({ ...options, onOperation });
+  const watched = trial.laws?.watch({ ...options, onOperation }) ?? { ...options, onOperation };
+  const running = scenario ? scene.operate(scenario.command, watched) : scene.continue(watched);
   await running.catch((error: unknown) => {
     if (!(error instanceof UserError) && error !== options.signal?.reason) throw error;
     world.log.push(`# ${name}: ${error}`);
   });
-  if (options.process) options.process.dead = true;
+  options.process.dead = true;
+  trial.laws?.require();
   checkNothingTwice(trial);
   checkCordonsRecorded(world);
 }
@@ -125,6 +137,10 @@ function settlesInstall({ world }: Trial, name: string): boolean {
 
 function countDisruptions({ disruptions }: Trial, id: string | undefined, node: string): number {
   return disruptions.filter((one) => one.id === id && one.node === node).length;
+}
+
+function hasDied({ world }: Trial, name: string): boolean {
+  return world.log.includes(`# ${name} dies`);
 }
 
 function checkNothingTwice(trial: Trial): void {
@@ -152,7 +168,9 @@ function checkCordonsRecorded(world: World): void {
 function checkSuccess(trial: Trial, { id, nodes }: OperationProgress): void {
   const { world, operations } = trial;
   for (const { name } of nodes) {
-    const isDone = operations.get(id)?.isDone(world.at(name), countDisruptions(trial, id, name), world);
+    // A worker that has died by itself may be down now, or may have had its reboot that way.
+    const isDone =
+      hasDied(trial, name) || operations.get(id)?.isDone(world.at(name), countDisruptions(trial, id, name), world);
     assert(isDone, `false success: ${name} isn't done`);
     assert(!cordonedByUs(world).includes(name), `false success: ${name} is cordoned`);
   }

@@ -105,6 +105,14 @@ export const syncScenarios: readonly Scenario[] = [
   { ...sync("sync --canary m2", {}, { talos: "v1.13.9" }), reboots: (node) => (node === "m2" ? 2 : 1) },
 ];
 
+/** The commands that change all workers. */
+export const batchScenarios: readonly Scenario[] = [
+  ...scenarios.filter(({ command }) => / all|^upgrade-k8s/.test(command)),
+  ...syncScenarios.filter(({ command }) => command === "sync"),
+  { command: "reboot workers", isDone: isRebooted },
+  sync("sync --canary w1", {}, { machine: needsNoReboot }),
+];
+
 /** What a second operator starts. */
 export const rivalScenarios: readonly Scenario[] = [
   { command: "reboot m3", isDone: isRebooted },

@@ -56,6 +56,14 @@ const noAnswer = { kind: "problem", problem: { kind: "unreachable", message: "no
 
 export function openPorts(world: World, process: Process): WorldPorts {
   const read = async <T>(answer: () => T): Promise<T> => (process.dead ? never : answer());
+  const readSlowly = <T>({ name }: Node, answer: () => T): Promise<T> => {
+    const delayMs = process.slowRead?.(name);
+    if (!delayMs) return read(answer);
+    return read(answer).then(async (value) => {
+      await world.time.sleep(delayMs, new AbortController().signal);
+      return read(() => value);
+    });
+  };
   const write = async <T>(what: string, change: () => T): Promise<T> => {
     const delayMs = process.slowWrite?.(what);
     if (delayMs) await world.time.sleep(delayMs, new AbortController().signal);
@@ -89,7 +97,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
     nodes: {
       access: { endpoints: ["10.0.0.1"], roles: ["os:admin"], daysLeft: 300 },
       observe: (node) =>
-        read(() => {
+        readSlowly(node, () => {
           const isLost = world.isCutOff(node.name) || process.failsRead?.(node.name);
           const reading = isLost ? noAnswer : observe(world, node);
           if (isLost || (reading.kind === "read" && reading.facts.etcd))

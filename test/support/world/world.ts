@@ -43,6 +43,8 @@ export interface WorldNode {
   readonly node: Node;
   /** The value of its label `topology.kubernetes.io/zone`. */
   zone?: string;
+  /** How long it is down in a reboot. */
+  bootMs?: number;
   /** An operation has taken it down, and it isn't Ready again yet. */
   isTakenDown?: boolean;
   phase: "booting" | "down" | "maintenance" | "off" | "running";
@@ -115,6 +117,8 @@ export interface Process {
   afterWrite?: (what: string) => void;
   /** How many milliseconds a write is on its way. */
   slowWrite?: (what: string) => number;
+  /** How many milliseconds the observation of a node is on its way back. */
+  slowRead?: (node: string) => number;
   /** Decides whether a single observation of `kubernetes` or of a node fails. */
   failsRead?: (api: string) => boolean;
   /** Saves CPU time by polling less often. */
@@ -377,7 +381,7 @@ export class World {
     if (needsFallback && !one.fallback)
       this.violate("boot-entry-lost", `${one.node.name} boots ${boots.version} without a fallback`);
     if (fault === "never-returns") return;
-    this.time.after(fault === "comes-back-late" ? lateMs : this.bootMs, () => {
+    this.time.after(fault === "comes-back-late" ? lateMs : (one.bootMs ?? this.bootMs), () => {
       one.phase = "booting";
       one.bootTime = Math.floor(this.time.now() / 1000) - 5;
       this.time.after(5_000, () =>

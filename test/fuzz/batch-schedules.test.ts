@@ -1,0 +1,13 @@
+import { expect, it } from "vitest";
+import { runBadBatchChange } from "./run-bad-change.ts";
+import { runBatchSchedule } from "./run-schedule.ts";
+
+const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
+
+it.each(seeds)("the fault schedule with seed %i breaks no law of batches", async (seed) => {
+  expect((await runBatchSchedule(seed)).failure).toBeUndefined();
+});
+
+it.each(seeds)("the bad change with seed %i stops at its batch, and its revert is accepted", async (seed) => {
+  expect((await runBadBatchChange(seed)).failure).toBeUndefined();
+});
