@@ -375,15 +375,13 @@ describe("after a kill in a batch", () => {
     expect(changes(scene)).toEqual(onceEach);
   });
 
-  it("only a node whose install may have been cut off reboots twice, as it would alone", async () => {
-    const scene = await fleet("---", "maxUnavailable: 2", upgrade);
-    const { process } = killedAfter(scene, "reboot w2");
-    process.slowWrite = (what) => (what === "install w3" ? 30_000 : 0);
-    await scene.operate("sync workers", { process });
-    expect(scene.world.at("w3")).toMatchObject({ install: { state: "started" }, isPending: false });
+  it("a drained node goes before one that was returned to service unchanged", async () => {
+    const scene = await fleet("ab", `maxUnavailable: 2, ${zoneKey}`, { faults: { w1: "drain-stuck" } });
+    await scene.operate("reboot workers");
+    scene.world.at("w1").fault = undefined;
+    await scene.continue({ ...killedAfter(scene, "cordon w2"), runner: { inCluster: true, node: "w1" } });
 
-    expect((await scene.continue())?.progress.state).toBe("succeeded");
-    expect(changes(scene).join()).toBe("install w1,install w2,install w3,reboot w1,reboot w2,reboot w3,reboot w3");
+    expect(await run(scene, "continue")).toMatchObject({ state: "succeeded", batches: ["w2", "w1"] });
   });
 
   it("the canary counts, although its work looks different by then", async () => {

@@ -18,7 +18,7 @@ export interface Candidate<Task extends PlannedTask = PlannedTask> {
   /**
    * Set if its work was interrupted.
    * - `resumed`: it was in a batch already, and is only finished.
-   * - `inherited`: it was left unverified, and its change has yet to start.
+   * - `inherited`: it was left unverified or returned to service, and its change has yet to start.
    */
   readonly interrupted?: "resumed" | "inherited";
 }
@@ -67,7 +67,10 @@ export function interruptedFirst<Task extends PlannedTask>(
   const mark = (candidate: Candidate<Task>): Candidate<Task> => {
     const { name, task } = candidate;
     if (staysLast(candidate)) return candidate;
+
     const previous = journal.previous(name);
+    const isBackUnchanged = previous?.step === "uncordon" && previous.disruptedAt === undefined && !task.unchanged;
+    if (isBackUnchanged) return { ...candidate, interrupted: "inherited" };
     if (isInterrupted(previous))
       return { ...candidate, kind: previous?.kind ?? candidate.kind, interrupted: "resumed" };
     if (journal.entry(name)?.before === undefined) return candidate;
