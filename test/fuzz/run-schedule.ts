@@ -40,7 +40,10 @@ export const runBatchSchedule = (seed: number) => run(createBatchSchedule(seed),
 async function run(schedule: Schedule, repeat: string): Promise<ScheduleResult> {
   const { pool } = schedule;
   const cluster = pool ? poolOptions(pool, timeouts) : { settings: `    operations: { ${timeouts} }\n` };
-  const scene = await operateScene({ ...schedule.scenario.options, faults: schedule.nodeFaults, ...cluster });
+  // A worker can die between a gate and its write.
+  const violations = schedule.processes.some(({ death }) => death) ? (["write-before-gate"] as const) : [];
+  const options = { ...schedule.scenario.options, ...cluster, faults: schedule.nodeFaults, violations };
+  const scene = await operateScene(options);
   const { world } = scene;
   if (pool) await setUpPool(world, pool);
 
@@ -82,6 +85,7 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   await world.time.elapse(120_000);
   // The first one may have to report that Talos rolled a node back.
   await runProcess(trial, "repaired-1", {});
+  await switchOnAbsent(trial);
   await runProcess(trial, "repaired-2", {});
   // `--stage` may neither reboot nor install twice. Its refusal names this way on.
   if (world.record?.command.includes("--stage") && world.nodes.some(hasUnknownInstall)) {
@@ -90,6 +94,13 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   }
   assert(world.record === undefined, "stuck: continue can't finish on a repaired cluster");
   assert(cordonedByUs(world).length === 0, "forgotten: a cordon is left");
+}
+
+/** While it is off, kube-proxy keeps its old version, and the next Talos may not support that. */
+async function switchOnAbsent({ world, pool }: Trial): Promise<void> {
+  if (!pool?.absent?.isOff) return;
+  world.boot(world.at(pool.absent.name));
+  await world.time.elapse(1_200_000);
 }
 
 /** @param scenario default: `continue` */
