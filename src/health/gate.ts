@@ -97,6 +97,7 @@ export type GateCode =
   | "virtual_ip_endpoint"
   | "version_path"
   | "version_unchecked"
+  | "topology_key_unknown"
   | "workers_unavailable";
 
 export interface GateFinding {

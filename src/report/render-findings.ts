@@ -1,5 +1,6 @@
 /** Gate findings with their evidence, errors first. */
 
+import { isAbsence } from "../health/absent-workers.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { Safe } from "../redaction/redact-data.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
@@ -22,11 +23,10 @@ export function composeFindings(findings: Findings): readonly Piece[] {
   const crowds = [...byCode.values()].filter(isLarge);
   const folded = new Set(crowds.flatMap((crowd) => crowd.slice(1)));
 
-  return errorsFirst(findings).flatMap((finding) => {
-    if (folded.has(finding)) return [];
-
+  const open = errorsFirst(findings).filter((finding) => !folded.has(finding));
+  return groupAlike(open).flatMap(({ finding, others }) => {
     const crowd = crowds.find(([first]) => first === finding) ?? [];
-    return [composeAlert(finding), ...foldFindings(finding, crowd.slice(1))];
+    return [composeAlert(finding, others), ...foldFindings(finding, crowd.slice(1))];
   });
 }
 
@@ -46,7 +46,11 @@ function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Pi
 /** A list item is never split, so it has to fit in a comment. */
 const namesPerItem = 200;
 
-/** Groups many findings that say the same about different nodes. `others` has the nodes besides the finding's own. */
+/**
+ * Groups findings that say the same about many nodes, or about workers that are left out.
+ *
+ * `others` has the nodes besides the finding's own.
+ */
 function groupAlike(findings: Findings) {
   const groups = Map.groupBy(findings, ({ node, code, severity, message, evidence, hint = "" }, index) => {
     if (node === undefined) return index;
@@ -56,7 +60,7 @@ function groupAlike(findings: Findings) {
   const shown = new Map<Safe<GateFinding>, readonly string[]>();
   for (const group of groups.values()) {
     const [first, ...rest] = group;
-    if (first && isLarge(group))
+    if (first && (isLarge(group) || isAbsence(first)))
       shown.set(
         first,
         rest.flatMap(({ node }) => node ?? []),
@@ -69,11 +73,15 @@ function groupAlike(findings: Findings) {
   });
 }
 
-function composeAlert(finding: Safe<GateFinding>): Piece {
+function composeAlert(finding: Safe<GateFinding>, others: readonly string[]): Piece {
   const { code, message, evidence, hint = "" } = finding;
   const type = isBlocking(finding) ? "CAUTION" : "WARNING";
   const list = bulletList(firstLines(evidence, 12).map(escapeMarkdown));
-  return paragraph(alertBlock(type, `${bold(message)} ${codeSpan(code)}`, hintText(hint), list), "gate findings");
+  const sameFor = others.length === 0 ? "" : `The same for ${listNames(others, codeSpan)}`;
+  return paragraph(
+    alertBlock(type, `${bold(message)} ${codeSpan(code)}`, sameFor, hintText(hint), list),
+    "gate findings",
+  );
 }
 
 /** Renders one section for each finding. */

@@ -54,7 +54,7 @@ describe.concurrent("the plan comment", () => {
     const issue = openPull(scene, { branch: "next", change: (text) => text.replace("mtu: 9000", "mtu: 1300") });
     scene.world.push(scene.repository, "main", { "README.md": "Newer" });
     const { forecast, own, pending } = await plan(scene, issue);
-    expect(forecast).toMatch(/^Merging changes no node.*no reboot.*about \d+ minute.*Blocked now.*alice has locked/);
+    expect(forecast).toMatch(/^Merging changes no node.*no reboot.*about \d+ min\..*Blocked now.*alice has locked/);
     expect(own).toMatch(/^-mtu: <not in Git>\n\+mtu: 1300$/m);
     expect(own).not.toContain("behind the default branch");
     expect(pending).toBeUndefined();

@@ -42,5 +42,5 @@ test("talos-chatops reboots workers in batches, by the zones of their Nodes", as
   // The first run has measured the time.
   const { stdout } = await run("--dry-run");
   expect(stdout).toContain("4 nodes, up to 3 workers at a time");
-  expect(stdout).toMatch(/3 batches, about \d+ min\. Zone rack-1: 1, 2\. Zone rack-2: 1\./);
+  expect(stdout).toMatch(/3 batches\. Zone rack-1: 1, 2\. Zone rack-2: 1\..*It takes about \d+ min\./s);
 });

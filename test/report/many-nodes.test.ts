@@ -1,5 +1,6 @@
 /** What people read about a large cluster. */
 import { describe, expect, test } from "vitest";
+import { describeAbsence } from "../../src/health/absent-workers.ts";
 import { describeCluster } from "../../src/health/describe-cluster.ts";
 import type { NodeProgress } from "../../src/operations/state/operation.ts";
 import { createRedactor } from "../../src/redaction/create-redactor.ts";
@@ -63,7 +64,8 @@ function rollout(names: readonly string[], width: number, seconds: number): Node
 }
 
 function running(names: readonly string[], width: number, seconds: number) {
-  return { progress: progress({ nodes: rollout(names, width, seconds) }), now: begun + seconds * 1000 };
+  const timeLeft = { batchEndsAt: begun + 7 * nodeSeconds * 1000, laterMs: 6 * nodeSeconds * 1000 };
+  return { progress: progress({ nodes: rollout(names, width, seconds), timeLeft }), now: begun + seconds * 1000 };
 }
 
 /** The node at `index` fails in the batch that ends at `seconds`. */
@@ -129,14 +131,31 @@ describe("100 nodes", () => {
     expect(text.match(/is silent/g)).toHaveLength(100);
   });
 
-  test("the time left doesn't count nodes that have nothing to do", () => {
+  test("nodes that have nothing to do don't count as waiting", () => {
     const nodes = rollout(names, 10, 6 * nodeSeconds + 1).map((node, index) => ({
       ...node,
       expectsNoWork: index >= 55,
     }));
     const now = begun + (6 * nodeSeconds + 1) * 1000;
 
-    expect(renderProgress(progress({ nodes }), { ...context, now })).toContain("about 8 min left");
+    expect(renderProgress(progress({ nodes }), { ...context, now })).toMatch(
+      /35 of 55 nodes.*10\*\* waiting.*45\*\* nothing to do/s,
+    );
+    expect(terminalProgress(progress({ nodes }), { ...terminal, height: 10, now })).toContain(
+      "10 running, 35 done, 10 waiting, 45 nothing to do",
+    );
+  });
+
+  test("workers that are left out for the same reason share one warning", () => {
+    const findings = names
+      .slice(0, 4)
+      .map((name, index) => describeAbsence({ name, reason: index < 3 ? "excluded" : "off" }));
+    const view = operationPlan({ findings });
+    const comment = renderOperationPlan(view, context).join("");
+
+    expect(comment.match(/is left out/g)).toHaveLength(2);
+    expect(comment).toContain("The same for `worker-2`, `worker-3`");
+    expect(renderTerminalOperation(view, terminal)).toContain("The same for worker-2, worker-3\n");
   });
 
   test("the status starts with the node that is down", () => {
@@ -159,14 +178,10 @@ describe("100 nodes", () => {
     expectGolden("many-status.txt", renderStatusTerminal(report, terminal));
   });
 
-  test.each([
-    { name: "is unknown while the batches grow", width: 10, batches: 3, left: undefined },
-    { name: "counts ten nodes at once", width: 10, batches: 6, left: "about 28 min left" },
-    { name: "counts one node at once", width: 1, batches: 6, left: "about 6 h 16 min left" },
-  ])("the time left $name", ({ width, batches, left }) => {
-    const { progress, now } = running(names, width, batches * nodeSeconds + 1);
+  test("the time left stops counting down while a batch is overdue", () => {
+    const { progress, now } = running(names, 10, 6 * nodeSeconds + 1);
 
-    expect(/about .* left/.exec(renderProgress(progress, { ...context, now }))?.[0]).toBe(left);
+    expect(renderProgress(progress, { ...context, now: now + 3_600_000 })).toContain("about 24 min left");
   });
 });
 

@@ -6,7 +6,6 @@ import { withConsents } from "../../health/require-consent.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
-import { type Durations, estimateMinutes } from "../../operations/state/durations.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
@@ -67,10 +66,8 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
       const plan = await prepareOperation(spec, ports, abortable);
       const command = withConsents(spec.commandText, plan.findings);
       // Without Kubernetes, the lock can't be read. The gates report that.
-      if (plan.observation.kubernetes.kind !== "read") return { command, ...describePlan(plan, undefined, {}) };
-
-      const [state, durations] = await Promise.all([lock.read(abortable), lock.readDurations(abortable)]);
-      return { command, ...describePlan(plan, state, durations) };
+      const state = plan.observation.kubernetes.kind === "read" ? await lock.read(abortable) : undefined;
+      return { command, ...describePlan(plan, state) };
     });
   } catch (error) {
     repository.signal.throwIfAborted();
@@ -81,11 +78,9 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
 }
 
 function describePlan(
-  { nodes, taskKinds = [], batches, jobs, objects, findings, redactor }: OperationPlan,
+  { nodes, taskKinds = [], estimate, jobs, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
-  durations: Durations,
 ) {
-  const minutes = estimateMinutes(batches?.list.map(({ work }) => work) ?? taskKinds, durations);
   const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
     findings.filter((finding) => finding.code === code),
   );
@@ -97,7 +92,7 @@ function describePlan(
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
       reboots: taskKinds.filter((kind) => kind === "reboot" || kind === "upgrade").length,
-      minutes: minutes || undefined,
+      estimate,
       jobs,
     },
     objects,

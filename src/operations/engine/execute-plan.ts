@@ -76,7 +76,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
   };
   const redact = createProgressRedactor(plan.prepared);
   const onChange = (progress: OperationProgress) => ports.onOperation(redact(progress));
-  return { ...context, progress: recordProgress(initial, { clock: ports.clock, onChange }) };
+  return { ...context, progress: recordProgress(initial, { clock: ports.clock, onChange, expected: plan.expected }) };
 }
 
 /**

@@ -10,7 +10,6 @@ import { withCommonGates } from "./gates/common-gates.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";
 import { bind, planFromRepository } from "./planning/bind-plan.ts";
-import { withJobs } from "./planning/count-jobs.ts";
 import { type ExecutablePlan, isNode, type PlanInputs } from "./planning/executable-plan.ts";
 import type { OperationDefinition } from "./planning/operation-definition.ts";
 import type { OperationSpec, PreparePorts } from "./planning/operation-spec.ts";
@@ -18,6 +17,7 @@ import { findRunnerNode, orderNodes } from "./planning/order-nodes.ts";
 import { type Attendance, bindAbsent, findAbsent, withAbsenceHints } from "./planning/plan-absent.ts";
 import { withBatches } from "./planning/plan-batches.ts";
 import { findRepairable } from "./planning/plan-repair.ts";
+import { withTime } from "./planning/plan-time.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
 import { redactFindings, withRedactedErrors } from "./redact-cluster-text.ts";
 import { withRedactedReasons } from "./redact-logs.ts";
@@ -41,8 +41,8 @@ export async function prepare(
   const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...evidence.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
-  const draft = await withBatches(await definition.plan(spec, inputs, ports, abortable), spec, ports, abortable);
-  const plan = { ...(await withJobs(draft, spec, ports, abortable)), isTimed: definition.isTimed?.(spec.command) };
+  const draft = withBatches(await definition.plan(spec, inputs, ports, abortable), spec);
+  const plan = await withTime({ ...draft, isTimed: definition.isTimed?.(spec.command) }, spec, ports, abortable);
   const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
   const findings = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
   return { ...gated, prepared: { ...gated.prepared, findings: redactFindings({ ...gated.prepared, findings }) } };

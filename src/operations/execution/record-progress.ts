@@ -1,6 +1,7 @@
 /** Tracks the steps and nodes of a running operation. */
 
 import type { Clock } from "../ports/clock.ts";
+import type { ExpectedWork } from "../state/durations.ts";
 import type {
   NodeProgress,
   NodeState,
@@ -10,6 +11,7 @@ import type {
   StepName,
   StepProgress,
 } from "../state/operation.ts";
+import { trackTimeLeft } from "./track-time-left.ts";
 
 /** Sets the progress text of the current step. */
 export type Detail = (text: string) => void;
@@ -20,19 +22,26 @@ export interface ProgressRecorder {
   step<T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   skip(node: string | undefined, name: StepName, detail: string): void;
   node(name: string, state: NodeState, reason?: Reason): void;
+  /** Updates the time left. Call the result at the end of the batch, with the nodes that it has changed. */
+  startBatch(names: readonly string[]): (changed: readonly string[]) => void;
   end(state: OperationState, reason?: Reason): void;
 }
 
-/**
- * Creates the recorder for an operation's steps and states. Each change makes a new progress object.
- *
- * @param onChange called at the start and after every change
- */
+interface RecorderOptions {
+  readonly clock: Clock;
+  /** Called at the start and after every change. */
+  readonly onChange: (progress: OperationProgress) => void;
+  /** Without it, the progress has no time left. */
+  readonly expected?: ExpectedWork;
+}
+
+/** Creates the recorder for an operation's steps and states. Each change makes a new progress object. */
 export function recordProgress(
   initial: OperationProgress,
-  { clock, onChange }: { readonly clock: Clock; readonly onChange: (progress: OperationProgress) => void },
+  { clock, onChange, expected }: RecorderOptions,
 ): ProgressRecorder {
-  let progress = initial;
+  const tracker = expected && trackTimeLeft(expected);
+  let progress: OperationProgress = { ...initial, timeLeft: tracker?.estimate([], clock.now()) };
   const change = (next: OperationProgress) => {
     progress = next;
     onChange(progress);
@@ -65,10 +74,21 @@ export function recordProgress(
     }
   };
 
+  // The next step publishes a new estimate. It isn't worth an update of its own.
+  const startBatch: ProgressRecorder["startBatch"] = (names) => {
+    const startedAt = clock.now();
+    progress = { ...progress, timeLeft: tracker?.estimate(names, startedAt) };
+    return (changed) => {
+      tracker?.finish(changed, clock.now() - startedAt);
+      progress = { ...progress, timeLeft: tracker?.estimate([], clock.now()) };
+    };
+  };
+
   onChange(progress);
   return {
     current: () => progress,
     step,
+    startBatch,
     skip: (node, name, detail) => {
       const now = clock.now();
       changeSteps(node, (steps) => [...steps, { name, state: "skipped", startedAt: now, endedAt: now, detail }]);

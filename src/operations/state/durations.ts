@@ -1,4 +1,5 @@
 /** Measures how long nodes take, so that later plans can estimate their duration. */
+import type { Role } from "../../cluster/cluster.ts";
 import type { NodeProgress, OperationProgress, StepName, StepProgress } from "./operation.ts";
 
 /** What one node goes through. `kubernetes` is one version step. */
@@ -6,6 +7,30 @@ export type TaskKind = "config" | "reboot" | "upgrade" | "kubernetes";
 
 /** Seconds per node, from the latest operation that did this kind of work. */
 export type Durations = Readonly<Partial<Record<TaskKind, number>>>;
+
+/** For work that no operation has measured on this cluster yet. */
+const assumedSeconds: Required<Durations> = { config: 45, reboot: 240, upgrade: 240, kubernetes: 60 };
+/** A control plane node restarts three static pods as well as its kubelet. */
+const controlPlaneRestarts = 4;
+
+export interface ExpectedBatch {
+  readonly nodes: readonly string[];
+  readonly role: Role;
+  readonly work: TaskKind;
+}
+
+/** The batches that a plan expects, and what earlier operations have measured. A node that goes alone is a batch too. */
+export interface ExpectedWork {
+  readonly batches: readonly ExpectedBatch[];
+  readonly durations: Durations;
+}
+
+/** It is part of the result JSON, so don't rename a field. */
+export interface TimeEstimate {
+  readonly minutes: number;
+  /** Some of the work was never measured on this cluster. */
+  readonly isAssumed: boolean;
+}
 
 /** Averages the time that the nodes took for each kind of work. */
 export function measureDurations({ nodes }: Pick<OperationProgress, "nodes">): Durations {
@@ -19,18 +44,17 @@ export function measureDurations({ nodes }: Pick<OperationProgress, "nodes">): D
   return durations;
 }
 
-/**
- * Estimates how long the work takes.
- *
- * Undefined if some of the work was never measured. A config without a reboot is short in comparison.
- */
-export function estimateMinutes(tasks: readonly TaskKind[], durations: Durations): number | undefined {
-  const longer = tasks.filter((kind) => kind !== "config");
-  const required = longer.length > 0 ? longer : tasks;
-  if (required.some((kind) => durations[kind] === undefined)) return undefined;
+/** Returns the time for one batch: as it was measured, or else as it is assumed. */
+export function secondsOf({ work, role }: ExpectedBatch, durations: Durations): number {
+  const times = work === "kubernetes" && role === "controlplane" ? controlPlaneRestarts : 1;
+  return durations[work] ?? times * assumedSeconds[work];
+}
 
-  const seconds = sum(tasks.map((kind) => durations[kind] ?? 0));
-  return Math.max(1, Math.round(seconds / 60));
+/** Estimates how long the batches take. */
+export function estimateTime({ batches, durations }: ExpectedWork): TimeEstimate {
+  const seconds = sum(batches.map((batch) => secondsOf(batch, durations)));
+  const isAssumed = batches.some(({ work }) => durations[work] === undefined);
+  return { minutes: Math.max(1, Math.round(seconds / 60)), isAssumed };
 }
 
 const kubernetesSteps: readonly StepName[] = ["static-pods", "proxy", "kubelet"];

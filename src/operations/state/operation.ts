@@ -102,6 +102,15 @@ export interface OperationProgress {
   readonly nodes: readonly NodeProgress[];
   readonly findings: readonly GateFinding[];
   readonly reason?: Reason;
+  readonly timeLeft?: TimeLeft;
+}
+
+/** An estimate. It stops counting down while a batch takes longer than expected. */
+export interface TimeLeft {
+  /** When the current batch is expected to end, in Unix milliseconds. */
+  readonly batchEndsAt: number;
+  /** The time for the batches after it. */
+  readonly laterMs: number;
 }
 
 /** Edits that make the repository match the cluster. */

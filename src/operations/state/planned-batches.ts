@@ -8,13 +8,13 @@ export interface PlannedBatches {
   readonly topologyKey?: string;
   /** In execution order. The operation chooses each batch again, so the real ones can differ. */
   readonly list: readonly PlannedBatch[];
-  /** Undefined until an operation has measured this kind of work. */
-  readonly minutes?: number;
 }
 
 export interface PlannedBatch {
   readonly nodes: readonly string[];
   readonly role: Role;
+  /** From 1. Only a sync can have several rounds. */
+  readonly round: number;
   /** The value of the workers' topology label, if they have it. */
   readonly zone?: string;
   /** The longest work in it. */

@@ -4,23 +4,30 @@ import type { PlannedBatch, PlannedBatches } from "../../operations/state/planne
 
 const maxListed = 8;
 
-/** Lists the sizes of the batches: `6 batches, about 24 min. Zone a: 1, 2. Zone b: 3. Control plane: 3 × 1.` */
-export function describeBatches({ list, minutes, topologyKey }: PlannedBatches): string {
+/** Lists the sizes of the batches: `6 batches. Zone a: 1, 2. Zone b: 3. Control plane: 3 × 1.` */
+export function describeBatches({ list, topologyKey }: PlannedBatches): string {
   const titleOf = ({ role, zone }: PlannedBatch) => {
     if (role === "controlplane") return "Control plane";
     if (topologyKey === undefined) return "Workers";
     return zone === undefined ? "Without a zone" : `Zone ${zone}`;
   };
-  const groups = runsOf(list, titleOf).map(({ key, items }) => `${key}: ${describeSizes(items)}`);
-  const time = minutes === undefined ? "" : `, about ${minutes} min`;
+  const rounds = runsOf(list, ({ round }) => String(round));
+  const groups = rounds.flatMap((round) => {
+    const lead = rounds.length === 1 ? "" : `Round ${round.key} · `;
+    const runs = runsOf(round.items, titleOf);
+    return runs.map(({ key, items }, index) => `${index === 0 ? lead : ""}${key}: ${describeSizes(items)}`);
+  });
 
-  const sentences = [`${list.length} batches${time}`, ...shorten(groups)];
+  const sentences = [
+    `${list.length} batches${rounds.length === 1 ? "" : ` in ${rounds.length} rounds`}`,
+    ...shorten(groups),
+  ];
   const unlabelled = new Set(list.flatMap((batch) => (titleOf(batch) === "Without a zone" ? batch.nodes : [])));
   if (unlabelled.size > 0) {
     const names = shorten([...unlabelled]).join(", ");
     sentences.push(`A worker without the label ${topologyKey} is a zone of its own: ${names}`);
   }
-  return `${sentences.join(". ")}. Workers that are down and disruption budgets can make a batch smaller.`;
+  return `${sentences.join(". ")}. A disruption budget or a worker that is down can make a batch smaller.`;
 }
 
 function describeSizes(batches: readonly PlannedBatch[]): string {

@@ -1,6 +1,7 @@
 import type { Risk } from "../../chatops/command.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
+import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../operations/state/operation.ts";
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
@@ -35,6 +36,8 @@ export interface OperationResultJson extends OperationExtras {
   readonly nodes: readonly OperationNodeJson[];
   /** As planned, if the settings have `maxUnavailable` or `topologyKey`. */
   readonly batches?: Safe<PlannedBatches>;
+  /** How long the plan expects it to take. */
+  readonly estimate?: TimeEstimate;
   /** The plan of `bootstrap`. `steps` has the outcome of each stage. */
   readonly stages?: readonly Safe<PlannedStage>[];
   /** For `sync` and `upgrade-k8s`: the objects of the bootstrap manifests that differ from the cluster. */
@@ -128,9 +131,9 @@ export function operationJson(
   };
 }
 
-function baseOf({ command, requester, risk, plan, stages, objects, batches }: OperationPlanView) {
+function baseOf({ command, requester, risk, plan, stages, objects, batches, estimate }: OperationPlanView) {
   const { cluster, revision, digest } = plan;
-  const facts = { cluster, revision, command, risk, requester, digest, objects, stages, batches };
+  const facts = { cluster, revision, command, risk, requester, digest, objects, stages, batches, estimate };
   return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
 }
 

@@ -3,6 +3,7 @@ import { findCommandOfLine } from "../../chatops/command-table.ts";
 import type { Node, Role } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
@@ -24,6 +25,7 @@ export interface OperationPlanView {
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[];
   readonly batches?: Safe<PlannedBatches>;
+  readonly estimate?: TimeEstimate;
   /** Set if it is expected to need several jobs. */
   readonly jobs?: number;
   readonly findings: readonly Safe<GateFinding>[];
@@ -76,6 +78,7 @@ interface UnredactedPlan {
   readonly stages?: readonly PlannedStage[];
   readonly objects?: readonly ObjectChange[];
   readonly batches?: PlannedBatches;
+  readonly estimate?: TimeEstimate;
   readonly jobs?: number;
   readonly canaries?: readonly Node[];
   readonly pullsFirst?: boolean;
@@ -109,6 +112,7 @@ export function describePreparation(
     stages: redactor.data(stages),
     objects: redactor.data(objects),
     batches: redactor.data(rest.batches),
+    estimate: rest.estimate,
     jobs: rest.jobs,
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     safeguard: redactor.data(describeSafeguard(rest)),
@@ -165,7 +169,8 @@ export function describeScope({ command, nodes, stages, batches }: OperationPlan
 
   const down = changing.filter((node) => node.disruptive).length;
   if (changing.length === 1) return `1 node, which ${down === 0 ? "stays up" : "goes down"}`;
-  const widest = batches?.list.some((batch) => batch.nodes.length > 1) ? batches.maxUnavailable : 1;
+  const workers = changing.filter(({ role }) => role === "worker").length;
+  const widest = batches?.list.some((batch) => batch.nodes.length > 1) ? Math.min(batches.maxUnavailable, workers) : 1;
   const pace = widest === 1 ? "one at a time" : `up to ${widest} workers at a time`;
   return `${changing.length} nodes, ${pace}; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
 }

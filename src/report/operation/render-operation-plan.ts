@@ -19,6 +19,7 @@ import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, planMarker } from "./command-status.ts";
 import { describeBatches } from "./describe-batches.ts";
+import { describeTime } from "./describe-time.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
@@ -106,7 +107,7 @@ function consequencesText(operation: OperationPlanView): string {
 }
 
 function composeOrder(operation: OperationPlanView): readonly Piece[] {
-  const { resumes, safeguard, batches, jobs } = operation;
+  const { resumes, safeguard, batches } = operation;
   const rows = orderRows(operation).map(({ position, name, role, summary, style }) => ({
     position,
     name,
@@ -114,13 +115,8 @@ function composeOrder(operation: OperationPlanView): readonly Piece[] {
   }));
 
   const table = composeNodeTable(["", "Node", "Role", "Action"], rows);
-  const notes = [resumes, batches && describeBatches(batches), describeJobs(jobs), safeguard].filter(
+  const notes = [resumes, batches && describeBatches(batches), describeTime(operation), safeguard].filter(
     (note) => note !== undefined,
   );
   return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];
-}
-
-function describeJobs(jobs: number | undefined): string | undefined {
-  if (jobs === undefined) return undefined;
-  return `It needs about ${jobs} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
 }

@@ -32,7 +32,7 @@ import { composeTimeline } from "./compose-timeline.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
-import { byUrgency, countStates, isActive, timeLeftText } from "./summarize-progress.ts";
+import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
 
 export interface ProgressContext extends ReportContext {
   /** Unix milliseconds. */
@@ -51,7 +51,7 @@ type Step = Safe<StepProgress>;
 
 /** Renders the progress or the outcome. It always fits in one comment. */
 export function renderProgress(whole: Progress, context: ProgressContext): string {
-  const progress = withoutRepeats(whole);
+  const progress = withIdleNodes(withoutRepeats(whole));
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),

@@ -23,6 +23,7 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { describeBatches } from "./describe-batches.ts";
+import { describeTime } from "./describe-time.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
@@ -38,6 +39,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     wrapText(logLine(operation.resumes ?? ""), options.width),
     wrapText(logLine(operation.batches ? describeBatches(operation.batches) : ""), options.width),
+    wrapText(describeTime(operation) ?? "", options.width),
     wrapText(logLine(operation.safeguard ?? ""), options.width),
     ...terminalChanges(plan, options),
     terminalObjects(operation.objects ?? [], options),

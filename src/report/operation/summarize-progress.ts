@@ -3,7 +3,6 @@
 import type { NodeProgress, NodeState, OperationProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { durationText } from "../text/plain-text.ts";
-import { totalMs } from "./progress-events.ts";
 
 type Node = Safe<NodeProgress>;
 
@@ -18,6 +17,12 @@ const stateOrder: readonly NodeState[] = [
   "not-started",
   "unchanged",
 ];
+
+/** Shows the nodes that the plan has no work for as such, although they still wait to be checked again. */
+export function withIdleNodes(progress: Safe<OperationProgress>): Safe<OperationProgress> {
+  const isIdle = ({ state, expectsNoWork }: Node) => state === "waiting" && expectsNoWork;
+  return { ...progress, nodes: progress.nodes.map((node) => (isIdle(node) ? { ...node, state: "unchanged" } : node)) };
+}
 
 /** Sorts the nodes by their state. Within a state they keep their order, so that rows don't jump. */
 export function byUrgency(nodes: readonly Node[]): readonly Node[] {
@@ -38,46 +43,10 @@ export function countStates(nodes: readonly Node[]): readonly { readonly state: 
   }));
 }
 
-/**
- * Estimates the time left from how long the finished workers took, and how many of them ran at once.
- *
- * Undefined while the batches still grow, after a failure, and if nodes need more than one round.
- */
-export function timeLeftText({ state, nodes }: Safe<OperationProgress>, now: number): string | undefined {
-  if (state !== "running" || nodes.some((node) => node.state === "failed" || node.state === "partly-done"))
-    return undefined;
+/** Writes the time left. Undefined after a failure, and when the last batch is due. */
+export function timeLeftText({ state, nodes, timeLeft }: Safe<OperationProgress>, now: number): string | undefined {
+  if (timeLeft === undefined || state !== "running" || nodes.some((node) => node.state === "failed")) return undefined;
 
-  const workers = nodes.filter(({ role }) => role === "worker");
-  const measured = workers.filter((node) => node.state === "done" && node.steps.length > 0);
-  const width = mostAtOnce(workers, now);
-  // Batches that double have finished fewer workers than this.
-  if (measured.length < 2 * width) return undefined;
-
-  const nodeMs = measured.reduce((sum, { steps }) => sum + totalMs(steps), 0) / measured.length;
-  const waiting = nodes.filter((node) => node.state === "waiting" && !node.expectsNoWork);
-  const waitingWorkers = waiting.filter(({ role }) => role === "worker").length;
-  const batches = Math.ceil(waitingWorkers / width) + waiting.length - waitingWorkers;
-
-  const running = nodes.filter((node) => node.state === "running");
-  const currentMs = Math.max(0, ...running.map(({ steps }) => nodeMs - totalMs(steps, now)));
-  const minutes = Math.ceil((currentMs + batches * nodeMs) / 60_000);
-  return minutes === 0 ? undefined : `about ${durationText(minutes * 60_000)} left`;
-}
-
-/** Finds the most nodes that were at a step together. Images are pulled on many more at once, so pulls don't count. */
-function mostAtOnce(nodes: readonly Node[], now: number): number {
-  const changes = nodes
-    .flatMap(({ steps }) => steps.filter(({ name, state }) => name !== "pull" && state !== "skipped"))
-    .flatMap(({ startedAt, endedAt = now }) => [
-      { at: startedAt, by: 1 },
-      { at: endedAt, by: -1 },
-    ])
-    .sort((a, b) => a.at - b.at || a.by - b.by);
-
-  let [current, most] = [0, 1];
-  for (const { by } of changes) {
-    current += by;
-    most = Math.max(most, current);
-  }
-  return most;
+  const minutes = Math.ceil((Math.max(0, timeLeft.batchEndsAt - now) + timeLeft.laterMs) / 60_000);
+  return minutes > 0 ? `about ${durationText(minutes * 60_000)} left` : undefined;
 }

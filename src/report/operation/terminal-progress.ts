@@ -8,7 +8,7 @@ import { alignColumns, logLine, paint, type TerminalOptions } from "../text/term
 import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";
 import { stageCells } from "./render-stages.ts";
-import { byUrgency, countStates, isActive, timeLeftText } from "./summarize-progress.ts";
+import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
 
 export interface LiveViewOptions extends TerminalOptions {
   readonly height: number;
@@ -20,7 +20,8 @@ type Node = Safe<NodeProgress>;
 type Step = Safe<StepProgress>;
 
 /** Draws the live view in at most `height` lines. Nodes that don't fit are counted. */
-export function terminalProgress(progress: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
+export function terminalProgress(whole: Safe<OperationProgress>, options: LiveViewOptions): readonly string[] {
+  const progress = withIdleNodes(whole);
   const { command, cluster, startedAt, nodes, steps } = progress;
   const title = `${logText(command)} on ${logText(cluster)} · ${durationText(options.now - startedAt)}`;
   if (progress.stages) return [paint(cut(title, options.width), "bold", options), ...stageLines(progress, options)];

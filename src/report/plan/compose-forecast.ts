@@ -2,8 +2,10 @@
 
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { estimateText } from "../operation/describe-time.ts";
 import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, codeBlock, paragraph } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
@@ -19,7 +21,7 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
     /** The nodes that change, in order. */
     readonly nodes: readonly string[];
     readonly reboots: number;
-    readonly minutes?: number;
+    readonly estimate?: TimeEstimate;
     /** Set if it is expected to need several jobs. */
     readonly jobs?: number;
   };
@@ -77,9 +79,9 @@ export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readon
 
 function workText(work: SyncForecast["work"]): string {
   if (work === undefined || work.nodes.length === 0) return "";
-  const { nodes, reboots, minutes, jobs } = work;
+  const { nodes, reboots, estimate, jobs } = work;
   const order = `${nodes.length === 1 ? "only" : `${nodes.length} nodes in the order`} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
-  const time = minutes === undefined ? "" : `, about ${plural(minutes, "minute")}`;
+  const time = estimate === undefined ? "" : `, ${estimateText(estimate)}`;
   const split = jobs === undefined ? "" : `, in about ${jobs} jobs`;
   return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}${split}`;
 }

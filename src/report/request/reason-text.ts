@@ -175,6 +175,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   staged_upgrade: "a node has a staged upgrade",
   version_unchecked: "a version is newer than talos-chatops knows",
   version_path: "unsupported Talos upgrade path",
+  topology_key_unknown: "no Node has the topology label",
   workers_unavailable: "too many workers are down",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",
 };

@@ -100,13 +100,33 @@ describe("maxUnavailable", () => {
     expect(view.batches && describeBatches(view.batches)).toContain(
       "16 batches. Workers: 1, 2, 4, 8, 8 × 10, 2. Control plane: 3 × 1.",
     );
-    expect(plannedJson(view).batches?.list[1]).toEqual({ nodes: ["w2", "w3"], role: "worker", work: "reboot" });
+    expect(plannedJson(view).batches?.list[1]).toEqual({
+      nodes: ["w2", "w3"],
+      role: "worker",
+      work: "reboot",
+      round: 1,
+    });
   });
 
   it("estimates the time by batches", async () => {
     const scene = await fleet("-------", "maxUnavailable: 4");
     scene.world.durations = { reboot: 240 };
-    expect((await scene.prepare("reboot workers")).batches?.minutes).toBe(12);
+    expect((await scene.prepare("reboot workers")).estimate).toEqual({ minutes: 12, isAssumed: false });
+  });
+
+  it("doesn't announce more workers at a time than there are", async () => {
+    const scene = await fleet("-----", "maxUnavailable: 500");
+    const details = { commandText: "reboot all", requester: "", risk: "change", next: { kind: "starts" } } as const;
+    expect(describeScope(describePreparation(await scene.prepare("reboot all"), details))).toContain("up to 5 workers");
+  });
+
+  it.each([
+    { key: "topology.kubernetes.io/zone", hints: [] },
+    { key: "topology.kubernetes.io/zoen", hints: [expect.stringContaining("mean topology.kubernetes.io/zone?")] },
+  ])("warns if no Node has the topology key: $key", async ({ key, hints }) => {
+    const scene = await fleet("a-b", `maxUnavailable: 2, topologyKey: ${key}`);
+    const { findings } = await scene.prepare("reboot all");
+    expect(findings.filter(({ code }) => code === "topology_key_unknown").map(({ hint }) => hint)).toEqual(hints);
   });
 
   it.each(["upgrade-k8s", "sync"])("restarts the kubelets of %s together", async (line) => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
-import { estimateMinutes, measureDurations } from "../../../src/operations/state/durations.ts";
+import { measureDurations } from "../../../src/operations/state/durations.ts";
 import type { NodeProgress, StepName } from "../../../src/operations/state/operation.ts";
 import { definitionOf } from "../../../src/operations/table.ts";
 
@@ -30,10 +30,4 @@ it.each([
 ])("the durations of `%s` are stored: %s", (line, expected) => {
   const command = recordedCommand({ command: line });
   expect(definitionOf(command).isTimed?.(command) ?? false).toBe(expected);
-});
-
-it("estimateMinutes() doesn't guess work that was never measured", () => {
-  expect(estimateMinutes(["upgrade", "upgrade", "config"], { upgrade: 150 })).toBe(5);
-  expect(estimateMinutes(["upgrade", "kubernetes"], { upgrade: 150 })).toBeUndefined();
-  expect(estimateMinutes(["config"], {})).toBeUndefined();
 });

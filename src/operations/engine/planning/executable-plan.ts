@@ -10,6 +10,7 @@ import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
 import type { PlannedTask } from "../../execution/node-task.ts";
+import type { ExpectedWork } from "../../state/durations.ts";
 import type { Reason, SuggestedChange } from "../../state/operation.ts";
 import type { Round } from "../../state/operation-record.ts";
 import type { BoundPlan } from "./bind-plan.ts";
@@ -30,6 +31,8 @@ export interface ExecutablePlan {
   readonly takesSnapshot: boolean;
   /** Its durations are stored for later estimates. */
   readonly isTimed?: boolean;
+  /** What its time is estimated from. */
+  readonly expected?: ExpectedWork;
   readonly suggestedChange?: SuggestedChange;
   /** The work that can go in batches. */
   readonly passes?: readonly Pass[];

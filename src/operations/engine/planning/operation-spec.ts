@@ -24,7 +24,7 @@ import type { KubernetesControl } from "../../ports/kubernetes-control.ts";
 import type { Kustomize } from "../../ports/kustomize.ts";
 import type { NodeControl } from "../../ports/node-control.ts";
 import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../ports/snapshot-store.ts";
-import type { TaskKind } from "../../state/durations.ts";
+import type { TaskKind, TimeEstimate } from "../../state/durations.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
 import type { JournalApproval, OperationRecord, RunApproval } from "../../state/operation-record.ts";
@@ -107,6 +107,7 @@ export interface OperationPlan {
   readonly taskKinds?: readonly TaskKind[];
   /** Set if several workers change, and the settings have `maxUnavailable` or `topologyKey`. */
   readonly batches?: PlannedBatches;
+  readonly estimate?: TimeEstimate;
   /** How many jobs it is expected to need, if that is more than one. */
   readonly jobs?: number;
   /** `bootstrap` has these instead of nodes. */

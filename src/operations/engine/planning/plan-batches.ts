@@ -1,16 +1,15 @@
-/** Predicts the batches of an operation, and how long they take. */
+/** Predicts the batches of an operation. */
 
 import type { Node, WorkerLimit } from "../../../cluster/cluster.ts";
 import { countEvictions } from "../../../health/gates/gate-budgets.ts";
-import type { Abortable } from "../../../health/probes.ts";
+import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
 import { countMaxUnavailable, surveyWorkers, type WorkerSurvey } from "../../../health/survey-workers.ts";
-import { UserError } from "../../../shared/errors.ts";
-import { type Durations, estimateMinutes, type TaskKind } from "../../state/durations.ts";
+import type { TaskKind } from "../../state/durations.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type Candidate, chooseBatch, interruptedFirst, isOneByOne, toCandidate } from "../rollout/choose-batch.ts";
-import type { ExecutablePlan, Pass } from "./executable-plan.ts";
-import type { OperationPlan, OperationSpec, PreparePorts } from "./operation-spec.ts";
+import { type ExecutablePlan, type Pass, withFindings } from "./executable-plan.ts";
+import type { OperationPlan, OperationSpec } from "./operation-spec.ts";
 
 /** Binds an approval to the settings that decide which workers go together. */
 export function batchParts(limit: WorkerLimit): readonly (readonly [name: string, text: string])[] {
@@ -19,28 +18,22 @@ export function batchParts(limit: WorkerLimit): readonly (readonly [name: string
 }
 
 /** Adds the batches to a plan that changes several workers, if the settings have `maxUnavailable` or `topologyKey`. */
-export async function withBatches(
-  plan: ExecutablePlan,
-  spec: OperationSpec,
-  ports: PreparePorts,
-  abortable: Abortable,
-): Promise<ExecutablePlan> {
+export function withBatches(plan: ExecutablePlan, spec: OperationSpec): ExecutablePlan {
   const { prepared, passes } = plan;
   const { operations } = spec.cluster;
   const workers = prepared.nodes.filter(({ node, unchanged }) => node.role === "worker" && !unchanged);
   if (passes === undefined || workers.length < 2 || isOneByOne(operations)) return plan;
 
   const { list, canaries } = predictBatches(passes, plan, spec);
-  const work = list.map((batch) => batch.work);
   const batches = {
     maxUnavailable: countMaxUnavailable(operations, plan.nodes),
     topologyKey: operations.topologyKey,
     list,
-    minutes: estimateMinutes(work, await readDurations(prepared, ports, abortable)),
   };
   const others = prepared.canaries?.filter(({ role }) => role !== "worker") ?? [];
   const nodes = inOrderOf(list, prepared.nodes);
-  return { ...plan, prepared: { ...prepared, batches, nodes, canaries: [...canaries, ...others] } };
+  const batched = { ...plan, prepared: { ...prepared, batches, nodes, canaries: [...canaries, ...others] } };
+  return withFindings(batched, gateTopologyKey(prepared.observation, operations));
 }
 
 /** Chooses batch after batch, as if each of them went well and no pod moved. */
@@ -63,11 +56,12 @@ function predictBatches(passes: readonly Pass[], plan: ExecutablePlan, { cluster
   };
 
   for (const pass of passes) {
+    const round = (list.at(-1)?.round ?? 0) + 1;
     // A journal's steps belong to its first round.
     let pending = pendingOf(pass, plan, pass === passes[0] ? previous : undefined);
     while (pending.length > 0) {
       const batch = chooseBatch(pending, { hasKubernetes, survey, verified, evictions });
-      list.push(describeBatch(batch, pass, survey));
+      list.push({ ...describeBatch(batch, pass, survey), round });
       batch.forEach(finish);
       pending = pending.filter((candidate) => !batch.includes(candidate));
     }
@@ -84,7 +78,11 @@ function pendingOf({ tasks }: Pass, { intent, runnerNode }: ExecutablePlan, reco
   return interruptedFirst(candidates, { previous: entry, entry }, ({ name }) => name === runnerNode);
 }
 
-function describeBatch(batch: readonly Candidate[], { isKubernetes }: Pass, { zones }: WorkerSurvey): PlannedBatch {
+function describeBatch(
+  batch: readonly Candidate[],
+  { isKubernetes }: Pass,
+  { zones }: WorkerSurvey,
+): Omit<PlannedBatch, "round"> {
   const nodes = batch.map(({ name }) => name);
   const zone = zones.get(nodes[0] ?? "");
   return {
@@ -100,21 +98,6 @@ export function longestWork(batch: readonly Pick<Candidate, "task">[]): TaskKind
   const disruptive = batch.map(({ task }) => task.intent).filter(({ disrupts }) => disrupts);
   if (disruptive.length === 0) return "config";
   return disruptive.some(({ target }) => target?.image) ? "upgrade" : "reboot";
-}
-
-/** Reads what earlier operations have measured. A plan doesn't fail for the lack of that. */
-export async function readDurations(
-  { observation }: OperationPlan,
-  { access }: PreparePorts,
-  abortable: Abortable,
-): Promise<Durations> {
-  if (observation.kubernetes.kind !== "read") return {};
-  try {
-    return await access.lock.readDurations(abortable);
-  } catch (error) {
-    if (error instanceof UserError) return {};
-    throw error;
-  }
 }
 
 /** Sorts the nodes by their first batch. Those without one come last. */

@@ -114,10 +114,12 @@ export async function runBatch<Chosen extends Candidate>(
   });
 
   const failures: Failure[] = [];
+  const changed: string[] = [];
   const run = async (member: Chosen) => {
     const node = nodeOf(member);
     try {
       const isFinished = await work(member);
+      if (isFinished) changed.push(member.name);
       if (!counted.includes(member)) return;
 
       journal.note(member.name, { kind: undefined });
@@ -131,7 +133,9 @@ export async function runBatch<Chosen extends Candidate>(
   };
 
   execution.batch = batch;
+  const endBatch = execution.progress.startBatch(members.map(({ name }) => name));
   await Promise.all(members.map(run));
+  endBatch(changed);
   execution.batch = new Batch();
   return reportFailures(failures, execution);
 }

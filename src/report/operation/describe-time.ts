@@ -1,0 +1,18 @@
+/** Says how long a plan is expected to take. */
+
+import type { TimeEstimate } from "../../operations/state/durations.ts";
+import { durationText } from "../text/plain-text.ts";
+
+/** Writes `about 14 min`, and marks a time that is only assumed. */
+export function estimateText({ minutes, isAssumed }: TimeEstimate): string {
+  return `about ${durationText(minutes * 60_000)}${isAssumed ? " (assumed, not yet measured on this cluster)" : ""}`;
+}
+
+/** Writes the sentences on the time and the jobs. Undefined if the plan has neither. */
+export function describeTime({ estimate, jobs }: { readonly estimate?: TimeEstimate; readonly jobs?: number }) {
+  const time = estimate && `It takes ${estimateText(estimate)}.`;
+  const split =
+    jobs &&
+    `It needs about ${jobs} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
+  return [time, split].filter(Boolean).join(" ") || undefined;
+}

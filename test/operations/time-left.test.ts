@@ -1,0 +1,85 @@
+/** The time that a plan expects, and the time left that its progress shows. */
+import { describe, expect, it } from "vitest";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { describePreparation } from "../../src/report/operation/operation-plan.ts";
+import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
+import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
+import { timeLeftText } from "../../src/report/operation/summarize-progress.ts";
+import { context } from "../report/operation/operation-cases.ts";
+import { nodesOf } from "../support/world/large-cluster.ts";
+import { operateScene, type Scene } from "../support/world/operate-scene.ts";
+import { syncing } from "../support/world/sync-configs.ts";
+
+const settings = "    operations: { maxUnavailable: 4 }\n";
+
+async function planTexts(scene: Scene, commandText: string) {
+  const details = { commandText, requester: "octocat", risk: "change", next: { kind: "starts" } } as const;
+  const view = describePreparation(await scene.prepare(commandText), details);
+  return {
+    comment: renderOperationPlan(view, context).join(""),
+    terminal: renderTerminalOperation(view, { color: false, width: 200 }),
+  };
+}
+
+/** Runs the command, and notes the minutes that each update shows, and those that were really left. */
+async function watch(scene: Scene, line: string) {
+  const updates: { readonly progress: OperationProgress; readonly at: number }[] = [];
+  await scene.operate(line, { onOperation: (progress) => updates.push({ progress, at: scene.world.time.now() }) });
+
+  const redactor = createRedactor();
+  return updates.map(({ progress, at }) => {
+    const text = timeLeftText(redactor.data({ ...progress, steps: [], nodes: [] }), at);
+    return { shown: Number(/(\d+) min/.exec(text ?? "")?.[1] ?? 0), real: (scene.world.time.now() - at) / 60_000 };
+  });
+}
+
+describe("a plan", () => {
+  it("assumes the time until an operation has measured it", async () => {
+    const scene = await operateScene();
+    const first = await planTexts(scene, "reboot all");
+    expect(first.terminal).toContain("It takes about 16 min (assumed, not yet measured on this cluster).");
+    expect(first.comment).toContain("It takes about 16 min");
+
+    scene.world.durations = { reboot: 1200 };
+    expect((await planTexts(scene, "reboot all")).terminal).toContain("It takes about 1 h 20 min.");
+  });
+
+  it("assumes that a control plane node takes longer for Kubernetes than a worker", async () => {
+    const scene = await operateScene(syncing({}, { kubernetes: "v1.34.2" }));
+    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1, isAssumed: true });
+  });
+
+  it("has no time for work that is never measured", async () => {
+    const scene = await operateScene();
+    expect((await scene.prepare("shutdown w1")).estimate).toBeUndefined();
+  });
+
+  it("tells the rounds of a sync apart", async () => {
+    const change = syncing({ talos: "v1.11.6" }, { talos: "v1.13.9" });
+    const scene = await operateScene({ nodes: nodesOf(6), settings, ...change });
+
+    expect((await planTexts(scene, "sync")).terminal).toContain(
+      "10 batches in 2 rounds. Round 1 · Workers: 1, 2. Control plane: 3 × 1. Round 2 · Workers: 1, 2.",
+    );
+  });
+});
+
+describe("the time left", () => {
+  it.each([
+    { name: "while the batches grow", line: "reboot workers", change: {}, planned: 12 },
+    {
+      name: "over the rounds of a sync",
+      line: "sync",
+      change: syncing({ talos: "v1.11.6" }, { talos: "v1.13.9" }),
+      planned: 48,
+    },
+  ])("starts with the plan's, and follows the measured time $name", async ({ line, change, planned }) => {
+    const updates = await watch(await operateScene({ nodes: nodesOf(10), settings, ...change }), line);
+    const afterCanary = updates.filter(({ real }) => real < (updates[0]?.real ?? 0) - 1.5);
+
+    expect(updates[0]?.shown).toBe(planned);
+    expect(afterCanary.length).toBeGreaterThan(10);
+    expect(afterCanary.filter(({ shown, real }) => Math.abs(shown - real) > 2)).toEqual([]);
+  });
+});
