@@ -18,6 +18,17 @@ export function findOptionalWorkers({ name, operations }: Cluster, nodes: readon
   };
 }
 
+/** Says what is wrong with one selector of `operations.exclude` or `operations.mayBeOff`, in the words of a settings error. */
+export function findWrongSelector(cluster: string, nodes: readonly KnownNode[], selector: string) {
+  try {
+    const controlPlane = selectNodes(cluster, nodes, [selector]).find(({ role }) => role === "controlplane");
+    return controlPlane && { message: `names a control plane node: ${controlPlane.name}`, hint: "Name only workers." };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { message: `matches no node: ${selector}`, hint: error.hint };
+  }
+}
+
 /**
  * Names the workers that the selectors match.
  *

@@ -10,6 +10,7 @@ import { findWrongRule } from "./find-wrong-rule.ts";
 import { hasNodeList } from "./layouts.ts";
 import { withNeighbors } from "./neighbors.ts";
 import { durationSeconds, toBot, toOperations, toPermissions } from "./operation-settings.ts";
+import { findWrongSelector } from "./optional-workers.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
 import { type RawCluster, type RawSettings, settingsSchema } from "./settings-schema.ts";
@@ -139,6 +140,8 @@ async function completeCluster(
   const nodes =
     raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes, source);
   if (nodes.length === 0) throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
+  // Nodes that are discovered can go without a change to this file. That must not make the settings unreadable.
+  if (raw.nodes !== undefined) checkOptionalWorkers(source, name, raw.operations, nodes);
 
   const patched = nodes.find(({ patches }) => patches !== undefined);
   const layout = layoutOf(raw.config);
@@ -172,6 +175,20 @@ async function completeCluster(
     operations: toOperations(raw.operations),
     windows: raw.windows ?? [],
   };
+}
+
+function checkOptionalWorkers(
+  source: SettingsDocument,
+  cluster: string,
+  operations: RawCluster["operations"],
+  nodes: readonly NodeEntry[],
+): void {
+  for (const key of ["exclude", "mayBeOff"] as const) {
+    for (const [index, selector] of (operations?.[key] ?? []).entries()) {
+      const problem = findWrongSelector(cluster, nodes, selector);
+      if (problem) throw settingsError(source, { path: ["clusters", cluster, "operations", key, index], ...problem });
+    }
+  }
 }
 
 const settingsWithNodeList = ["secretsBundle", "variables", "todo"];

@@ -254,7 +254,7 @@ const snapshots = snapshotFields.check(
   ),
 );
 
-const limitRule = "must be a whole number from 1, or a percentage from 1% to 100%";
+const limitRule = "must be a whole number from 1 without quotes, or a percentage from 1% to 100%";
 const workerLimit = z.union(
   [z.int(limitRule).check(z.gte(1, limitRule)), matching(/^([1-9]\d?|100)%$/, limitRule)],
   limitRule,

@@ -81,13 +81,26 @@ describe("readSettings()", () => {
       words: /permissions\[0\]\.commands\[0\] must be one of read, change/,
       hint: /upgrade/,
     },
-    ...["0", "1.5", "0%", "101%", "ten", "true"].map((value) => ({
+    ...["0", "1.5", "0%", "101%", "ten", "true", '"10"'].map((value) => ({
       name: `maxUnavailable: ${value}`,
       text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    operations:\n      maxUnavailable: ${value}\n`,
       location: { line: 6 },
-      words: /maxUnavailable must be a whole number from 1, or a percentage from 1% to 100%/,
+      words: /maxUnavailable must be a whole number from 1 without quotes, or a percentage from 1% to 100%/,
       hint: undefined,
     })),
+    {
+      name: "a misspelt worker that may be off",
+      text: "clusters:\n  main:\n    config: { base: a }\n    nodes: { desktop: }\n    operations:\n      mayBeOff:\n        - desk*\n        - dekstop\n",
+      location: { line: 8, column: 11 },
+      words: /operations\.mayBeOff\[1\] matches no node: dekstop/,
+      hint: /Did you mean desktop/,
+    },
+    {
+      name: "an excluded control plane node",
+      text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    operations:\n      exclude: [all]\n`,
+      location: { line: 6 },
+      words: /operations\.exclude\[0\] names a control plane node: m01/,
+    },
     {
       name: "a topology key with a value",
       text: `clusters:\n  main:\n    config: { base: a }\n${nodes}    operations:\n      topologyKey: zone=a\n`,

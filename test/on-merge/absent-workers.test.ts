@@ -106,7 +106,8 @@ describe("a merge while a worker is off", () => {
   });
 
   it("gets a diff even if the settings name a worker that is gone", async () => {
-    const { cluster, world } = await mergeScene({ settings: "    operations: { mayBeOff: [w9] }\n" });
+    const { cluster: listed, world } = await mergeScene();
+    const cluster = { ...listed, operations: { ...listed.operations, mayBeOff: ["w9"] } };
     const { access } = portsOf(world, world.process("plan"), {});
     const files = memoryFiles({ "talos/base.yaml": versionedConfig() });
 
