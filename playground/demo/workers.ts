@@ -20,12 +20,11 @@ export const workerDrift: Readonly<Record<string, Drift>> = Object.fromEntries(
 );
 
 /** Adds the workers to a copy of the example, and allows a whole zone to change at once. */
-export async function addWorkers(root: string): Promise<void> {
-  for (const worker of workers)
-    await writeFile(join(root, "talos", "nodes", `${worker.name}.yaml.j2`), patchOf(worker));
+export async function addWorkers(root: string, chosen = workers): Promise<void> {
+  for (const worker of chosen) await writeFile(join(root, "talos", "nodes", `${worker.name}.yaml.j2`), patchOf(worker));
 
   const file = join(root, ".github", "talos-chatops.yaml");
-  const entries = workers.map(({ name, address }) => `      ${name}: { address: ${address}, role: worker }\n`);
+  const entries = chosen.map(({ name, address }) => `      ${name}: { address: ${address}, role: worker }\n`);
   const settings = (await readFile(file, "utf8"))
     .replace("    secrets:\n", `${entries.join("")}$&`)
     .replace(quickOperations, `$&, maxUnavailable: ${perZone}, topologyKey: ${zoneLabel}`);
