@@ -109,9 +109,9 @@ function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Ab
   const reasons = chosen.map((node) => absent.find(({ name }) => name === node.name));
   if (reasons.length === 0 || reasons.includes(undefined)) return;
 
-  const shown = reasons.slice(0, 5).map((absence) => `${absence?.name} is ${absence?.reason}`);
-  const more = reasons.length > shown.length ? `, and ${reasons.length - shown.length} more are left out` : "";
-  throw new UserError(`No node is left to change: ${shown.join(", ")}${more}`, {
+  const names = reasons.slice(0, 5).map((absence) => `${absence?.name} is ${absence?.reason}`);
+  if (reasons.length > names.length) names.push(`and ${reasons.length - names.length} more`);
+  throw new UserError(`No node is left to change: ${names.join(", ")}`, {
     code: "input_invalid",
     hint: "Select other nodes. To change a worker that the settings leave out, give its name.",
   });
