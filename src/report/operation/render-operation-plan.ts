@@ -1,5 +1,6 @@
 /** The comment that asks for approval of an operation. */
 
+import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
 import { composeFindings } from "../render-findings.ts";
@@ -19,7 +20,6 @@ import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, planMarker } from "./command-status.ts";
 import { describeBatches } from "./describe-batches.ts";
-import { describeTime } from "./describe-time.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";

@@ -8,6 +8,7 @@ import type {
   Reason,
 } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { describeTime } from "../describe-time.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
 import { terminalObjects } from "../render-objects.ts";
@@ -23,7 +24,6 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { describeBatches } from "./describe-batches.ts";
-import { describeTime } from "./describe-time.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";

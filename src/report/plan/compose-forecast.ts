@@ -5,7 +5,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
-import { estimateText } from "../operation/describe-time.ts";
+import { estimateText } from "../describe-time.ts";
 import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, codeBlock, paragraph } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
