@@ -85,7 +85,7 @@ function expect(api: ApiState, { spec }: Budget, pods: readonly Pod[]): Expectat
 }
 
 /** Percentages are rounded up. */
-const scaled = (value: number | string, total: number): number =>
+export const scaled = (value: number | string, total: number): number =>
   typeof value === "number" ? value : Math.ceil((Number(value.slice(0, -1)) * total) / 100);
 
 /** The desired replicas of the pods' controllers. A pod without a scalable controller makes the budget fail. */

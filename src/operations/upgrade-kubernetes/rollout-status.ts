@@ -24,6 +24,7 @@ interface Workload extends ManifestObject {
     readonly desiredNumberScheduled?: number;
     readonly updatedNumberScheduled?: number;
     readonly numberAvailable?: number;
+    readonly numberMisscheduled?: number;
   };
 }
 
@@ -70,10 +71,11 @@ function daemonSetStatus(workload: Workload, stranded: readonly KubernetesPod[])
   const { spec, status = {} } = workload;
   const { desiredNumberScheduled: all = 0, updatedNumberScheduled: updated = 0, numberAvailable = 0 } = status;
   const lost = new Set(stranded.filter((pod) => isPodOf(workload, pod)).map(({ node }) => node)).size;
-  const desired = all - lost;
+  // Unless its pods tolerate the taint of a dead Node, that Node counts as misscheduled instead of desired.
+  const desired = all - Math.max(0, lost - (status.numberMisscheduled ?? 0));
 
   // With OnDelete, no controller replaces old pods. Nor does it while the lost ones fill its quota.
-  const isHeld = lost > 0 && lost >= replacedAtOnce(spec?.updateStrategy, all);
+  const isHeld = lost > 0 && lost >= unavailableQuota(spec?.updateStrategy, all);
   const replacesPods = spec?.updateStrategy?.type !== "OnDelete" && !isHeld;
   if (replacesPods && updated < desired) return waiting(`${updated} of ${desired} pods are updated`);
   return numberAvailable < desired ? waiting(`${numberAvailable} of ${desired} pods are available`) : { kind: "done" };
@@ -84,12 +86,12 @@ function isPodOf({ metadata }: Workload, { owner, namespace, name }: KubernetesP
   return owner === "DaemonSet" && namespace === (metadata.namespace ?? "default") && isNamedAfter;
 }
 
-/** Counts the pods that a DaemonSet replaces at once. Kubernetes rounds a percentage up. */
-function replacedAtOnce(strategy: UpdateStrategy | undefined, nodes: number): number {
+/** Counts the unavailable pods at which a rollout stands still. A surge has no such limit. Percentages are rounded up. */
+function unavailableQuota(strategy: UpdateStrategy | undefined, nodes: number): number {
   const { maxUnavailable = 1, maxSurge = 0 } = strategy?.rollingUpdate ?? {};
   const count = (limit: number | string) =>
     typeof limit === "number" ? limit : Math.ceil((Number.parseInt(limit, 10) * nodes) / 100);
-  return count(maxSurge) || count(maxUnavailable);
+  return count(maxSurge) > 0 ? Number.POSITIVE_INFINITY : count(maxUnavailable);
 }
 
 const waiting = (reason: string): RolloutStatus => ({ kind: "waiting", reason });

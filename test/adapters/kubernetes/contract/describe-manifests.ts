@@ -6,9 +6,9 @@ import { partName } from "../../../../src/operations/state/object-change.ts";
 import { inventoryName, objectName } from "../../../../src/operations/upgrade-kubernetes/inventory.ts";
 import { planManifests } from "../../../../src/operations/upgrade-kubernetes/plan-manifests.ts";
 import { syncManifests } from "../../../../src/operations/upgrade-kubernetes/sync-manifests.ts";
-import { configMap, defineThings, definition, deployment } from "./objects.ts";
-import { abortable, type OpenServer, openScene, type Scene } from "./open-scene.ts";
-import { addNode, syncPods } from "./play-kubelets.ts";
+import { configMap, defineThings, definition, deployment, workload } from "./objects.ts";
+import { abortable, mergePatch, type OpenServer, openScene, type Scene } from "./open-scene.ts";
+import { addNode, listPods, nodeObject, runPods, syncPods } from "./play-kubelets.ts";
 
 const writers = ["applyObject", "putObject"] as const;
 
@@ -17,6 +17,7 @@ export function describeManifests(openServer: OpenServer): void {
   describe("KubernetesProbe.resources()", () => describeLists(openServer));
   describe("ManifestControl", () => describeWrites(openServer));
   describe("syncManifests()", () => describeSyncs(openServer));
+  describe("syncManifests() beside a dead node", () => describeHeldRollouts(openServer));
 }
 
 function describeLists(openServer: OpenServer): void {
@@ -223,4 +224,63 @@ function describeSyncs(openServer: OpenServer): void {
     expect(await read(named("dropped"))).toBeUndefined();
     expect(await read(named("taken"))).toMatchObject({ data: { a: "2" } });
   });
+}
+
+function describeHeldRollouts(openServer: OpenServer): void {
+  /** Runs a DaemonSet on three nodes, of which one has died since. Returns its next version. */
+  async function withDeadNode(tolerates: boolean, rollingUpdate: object) {
+    const scene = await openScene(openServer);
+    await scene.control.removeObject(inventoryName, abortable);
+    const [dead = ""] = await Promise.all(["a", "b", "c"].map((suffix) => addNode(scene, suffix)));
+
+    const agent = workload(scene, "DaemonSet", "agent", { updateStrategy: { type: "RollingUpdate", rollingUpdate } });
+    Object.assign(agent.spec.template.spec, { tolerations: tolerates ? [{ operator: "Exists" }] : [] });
+    await scene.apply(agent, "talos");
+    const lost = (await runPods(scene, 3)).find(({ node }) => node === dead);
+
+    const silence = { status: { conditions: [{ type: "Ready", status: "Unknown" }] } };
+    await scene.patch(nodeObject(dead), silence, "/status");
+    await scene.succeed("PATCH", `${lost?.path}/status`, silence, mergePatch);
+    const counts = { desiredNumberScheduled: tolerates ? 3 : 2, numberMisscheduled: tolerates ? 0 : 1 };
+    await expect.poll(() => scene.read(agent)).toMatchObject({ status: { ...counts, numberAvailable: 2 } });
+
+    Object.assign(agent.spec.template.spec, { containers: [{ name: "agent", image: "example.org/agent:2" }] });
+    return { ...scene, dead, agent };
+  }
+
+  test.each([
+    { tolerates: true, limits: { maxUnavailable: 1 }, replaced: 0 },
+    { tolerates: false, limits: { maxUnavailable: 1 }, replaced: 0 },
+    { tolerates: true, limits: { maxUnavailable: 2 }, replaced: 2 },
+    { tolerates: false, limits: { maxUnavailable: 2 }, replaced: 2 },
+    { tolerates: true, limits: { maxUnavailable: 0, maxSurge: 1 }, replaced: 2 },
+  ])(
+    "waits for $replaced new pods with $limits, tolerating it: $tolerates",
+    async ({ tolerates, limits, replaced }) => {
+      const scene = await withDeadNode(tolerates, limits);
+      const { control, dead, agent } = scene;
+      const listLive = async () => (await listPods(scene)).filter(({ node }) => node !== undefined && node !== dead);
+      const before = (await listLive()).map(({ uid }) => uid);
+
+      const manifests = [{ id: "99-agent", objects: [agent] }];
+      const options = { ...abortable, applies: true, allow: [] };
+      const { objects } = await planManifests(manifests, control, options);
+      await syncManifests(manifests, control, {
+        ...options,
+        approved: Object.fromEntries(objects.map(({ change }) => [partName(change), ""])),
+        clock: {
+          now: () => 0,
+          sleep: () => listLive().then((pods) => syncPods(scene, pods).then(() => setTimeout(20))),
+        },
+        detail: () => undefined,
+        holdLock: async () => undefined,
+        stabilizationSeconds: 0,
+        readStranded: () => control.podsOn(dead, abortable),
+      });
+
+      const live = await listLive();
+      expect(live).toMatchObject([0, 1].map(() => ({ isRunning: true, isDeleted: false })));
+      expect(live.filter(({ uid }) => !before.includes(uid))).toHaveLength(replaced);
+    },
+  );
 }

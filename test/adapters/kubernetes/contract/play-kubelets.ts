@@ -33,10 +33,16 @@ export async function listPods(scene: Scene) {
   }));
 }
 
-/** Reports each scheduled pod as ready, and each deleted one as stopped. */
-export async function syncPods(scene: Scene): Promise<void> {
+export type ListedPod = Awaited<ReturnType<typeof listPods>>[number];
+
+/**
+ * Reports each scheduled pod as ready, and each deleted one as stopped.
+ *
+ * @param pods default: all
+ */
+export async function syncPods(scene: Scene, pods?: readonly ListedPod[]): Promise<void> {
   const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
-  for (const { path, node, isRunning, isDeleted } of await listPods(scene)) {
+  for (const { path, node, isRunning, isDeleted } of pods ?? (await listPods(scene))) {
     if (isDeleted) await scene.send("DELETE", path, { gracePeriodSeconds: 0 });
     else if (node && !isRunning) await scene.send("PATCH", `${path}/status`, { status }, mergePatch);
   }
