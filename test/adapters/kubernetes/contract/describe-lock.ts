@@ -191,16 +191,17 @@ function describeHolding(openServer: OpenServer): void {
     expect(await state()).toMatchObject({ record: pages.at(-1) });
   });
 
-  test("saves a journal of nearly its limit, and refuses a longer one", async () => {
-    const { hold, state } = await withLock(openServer);
+  test("saves a journal of nearly its limit beside an abort, and refuses a longer one", async () => {
+    const { hold, start, state } = await withLock(openServer);
     const held = await hold();
     // Random data is as long in the Lease as it is in base64.
     const ofKibibytes = (size: number) => ({ ...journal, digest: randomBytes(size * 768).toString("base64") });
-    const longest = ofKibibytes(236);
+    const longest = ofKibibytes(238);
     await held.save(longest, abortable);
+    expect(await start().requestAbort(laptop.name, abortable)).toBe(true);
 
     await expect(held.save(ofKibibytes(241), abortable)).rejects.toMatchObject({ code: "kubernetes_failed" });
-    expect(await state()).toMatchObject({ record: longest });
+    expect(await state()).toMatchObject({ record: { ...longest, state: "cancelled" } });
   });
 
   test("is released only once, and can't save after that", async () => {
