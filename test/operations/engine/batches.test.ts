@@ -214,6 +214,24 @@ describe("maxUnavailable", () => {
     expect(plannedBatches(await scene.prepare("reboot workers"))).toEqual(expected);
     expect((await run(scene, "reboot workers")).batches).toEqual(expected);
   });
+
+  it("keeps nodes apart whose drains each wait for a new pod, which may fit only on the other node", async () => {
+    const scene = await fleet("-----", "maxUnavailable: 2");
+    scene.world.budgets = ["w2", "w3"].map((app) => {
+      const one = scene.world.at(app);
+      const [pod] = one.pods;
+      one.pods = ["a", "b"].flatMap((copy) => {
+        const name = `${copy}-${pod?.name}`;
+        return pod ? { ...pod, name, uid: name, labels: { app } } : [];
+      });
+      const selector = { matchLabels: { app }, matchExpressions: [] };
+      return { namespace: "default", name: app, selector, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1 };
+    });
+
+    const expected = ["w1", "w2 w4", "w3 w5"];
+    expect(plannedBatches(await scene.prepare("reboot workers"))).toEqual(expected);
+    expect((await run(scene, "reboot workers")).batches).toEqual(expected);
+  });
 });
 
 describe("a worker that is down", () => {

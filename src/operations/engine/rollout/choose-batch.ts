@@ -99,8 +99,8 @@ export function chooseBatch<Chosen extends Candidate>(pending: readonly Chosen[]
   const batch = [first];
   for (const candidate of others) {
     const wider = [...batch, candidate];
-    const isAllowed =
-      candidate.interrupted === "resumed" || (hasRoom(wider, situation) && fitsBudgets(wider, situation));
+    const fits = () => hasRoom(wider, situation) && fitsBudgets(wider, situation) && !canDeadlock(wider, situation);
+    const isAllowed = candidate.interrupted === "resumed" || fits();
     if (isAllowed && wider.length <= situation.survey.allowed) batch.push(candidate);
   }
   return batch;
@@ -149,4 +149,16 @@ function fitsBudgets(batch: readonly Candidate[], { evictions }: Situation): boo
     const total = counts.reduce((sum, count) => sum + (count?.get(budget) ?? 0), 0);
     return total === own || total <= budget.disruptionsAllowed;
   });
+}
+
+/**
+ * Checks whether two nodes each have pods that can leave only when an evicted one runs elsewhere.
+ *
+ * That place may be the other node, which stays cordoned until its own drain ends.
+ */
+function canDeadlock(batch: readonly Candidate[], { evictions }: Situation): boolean {
+  const needsRoom = ({ name, task }: Candidate) =>
+    task.intent.drains &&
+    [...(evictions.get(name) ?? [])].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
+  return batch.filter(needsRoom).length > 1;
 }
