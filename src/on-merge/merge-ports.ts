@@ -33,8 +33,8 @@ export type MergeOutcome = "succeeded" | "not-active" | "partial" | "asked" | "f
 
 /** How long a cluster has run its desired state. */
 export interface Soak {
-  /** A keyed hash of that state. Undefined if the cluster was found unhealthy, or with another state. */
-  readonly state?: string;
+  /** A keyed hash of that state. */
+  readonly state: string;
   /** Unix milliseconds. */
   readonly since: number;
 }
@@ -54,15 +54,18 @@ export type ReadReport = (cluster: string, soakMs: number) => Promise<ClusterRep
 export interface MergeHistory {
   /** Newest first, from this commit back. */
   list(sha: string): AsyncIterable<Merge>;
+  /** As `list`, whichever files they changed. */
+  listAll(sha: string): AsyncIterable<Merge>;
   /** False if it was merged before `onMerge` was turned on. */
   expectsSync(merge: Merge): Promise<boolean>;
   /** True only for an outcome that `saveOutcome` has recorded. */
   hasOutcome(merge: Merge): Promise<boolean>;
   /** Ends the approval by editing the plan comment, which nobody can undo. */
   saveOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
-  /** The last one that `saveSoak` has recorded for this commit. */
-  readSoak(sha: string): Promise<Soak | undefined>;
-  saveSoak(sha: string, soak: Soak): Promise<void>;
+  /** The one that `saveSoak` has recorded on this merge. A writer can remove it, but can't put it back. */
+  readSoak(merge: Merge): Promise<Soak | undefined>;
+  saveSoak(merge: Merge, soak: Soak): Promise<void>;
+  removeSoak(merge: Merge): Promise<void>;
   /** The workers that the merge still waits for, if it has synced all other nodes. Its approval covers only them. */
   readLeftOut(merge: Merge): Promise<readonly string[] | undefined>;
   /** Limits the approval for good: without the list, the merge approves nothing. An outcome removes the list. */

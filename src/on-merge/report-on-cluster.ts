@@ -1,6 +1,8 @@
 /**
  * Tells the clusters that come after this one whether it runs the default branch, is healthy, and since when.
  * The answer comes from its nodes, so it doesn't matter whether a merge, a command or the CLI has synced them.
+ *
+ * Only the start of a soak is recorded, and an interruption removes it. So a lost record can only cause a delay.
  */
 import { isAbsence } from "../health/absent-workers.ts";
 import { errorsOf } from "../health/gate.ts";
@@ -17,7 +19,7 @@ import { openSigner, type Signer } from "./signatures.ts";
 import { findLatestMerge } from "./verify-merge.ts";
 
 /**
- * Reports on the cluster, and records when a soak starts or is interrupted. It changes no node.
+ * Reports on the cluster, and starts or ends its soak. It changes no node.
  *
  * @param soakMs Until a soak is this old, no node is asked and no secret is read.
  */
@@ -28,14 +30,14 @@ export async function reportOnCluster(context: OnMergeContext, soakMs: number): 
 }
 
 async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
-  const { history, ports, sha } = context;
+  const { history, ports } = context;
   const merge = await findLatestMerge(context);
   if (merge && !(await isFinished(merge, context))) return held(`hasn't finished the sync of #${merge.number}`);
 
   // Commits that change none of the cluster's files leave its soak alone.
-  const commit = merge?.sha ?? sha;
-  const soak = await history.readSoak(commit);
-  if (soak?.state && ports.clock.now() < soak.since + soakMs) return { kind: "soaking", since: soak.since };
+  const { value: place } = await listPlaces(context).next();
+  const soak = place && (await history.readSoak(place));
+  if (soak && ports.clock.now() < soak.since + soakMs) return { kind: "soaking", since: soak.since };
 
   const hold = await findHold(context);
   if (hold !== undefined) return held(`is held too: ${hold}`);
@@ -43,18 +45,13 @@ async function findStanding(context: OnMergeContext, soakMs: number): Promise<St
   const result = await examine(merge, context);
   if (result.kind === "busy") return held(result.reason);
   if (result.kind === "broken") {
-    const isRecorded = soak !== undefined && soak.state === undefined;
-    if (!isRecorded) await history.saveSoak(commit, { since: ports.clock.now() });
+    await removeSoaks(context);
     return held(result.reason);
   }
 
-  const state = stateAt(commit, result.signer);
-  if (soak?.state === state) return { kind: "confirmed", since: soak.since };
-
-  const earlier = soak === undefined ? await findEarlierSoak(commit, result.signer, context) : undefined;
-  const since = earlier?.since ?? ports.clock.now();
-  await history.saveSoak(commit, { state, since });
-  return { kind: "confirmed", since };
+  if (place) return { kind: "confirmed", since: await keepSoak(place, soak, result.signer, context) };
+  if (soakMs > 0) return held("has no merged pull request on which to record its soak");
+  return { kind: "confirmed", since: ports.clock.now() };
 }
 
 /** Checks that a merge has ended, or only waits for workers that are off. */
@@ -137,15 +134,44 @@ function stateAt(commit: string, { sign, state }: Signer): string {
 /** Each merge without a record costs a plan. */
 const maxMergesBack = 10;
 
-/** Finds the soak of an earlier merge that goes on, because no merge since then has changed the desired state. */
-async function findEarlierSoak(commit: string, signer: Signer, context: OnMergeContext): Promise<Soak | undefined> {
-  let count = 0;
-  for await (const { sha } of context.history.list(context.sha)) {
-    if (sha === commit) continue;
+/** Lists the merges that can have the record of a soak, newest first. Those of other files stand in if there is none. */
+async function* listPlaces(context: OnMergeContext): AsyncGenerator<Merge, undefined> {
+  const { history, sha } = context;
+  const merges = (await findLatestMerge(context)) ? history.list(sha) : history.listAll(sha);
 
-    const soak = await context.history.readSoak(sha);
+  let count = 0;
+  for await (const merge of merges) {
+    yield merge;
+    if (++count > maxMergesBack) return;
+  }
+}
+
+/** Removes each record that this merge or a later one could inherit. */
+async function removeSoaks(context: OnMergeContext): Promise<void> {
+  for await (const merge of listPlaces(context)) await context.history.removeSoak(merge);
+}
+
+/** Records the soak of a healthy cluster on the latest merge, unless it is there already. Returns its start. */
+async function keepSoak(latest: Merge, soak: Soak | undefined, signer: Signer, context: OnMergeContext) {
+  const state = stateAt(latest.sha, signer);
+  if (soak?.state === state) return soak.since;
+
+  const earlier = soak === undefined ? await findEarlierSoak(latest, signer, context) : undefined;
+  const since = earlier?.since ?? context.ports.clock.now();
+  // An older record would count again if a writer deleted the new one.
+  await removeSoaks(context);
+  await context.history.saveSoak(latest, { state, since });
+  return since;
+}
+
+/** Finds the soak of an earlier merge that goes on, because no merge since then has changed the desired state. */
+async function findEarlierSoak(latest: Merge, signer: Signer, context: OnMergeContext): Promise<Soak | undefined> {
+  for await (const merge of listPlaces(context)) {
+    if (merge.number === latest.number) continue;
+
+    const { sha } = merge;
+    const soak = await context.history.readSoak(merge);
     if (soak) return soak.state === stateAt(sha, signer) ? soak : undefined;
-    if (++count > maxMergesBack) break;
 
     const plan = await tryPlanSync({ ...context, sha });
     if (openSigner(plan?.evidence ?? [])?.state.desired !== signer.state.desired) break;

@@ -1,4 +1,5 @@
 /** Staging before production, through the shipped workflows and the built action. Production is the cluster `main`. */
+import assert from "node:assert/strict";
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
@@ -12,10 +13,9 @@ import {
   workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
-import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
-import { calm, connectTo } from "../support/github.ts";
+import { calm } from "../support/github.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -104,11 +104,11 @@ describe("a merge for staging and production", () => {
     expect(staging.writes()).not.toEqual([]);
 
     await run(scheduleEvent(origin));
-    const soak = [...repository.checkRuns.values()].find(({ name }) => name === "talos soak / staging");
-    const summary = soak?.output.summary?.replace(/soak (\d+) \d+/, (_, at) => `soak ${Number(at) + 1} 1`) ?? "";
-    const forged = { name: "talos soak / staging", sha: scene.head(), title: "Old", summary };
-    expect(summary).toMatch(/soak \d+ 1 /);
-    await recordCheckRun(connectTo(scene, { checks: "write" }), { ...forged, conclusion: "success" }, calm);
+    const soak = pull.comments.find(({ body }) => body.includes("`staging` has matched the default branch"));
+    assert(soak);
+    const body = soak.body.replace(/ for \d+ /, " for 1 ");
+    expect(body).toContain(" for 1 ");
+    pull.comments.unshift({ ...soak, id: 0, body });
     await run(scheduleEvent(origin), { hoursLater: 1 });
     expect(comments()).toMatch(/main waits for staging, which soaks this commit until [\d :\\-]+ UTC/);
 

@@ -306,6 +306,50 @@ describe("a soak", () => {
     expectSynced(fleet);
   });
 
+  it.each([0, 2])("leaves no record to erase if it is interrupted %i merges after its start", async (count) => {
+    const fleet = await soaking();
+    const { soaks, world } = fleet.at("staging");
+    for (let index = 0; index < count; index++) await fleet.merge(both({ files: { "talos/notes.md": `${index}` } }));
+    world.at("w1").kubeletReady = false;
+    await fleet.run(120);
+    expectHeld(fleet, "is unhealthy");
+    expect(soaks.size).toBe(0);
+
+    world.at("w1").kubeletReady = true;
+    await fleet.run(30);
+    expectHeld(fleet, "soaks");
+  });
+
+  it("starts again if a writer deletes its record, and doesn't fall back on an older one", async () => {
+    const fleet = await soaking();
+    await fleet.merge(both({ files: { "talos/notes.md": "One" } }));
+    await fleet.run(60);
+    fleet.at("staging").soaks.delete(2);
+    await fleet.run(60);
+    expectHeld(fleet, "soaks");
+  });
+
+  it("is recorded on another merge if none has changed staging's files", async () => {
+    const fleet = await start(soak);
+    await fleet.merge({ production: { sysctl: 2 } });
+    await fleet.run();
+    await fleet.merge({});
+    await fleet.run(60);
+    expectHeld(fleet, "soaks");
+
+    await fleet.run(60);
+    expectSynced(fleet);
+  });
+
+  it("says so if there is no merge to record it on", async () => {
+    const fleet = await start(soak);
+    const production = fleet.at("production");
+    production.merge(await production.open({ sysctl: 2 }));
+    fleet.at("staging").push({});
+    await fleet.run();
+    expectHeld(fleet, "has no merged pull request");
+  });
+
   it("ends without success if a check of staging fails", async () => {
     const fleet = await soaking();
     const checks = [{ apiVersion: "v1", kind: "Missing", expr: "true" }];

@@ -71,13 +71,17 @@ export function openMergeHistory(
   const { github, teams, filesAt, run, signal } = repository;
   const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
   const planOf = ({ number }: Pick<Merge, "number">) => ({ number, key: `plan ${cluster.name}` });
-  const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
+  const listChanging = (pathsAt: PathsAt) =>
+    memoize((sha) => replayable(readMerges(sha, pathsAt, repository, publisher)));
+  const listFrom = listChanging((sha) => watchedPaths(cluster, filesAt(sha), repository.settingsPath));
+  const listAllFrom = listChanging(async () => ["."]);
   const leftOut = openLeftOut(cluster, repository, publisher, signer);
 
   return {
-    ...openSoaks(cluster.name, repository, signer),
+    ...openSoaks(cluster.name, repository, publisher, signer),
     filesAt,
     list: (sha) => listFrom(sha)(),
+    listAll: (sha) => listAllFrom(sha)(),
     expectsSync: (merge) => expectsSync(merge, cluster, repository),
     async hasOutcome(merge) {
       const isSigned = (text: string) => hasSignedOutcome(text, { ...merge, cluster: cluster.name }, signer);
@@ -138,9 +142,10 @@ export function openMergeHistory(
   };
 }
 
-async function* readMerges(sha: string, cluster: Cluster, repository: JobRepository, { log }: Publisher) {
-  const { filesAt, github, settingsPath, signal } = repository;
-  const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
+type PathsAt = (sha: string) => Promise<readonly string[]>;
+
+async function* readMerges(sha: string, pathsAt: PathsAt, { github, signal }: JobRepository, { log }: Publisher) {
+  const paths = await pathsAt(sha);
 
   for await (const merge of listMerges(github, { sha, paths, warn: log.warn }, { signal })) {
     const { headSha, merged } = await readPullRequest(github, merge.number, { signal });

@@ -1,45 +1,30 @@
-/** Keeps a cluster's soak in check runs. Any workflow can create one, so it counts only if the talosconfig has signed it. */
-import { listCheckSummaries, recordCheckRun } from "../../adapters/github/check-run.ts";
-import type { MergeHistory, Soak } from "../../on-merge/merge-ports.ts";
-import type { ClusterSigner, Statement } from "../../operations/ports/cluster-signer.ts";
+/** Keeps the start of a cluster's soak in a signed comment. Without it, the soak starts again. */
+import type { MergeHistory } from "../../on-merge/merge-ports.ts";
+import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
+import { codeSpan } from "../../report/text/escape-markdown.ts";
+import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
-
-const soakLine = /<!-- talos-chatops soak (\d+) (\d+) ([0-9a-f]*) ([\w+/=.]+) -->/;
-
-const running = { conclusion: "success", title: "The cluster is healthy with this commit" } as const;
-const interrupted = { conclusion: "neutral", title: "The cluster is unhealthy, or lacks this commit" } as const;
+import { openSignedComment } from "./signed-comment.ts";
 
 /** Gives access to the soaks of one cluster. */
 export function openSoaks(
   cluster: string,
-  { github, signal }: JobRepository,
+  repository: JobRepository,
+  publisher: Publisher,
   signer: ClusterSigner,
-): Pick<MergeHistory, "readSoak" | "saveSoak"> {
-  const name = `talos soak / ${cluster}`;
-  const statementOf = (sha: string, { since, state = "" }: Soak, at: number): Statement => ({
-    purpose: "soak",
-    at,
-    fields: [cluster, sha, since, state],
-  });
+): Pick<MergeHistory, "readSoak" | "saveSoak" | "removeSoak"> {
+  const comment = openSignedComment({ cluster, purpose: "soak", word: "soak" }, repository, publisher, signer);
 
   return {
-    async readSoak(sha) {
-      const records = (await listCheckSummaries(github, { name, sha }, { signal })).flatMap(parseRecord);
-      const signed = records.filter(({ soak, at, signature }) => signer.verify(statementOf(sha, soak, at), signature));
-      // The order of the check runs proves nothing: a writer can post an old one again.
-      return signed.toSorted((a, b) => a.at - b.at).at(-1)?.soak;
+    async readSoak(merge) {
+      const [since, state] = (await comment.read(merge))?.split(" ") ?? [];
+      return state === undefined ? undefined : { since: Number(since), state };
     },
-    async saveSoak(sha, soak) {
-      const at = Date.now();
-      const fields = [at, soak.since, soak.state ?? "", signer.sign(statementOf(sha, soak, at))];
-      const summary = `Since ${new Date(soak.since).toISOString()}.\n<!-- talos-chatops soak ${fields.join(" ")} -->`;
-      await recordCheckRun(github, { name, sha, summary, ...(soak.state ? running : interrupted) }, { signal });
+    saveSoak(merge, { since, state }) {
+      const minute = new Date(since).toISOString().slice(0, 16).replace("T", " ");
+      const text = `${codeSpan(cluster)} has matched the default branch and been healthy since ${minute} UTC.`;
+      return comment.replace(merge, `${since} ${state}`, text);
     },
+    removeSoak: comment.remove,
   };
-}
-
-function parseRecord(summary: string) {
-  const [, at, since, state, signature] = soakLine.exec(summary) ?? [];
-  if (signature === undefined) return [];
-  return [{ at: Number(at), soak: { since: Number(since), state: state || undefined }, signature }];
 }

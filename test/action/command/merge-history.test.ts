@@ -86,3 +86,33 @@ describe("the workers that a merge waits for", () => {
     expect(await read()).toMatchObject({ isEdited: true, leftOut: undefined });
   });
 });
+
+describe("the start of a soak", () => {
+  const soak = { since: 1_000, state: "abc" };
+
+  async function soaking() {
+    const scene = await openMerge();
+    await scene.history.saveSoak(scene.merge, soak);
+    expect(await scene.history.readSoak(scene.merge)).toEqual(soak);
+    return { ...scene, text: scene.comments.at(-1)?.body.replace(/^.*\n/, "") ?? "" };
+  }
+
+  it("can't be moved back", async () => {
+    const { comments, history, merge, post, text } = await soaking();
+    comments.splice(1);
+    await post("soak main", text.replace("for 1000 ", "for 1 "));
+
+    expect(await history.readSoak(merge)).toBeUndefined();
+  });
+
+  it.each(["a new comment", "an older comment"])("can't be put back in %s after an interruption", async (place) => {
+    const { clock, history, merge, post, text } = await soaking();
+    await history.removeSoak(merge);
+    if (place === "an older comment") await post("soak main", "Prepared");
+
+    clock.aheadMs = 600_000;
+    await post("soak main", text);
+
+    expect(await history.readSoak(merge)).toBeUndefined();
+  });
+});

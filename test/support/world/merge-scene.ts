@@ -72,11 +72,13 @@ export class MergeScene {
   cluster: Cluster;
   readonly pulls: Pull[] = [];
   readonly permitted = new Set(["alice"]);
-  readonly soaks = new Map<string, Soak>();
+  /** By the number of the pull request. */
+  readonly soaks = new Map<number, Soak>();
   /** Reports on the clusters under `after`. */
   readReport: ReadReport = async () => undefined;
   /** The default branch. A commit's SHA is its position. */
   readonly #commits: Values[] = [{}];
+  readonly #otherMerges: Merge[] = [];
   #runs = 0;
 
   constructor(world: World, cluster: Cluster) {
@@ -141,6 +143,14 @@ export class MergeScene {
     this.push(pull.change);
     pull.merge = { number: pull.number, headSha: "", sha: this.head, by: { login, id: 1 }, at: this.world.time.now() };
     return pull;
+  }
+
+  /** Merges a pull request that changes none of the cluster's files. */
+  mergeOther(): void {
+    this.push({});
+    const number = 1000 + this.#otherMerges.length;
+    const by = { login: "alice", id: 1 };
+    this.#otherMerges.push({ number, headSha: "", sha: this.head, by, at: this.world.time.now() });
   }
 
   /** Changes a node's config by hand. */
@@ -225,11 +235,13 @@ export class MergeScene {
       process.dead ||= ++process.writes === process.killAt;
       return process.dead ? never : void Object.assign(pulls[number - 1] ?? {}, change);
     };
+    async function* list(head: string, others: readonly Merge[] = []) {
+      const merges = [...pulls.flatMap(({ merge }) => merge ?? []), ...others];
+      yield* merges.filter(({ sha }) => sha <= head).sort((a, b) => b.sha.localeCompare(a.sha));
+    }
     return {
-      async *list(head) {
-        const merges = pulls.flatMap(({ merge }) => (merge && merge.sha <= head ? [merge] : []));
-        yield* merges.sort((a, b) => b.sha.localeCompare(a.sha));
-      },
+      list,
+      listAll: (head) => list(head, this.#otherMerges),
       expectsSync: async () => true,
       hasOutcome: async ({ number }) => pulls[number - 1]?.outcome !== undefined,
       saveOutcome({ number }, outcome) {
@@ -237,8 +249,9 @@ export class MergeScene {
         if (outcome === "superseded") return write(number, { outcome });
         return write(number, { outcome, leftOut: undefined, comment: comment && { ...comment, isEdited: true } });
       },
-      readSoak: async (sha) => this.soaks.get(sha),
-      saveSoak: async (sha, soak) => void this.soaks.set(sha, soak),
+      readSoak: async ({ number }) => this.soaks.get(number),
+      saveSoak: async ({ number }, soak) => void this.soaks.set(number, soak),
+      removeSoak: async ({ number }) => void this.soaks.delete(number),
       readLeftOut: async ({ number }) => pulls[number - 1]?.leftOut,
       saveLeftOut: ({ number }, leftOut) => write(number, { leftOut }),
       readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
