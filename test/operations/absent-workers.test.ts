@@ -130,6 +130,48 @@ describe("operations.mayBeOff", () => {
     expect(scene.world.at("w2").runs.version).toBe("v1.13.8");
   });
 
+  describe("with a worker that a config without a reboot has killed", () => {
+    async function killed(): Promise<Scene> {
+      const scene = await operateScene({ nodes, ...newConfig, settings: "    operations: { mayBeOff: [workers] }\n" });
+      const { world } = scene;
+      const process = world.process("first");
+      process.afterWrite = (what) => {
+        if (what === "apply-try w1") world.goDown(world.at("w1"), "off");
+      };
+      await scene.operate("sync", { process });
+      await world.time.elapse(120_000);
+      return scene;
+    }
+
+    it.each(["sync m2", "apply m2", "sync w2"])(
+      "doesn't let `%s` replace the journal that knows of it",
+      async (line) => {
+        const scene = await killed();
+
+        const other = await scene.operate(line);
+        const again = await scene.operate("sync");
+
+        expect(writesTo(scene, "w2")).toEqual([]);
+        expect(other?.progress.reason?.hint).toContain(`run \`${line} --exclude w1\``);
+        expect(again?.progress.state).toBe("refused");
+      },
+    );
+
+    it("goes on if a person excludes it", async () => {
+      const scene = await killed();
+
+      expect((await scene.operate("sync m2 --exclude w1"))?.progress.state).toBe("succeeded");
+    });
+
+    it("goes on if it answers again", async () => {
+      const scene = await killed();
+      scene.world.boot(scene.world.at("w1"));
+      await scene.world.time.elapse(120_000);
+
+      expect(await errorsIn(scene, "sync m2")).toEqual([]);
+    });
+  });
+
   it("binds the approval to the workers that are off", async () => {
     const scene = await operateScene({ nodes, settings: mayBeOff });
     const { value: digest, parts } = (await scene.prepare("reboot m2")).digest;

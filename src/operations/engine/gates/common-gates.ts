@@ -5,6 +5,7 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
 import { type ExecutablePlan, type PlanInputs, withFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
+import type { Attendance } from "../planning/plan-absent.ts";
 import { gateDamage } from "../planning/plan-repair.ts";
 import { findUndone, gateChecks } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
@@ -13,12 +14,13 @@ import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import { gateSnapshot } from "./gate-snapshots.ts";
+import { gateSuspects } from "./gate-suspects.ts";
 
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(
   draft: ExecutablePlan,
   spec: OperationSpec,
-  inputs: PlanInputs & { readonly lock: LockReading },
+  inputs: PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance },
   ports: PreparePorts,
 ): Promise<ExecutablePlan> {
   const plan = { ...draft, undone: findUndone(draft, inputs.lock) };
@@ -26,14 +28,16 @@ export async function withCommonGates(
   const { revision, observation } = inputs;
   const checks = await gateChecks(plan, inputs.lock, spec.cluster, ports.access.kubernetes, revision.context);
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
+  const own = gateDamage(plan, prepared.findings);
 
   const verified = { ...plan, prepared: { ...prepared, verification: spec.cluster.operations } };
   return withFindings(verified, [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
-    ...gateDamage(plan, prepared.findings),
+    ...own,
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
+    ...gateSuspects(plan, own, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),

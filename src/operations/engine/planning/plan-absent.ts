@@ -69,7 +69,8 @@ export function findAbsent({ command, cluster, previous }: OperationSpec, known:
   return absent;
 }
 
-function canLeaveOut({ name }: OperationCommand): boolean {
+/** Checks whether the command has `--exclude`. */
+export function canLeaveOut({ name }: OperationCommand): boolean {
   return findCommand(name)?.flags.some(({ field }) => field === "exclude") === true;
 }
 
@@ -78,7 +79,7 @@ function isNamed(name: string, { selectors }: Attendance): boolean {
 }
 
 /** Returns a check for workers that an unfinished operation has changed. Skipping one would pass a bad change on. */
-function suspectsOf({ unfinished, observation }: Attendance): (name: string) => boolean {
+export function suspectsOf({ unfinished, observation }: Attendance): (name: string) => boolean {
   if (unfinished === "unknown") return () => observation.kubernetes.kind === "read";
 
   const entries = unfinished?.nodes ?? [];

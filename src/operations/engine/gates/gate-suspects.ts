@@ -1,0 +1,45 @@
+/** Without a cordon, only the journal tells a worker that our change has killed from one that is off. */
+import { formatCommand } from "../../../chatops/format-command.ts";
+import { findOptionalWorkers } from "../../../cluster/optional-workers.ts";
+import { errorsOf, type GateFinding } from "../../../health/gate.ts";
+import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
+import type { OperationSpec } from "../planning/operation-spec.ts";
+import { type Attendance, canLeaveOut, suspectsOf } from "../planning/plan-absent.ts";
+import type { LockReading } from "./gate-lock.ts";
+
+/**
+ * Refuses to replace a journal while a worker under `mayBeOff` hasn't answered since its change, unless it is excluded.
+ *
+ * A repair is never blocked, and neither is a command that has no way to exclude it.
+ * @param reported the planner's findings, which may refuse the plan for that worker already
+ */
+export function gateSuspects(
+  { intent }: ExecutablePlan,
+  reported: readonly GateFinding[],
+  { cluster, command }: OperationSpec,
+  { lock, attendance, absences }: PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance },
+): readonly GateFinding[] {
+  const isAbandoned = lock.kind === "free" || (lock.kind === "operation" && lock.expired);
+  if (!isAbandoned || lock.record === undefined || intent.traits.lock === "none") return [];
+
+  const { mayBeOff } = findOptionalWorkers(cluster, attendance.nodes);
+  const handled = [
+    ...absences.map(({ name }) => name),
+    ...intent.nodes.map(({ node }) => node.name),
+    ...errorsOf(reported).map(({ node }) => node),
+  ];
+  const names = attendance.observation.nodes
+    .flatMap(({ node, reading }) => (reading.kind === "problem" ? [node.name] : []))
+    .filter((name) => mayBeOff.includes(name) && !handled.includes(name))
+    .filter(suspectsOf(attendance));
+  if (names.length === 0) return [];
+
+  const message = `No answer from ${names.join(", ")}, which an unfinished operation has changed`;
+  const finding = { code: "operation_unfinished", message, evidence: [] } as const;
+  const ruleOut =
+    "Rule out that the change is the cause: after this operation, a sync can pass it on to other workers.";
+  if (intent.repairs?.length || !canLeaveOut(command)) return [{ ...finding, severity: "warning", hint: ruleOut }];
+
+  const line = formatCommand({ ...command, exclude: [...(command.exclude ?? []), ...names] });
+  return [{ ...finding, severity: "error", hint: `${ruleOut} To go on, run \`${line}\`.` }];
+}
