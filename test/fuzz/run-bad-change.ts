@@ -89,13 +89,11 @@ export function runBadChange(seed: number): Promise<ScheduleResult> {
 export function runBadBatchChange(seed: number): Promise<ScheduleResult> {
   const [common, own] = sample(fc.tuple(badChange, inPool), seed);
   const pool = createPool(seed);
-  // No consent lets the Kubernetes version change while the checks fail.
-  const failsChecks = own.cause.kind === "kubernetes" ? undefined : own.failsChecks;
   // Nothing brings back a node that is cut off after its try was confirmed.
-  const isNeverLate = failsChecks || own.cause.part === "network";
+  const isNeverLate = own.failsChecks || own.cause.part === "network";
   const lateSeconds = isNeverLate ? undefined : own.lateSeconds;
-  const hasChecks = pool.hasChecks || failsChecks === true;
-  const change = { ...common, ...own, failsChecks, lateSeconds, pool: { ...pool, hasChecks } };
+  const hasChecks = pool.hasChecks || own.failsChecks === true;
+  const change = { ...common, ...own, lateSeconds, pool: { ...pool, hasChecks } };
   return runTrial(change, `--batches 1 ${seed}`);
 }
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { errorsOf } from "../../../src/health/gate.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
 import { operateScene, type SceneOptions } from "../../support/world/operate-scene.ts";
-import { needsNoReboot, needsReboot, versionedConfig } from "../../support/world/sync-configs.ts";
-import type { World } from "../../support/world/world.ts";
+import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
+import type { World, WorldNode } from "../../support/world/world.ts";
 
 const good = versionedConfig();
 const breaking = (part: string, more = "") =>
@@ -230,6 +230,22 @@ describe("a change that has broken only a check", () => {
     world.resources = () => [{ status: { ok: marked(world) === 0 } }];
     expect((await prepare("sync")).findings).toContainEqual(expect.objectContaining({ code: "check_false", severity }));
     expect((await operate("sync --allow failing-checks"))?.progress.state).toBe("succeeded");
+  });
+
+  it("gets its Kubernetes version back with consent, after a failed upgrade", async () => {
+    const settings = `${check}    operations: { autoRevert: false }\n`;
+    const options = { ...syncing({}, { kubernetes: "v1.34.2" }), settings };
+    const { world, operate } = await operateScene(options);
+    const isBad = ({ components }: WorldNode) => components.get("kubelet")?.image.endsWith("v1.34.2");
+    world.resources = () => [{ status: { ok: !world.nodes.some(isBad) } }];
+    expect((await operate("sync"))?.progress.state).toBe("failed");
+
+    options.desired = good;
+    const refused = await operate("sync --allow downgrade");
+    const allowed = await operate("sync --allow downgrade --allow failing-checks");
+
+    expect([refused?.progress.state, allowed?.progress.state]).toEqual(["refused", "succeeded"]);
+    expect(world.nodes.filter(isBad)).toEqual([]);
   });
 });
 

@@ -5,7 +5,7 @@ import type { NodeContext, NodeTask, NodeView, TaskStatus } from "../../executio
 import { noteBaseline } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
 import { keepLateRevert } from "./late-revert.ts";
-import { verifyChecks } from "./look-again.ts";
+import { isExemptFromChecks, verifyChecks } from "./look-again.ts";
 import { handleFailure, revertNode } from "./revert-node.ts";
 
 export interface NodeChange {
@@ -28,7 +28,7 @@ export async function changeNode({ task, view, status, finish }: NodeChange, exe
   try {
     if (status !== "done") await task.run(context);
     await finish?.(context);
-    await verifyChange(context, execution);
+    await verifyChange(context, status, execution);
   } catch (error) {
     throw await handleFailure(error, context, previous, execution);
   } finally {
@@ -58,11 +58,15 @@ function takesEffect({ intent, revertible }: NodeTask): boolean {
 }
 
 /** Verifies the node and the checks that passed before, then drops its baseline from the journal. */
-async function verifyChange({ node, task, before, verify }: NodeContext, execution: Execution): Promise<void> {
+async function verifyChange({ node, task, before, verify }: NodeContext, status: TaskStatus, execution: Execution) {
   if (before === undefined) return;
+
+  // An earlier operation's change may have broken the checks, and a later round of this one may undo it.
+  const isInherited = status === "done" && execution.journal.previous(node.name) === undefined;
+  const needsChecks = before.passedChecks && !(isInherited && isExemptFromChecks(node, execution));
 
   const verified = takesEffect(task);
   if (verified) await verify();
-  if (verified && before.passedChecks) await verifyChecks(node, execution);
+  if (verified && needsChecks) await verifyChecks(node, execution);
   execution.journal.note(node.name, { before: undefined, revertsAt: undefined, verified });
 }

@@ -57,8 +57,11 @@ async function requireChecks(execution: Execution, state: string): Promise<void>
   });
 }
 
-function isExemptFromChecks({ name }: Node, { undone = [], intent }: Execution): boolean {
-  const hasConsent = intent.repairs !== undefined && intent.consents.allow?.includes("failing-checks") === true;
+/** Checks whether the node may change while the checks fail: with consent, or to undo what broke them. */
+export function isExemptFromChecks({ name }: Node, { undone = [], intent, journal }: Execution): boolean {
+  // The Kubernetes round of a sync repairs no node, but its plan has asked for the same consent.
+  const takesConsent = intent.repairs !== undefined || journal.current().rounds !== undefined;
+  const hasConsent = takesConsent && intent.consents.allow?.includes("failing-checks") === true;
   return hasConsent || undone.includes(name);
 }
 
