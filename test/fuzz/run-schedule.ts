@@ -85,7 +85,6 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   await world.time.elapse(120_000);
   // The first one may have to report that Talos rolled a node back.
   await runProcess(trial, "repaired-1", {});
-  await switchOnAbsent(trial);
   await runProcess(trial, "repaired-2", {});
   // `--stage` may neither reboot nor install twice. Its refusal names this way on.
   if (world.record?.command.includes("--stage") && world.nodes.some(hasUnknownInstall)) {
@@ -94,13 +93,6 @@ async function repairAndFinish(trial: Trial): Promise<void> {
   }
   assert(world.record === undefined, "stuck: continue can't finish on a repaired cluster");
   assert(cordonedByUs(world).length === 0, "forgotten: a cordon is left");
-}
-
-/** While it is off, kube-proxy keeps its old version, and the next Talos may not support that. */
-async function switchOnAbsent({ world, pool }: Trial): Promise<void> {
-  if (!pool?.absent?.isOff) return;
-  world.boot(world.at(pool.absent.name));
-  await world.time.elapse(1_200_000);
 }
 
 /** @param scenario default: `continue` */

@@ -317,3 +317,21 @@ describe("the versions of an absent worker", () => {
     expect(findings).toContainEqual(expect.objectContaining({ code: "version_unchecked", node: "w2" }));
   });
 });
+
+describe("a sync whose Talos upgrade needs a newer kube-proxy", () => {
+  const both = () => syncing({ talos: "v1.12.6", kubernetes: "v1.30.1" }, { talos: "v1.13.9", kubernetes: "v1.31.1" });
+
+  it("is refused in the plan while a worker that is off holds up the rollout", async () => {
+    const scene = await withWorkerOff(both());
+
+    const errors = await errorsIn(scene, "sync --exclude w2");
+
+    expect(errors).toMatchObject([{ code: "kubernetes_version", evidence: ["w2: not Ready"] }]);
+  });
+
+  it("succeeds if the excluded worker is on", async () => {
+    const scene = await operateScene({ nodes, ...both() });
+
+    expect((await scene.operate("sync --exclude w2"))?.progress).toMatchObject({ state: "succeeded" });
+  });
+});

@@ -1,6 +1,6 @@
 import { findAbsentNodes } from "../absent-workers.ts";
 import type { GateFinding } from "../gate.ts";
-import { findKubernetesNode } from "../kubernetes-objects.ts";
+import { findKubernetesNode, runningComponents } from "../kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../observation.ts";
 import { maxKubeletLag } from "./gate-kubernetes.ts";
 import { minorsBetween, supports } from "./gate-versions.ts";
@@ -34,6 +34,27 @@ function gateRollouts(observation: ClusterObservation, absent: readonly string[]
   const hint = "Kubernetes finishes their rollouts when it is back, or when you delete its Node.";
   const evidence = down.map(({ name }) => `${name}: not Ready`);
   return [{ code: "change_not_active", severity: "warning", message, evidence, hint }];
+}
+
+/** Checks that these Talos versions run the present kube-proxy, if an absent worker holds up its rollout. */
+export function gateHeldProxy(
+  observation: ClusterObservation,
+  absent: readonly string[] | undefined,
+  talosVersions: readonly string[],
+): readonly GateFinding[] {
+  const { kubernetes } = observation;
+  const down = findAbsentNodes(observation, absent).filter(({ ready }) => !ready);
+  if (down.length === 0 || kubernetes.kind === "problem") return [];
+
+  const proxies = runningComponents(kubernetes.facts).filter(({ name }) => name === "kube-proxy");
+  const versions = [...new Set(proxies.map(({ version }) => version))];
+  const talos = talosVersions.find((candidate) => versions.some((version) => !supports(candidate, version)));
+  if (talos === undefined) return [];
+
+  const message = `Talos ${talos} needs a newer kube-proxy, which Kubernetes doesn't roll out while a worker is down`;
+  const hint = "Bring the worker back, or delete its Node.";
+  const evidence = down.map(({ name }) => `${name}: not Ready`);
+  return [{ code: "kubernetes_version", severity: "error", message, evidence, hint }];
 }
 
 function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, target: string): GateFinding[] {

@@ -5,7 +5,7 @@ import { nextWindow } from "../../cluster/windows.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import { gateAbsentSkew } from "../../health/gates/gate-absent-skew.ts";
+import { gateAbsentSkew, gateHeldProxy } from "../../health/gates/gate-absent-skew.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
 import { gateOperation } from "../../health/gates/gate-operation.ts";
 import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-versions.ts";
@@ -55,6 +55,11 @@ export async function gateKubernetesRounds(
     ...gateUpgrade(observation, { from, to: first.to, nodes: [] }),
     ...gateOperation(cluster, { traits: kubernetesTraits, nodes, consents, absent }),
     ...gateAbsentSkew(cluster, absent, (steps.at(-1) ?? first).to),
+    ...gateHeldProxy(
+      cluster,
+      absent,
+      forecasts.flatMap(({ task }) => task?.intent.target?.version ?? []),
+    ),
   ];
 
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
