@@ -25,7 +25,7 @@ describe.concurrent("the plan comment", () => {
     const { headline, forecast, own, pending } = await plan(scene);
     expect(headline).toMatch(/: 1 of 3 nodes changes; other changes are pending$/);
     expect(forecast).toMatch(
-      /Merging starts .* already pending\*\*: 1 reboot, only `talos-m02`\. ⏳ .*maintenance window/,
+      /Merging starts .* already pending\*\*: 1 reboot, only `talos-m02`, about 4 min .*\. ⏳ .*maintenance window/,
     );
     expect(own).toMatch(shows("mtu", 9000, 1400));
     expect(own).toContain("\n/talos sync\n");

@@ -40,7 +40,7 @@ describe.concurrent("Renovate's pull request", () => {
     await pull.plan();
     expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
     expect(lastComment()).toMatch(
-      /Merging approves a sync of this plan\*\*: 3 reboots, 3 nodes in the order .* → `talos-m01`\./,
+      /Merging approves a sync of this plan\*\*: 3 reboots, 3 nodes in the order .* → `talos-m01`, about 12 min/,
     );
 
     expect(states(await pull.merge("squash", beforeWindow))).toEqual(["plan done", "operate done"]);

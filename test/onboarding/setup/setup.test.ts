@@ -42,7 +42,7 @@ describe("talos-chatops setup", () => {
     expect(parse(merge()[diff] ?? "")).toMatchObject({
       on: { pull_request: { paths: [".minijinja.toml", "talos/**", settings] } },
     });
-    expect(parse(merge()[chatops] ?? "").jobs.talos.with).toEqual({ runner: "nas" });
+    expect(parse(merge()[chatops] ?? "").jobs.talos.with).toEqual({ runner: "nas", "timeout-minutes": 360 });
     expect(parse(merge()[settings] ?? "").clusters.main).toMatchObject({
       onMerge: "sync",
       snapshots: { artifact: true },
