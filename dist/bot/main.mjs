@@ -185,6 +185,9 @@ var init_package = __esm({
 });
 
 // src/shared/errors.ts
+function isAboutFiles(error) {
+  return error instanceof UserError && error.code !== "github_failed";
+}
 function formatLocation(location) {
   return [location.file, location.line, location.column].filter((part) => part !== void 0).join(":");
 }
@@ -3798,16 +3801,16 @@ var require_light = __commonJS({
               this.Events.trigger("debug", `Draining ${options2.id}`, { args, options: options2 });
               index = this._randomIndex();
               return this._store.__register__(index, options2.weight, options2.expiration).then(({ success, wait: wait2, reservoir }) => {
-                var empty2;
+                var empty3;
                 this.Events.trigger("debug", `Drained ${options2.id}`, { success, args, options: options2 });
                 if (success) {
                   queue.shift();
-                  empty2 = this.empty();
-                  if (empty2) {
+                  empty3 = this.empty();
+                  if (empty3) {
                     this.Events.trigger("empty");
                   }
                   if (reservoir === 0) {
-                    this.Events.trigger("depleted", empty2);
+                    this.Events.trigger("depleted", empty3);
                   }
                   this._run(index, next, wait2);
                   return this.Promise.resolve(options2.weight);
@@ -8853,8 +8856,8 @@ var init_control_commands = __esm({
         sources,
         args: [],
         flags: [],
-        summary: "stop after the current node",
-        description: "The current node finishes. Use continue to resume the rest later.",
+        summary: "stop after the current nodes",
+        description: "The current node or batch finishes. Use continue to resume the rest later.",
         examples: [{ line: "abort", does: "stop after this node" }]
       }
     };
@@ -8943,7 +8946,7 @@ var init_credential_commands = __esm({
 });
 
 // src/chatops/maintenance-commands.ts
-var nodes, node, dryRun, acceptDowntime, allow, allowExtensionChange, withoutLock, drainFlags, rebootMode, confirm, confirmCluster, everywhere, typed, maintenanceCommands;
+var nodes, node, dryRun, acceptDowntime, allow, allowExtensionChange, withoutLock, exclude, drainFlags, rebootMode, confirm, confirmCluster, everywhere, typed, maintenanceCommands;
 var init_maintenance_commands = __esm({
   "src/chatops/maintenance-commands.ts"() {
     "use strict";
@@ -8989,6 +8992,12 @@ var init_maintenance_commands = __esm({
       field: "withoutLock",
       value: { kind: "switch", sets: true },
       description: "proceed without the cluster lock if the Kubernetes API is down"
+    };
+    exclude = {
+      name: "exclude",
+      field: "exclude",
+      value: { kind: "workers" },
+      description: "leave these workers out, and don't wait for them: names or globs, separated by commas"
     };
     drainFlags = [
       {
@@ -9046,6 +9055,7 @@ var init_maintenance_commands = __esm({
           },
           rebootMode,
           ...drainFlags,
+          exclude,
           dryRun,
           acceptDowntime,
           allow,
@@ -9081,13 +9091,14 @@ var init_maintenance_commands = __esm({
             onlyWith: { flag: "mode", value: "try" }
           },
           ...drainFlags,
+          exclude,
           dryRun,
           acceptDowntime,
           allow,
           withoutLock
         ],
         summary: "apply the desired config to nodes",
-        description: "Changes one node at a time. If a change needs a reboot, drains the node first and waits for it to return.",
+        description: "Changes one node or batch at a time. If a change needs a reboot, drains the node first and waits for it to return.",
         examples: [
           { line: "apply all", does: "every node that differs" },
           { line: "apply talos-m01 --mode try --for 5m", does: "try a change that reverts unless it is confirmed" },
@@ -9101,9 +9112,9 @@ var init_maintenance_commands = __esm({
         usesCommit: true,
         sources: everywhere,
         args: [nodes],
-        flags: [rebootMode, ...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
+        flags: [rebootMode, ...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
         summary: "drain and reboot nodes",
-        description: "Reboots one node at a time. The next node waits until the previous one is healthy.",
+        description: "Reboots one node or batch at a time. The next waits until the previous one is healthy.",
         examples: [{ line: "reboot talos-w01 talos-w02", does: "two nodes, one after the other" }]
       },
       upgrade: {
@@ -9135,6 +9146,7 @@ var init_maintenance_commands = __esm({
           },
           rebootMode,
           ...drainFlags,
+          exclude,
           dryRun,
           acceptDowntime,
           allow,
@@ -9163,9 +9175,9 @@ var init_maintenance_commands = __esm({
             description: "Kubernetes version (default: the version in the repository)"
           }
         ],
-        flags: [dryRun, acceptDowntime, allow, withoutLock],
+        flags: [exclude, dryRun, acceptDowntime, allow, withoutLock],
         summary: "upgrade Kubernetes",
-        description: "Upgrades the control plane components, then the kubelets, one node at a time. If it is interrupted, run it again.",
+        description: "Upgrades the control plane components, then the kubelets, one node or batch at a time. If it is interrupted, run it again.",
         examples: [
           { line: "upgrade-k8s", does: "to the version in the repository" },
           { line: "upgrade-k8s v1.34.1 --dry-run", does: "show only the plan" }
@@ -9178,7 +9190,7 @@ var init_maintenance_commands = __esm({
         usesCommit: true,
         sources: everywhere,
         args: [node],
-        flags: [...drainFlags, dryRun, acceptDowntime, allow, withoutLock],
+        flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
         summary: "roll a node back to its previous Talos version",
         description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
         examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }]
@@ -9304,6 +9316,7 @@ var init_maintenance_commands = __esm({
           },
           confirm,
           ...drainFlags,
+          exclude,
           dryRun,
           acceptDowntime,
           allow,
@@ -9350,6 +9363,7 @@ var init_maintenance_commands = __esm({
           },
           confirm,
           ...drainFlags,
+          exclude,
           dryRun,
           acceptDowntime,
           allow,
@@ -9649,8 +9663,11 @@ function readCluster(word3) {
   return invalid(word3, "This isn't a cluster name");
 }
 function readSelector(word3) {
-  if (selectors.test(word3.text)) return word3.text;
+  if (nodeSelector.test(word3.text)) return word3.text;
   return invalid(word3, "This isn't a node selector", selectorHint);
+}
+function readSelectors(word3) {
+  return [...new Set(word3.text.split(","))].map((text4) => readSelector({ ...word3, text: text4 }));
 }
 function readNode(word3) {
   const { text: text4 } = word3;
@@ -9730,7 +9747,7 @@ function readText(word3) {
 function invalid(word3, message, hint) {
   throw new ParseError("value_invalid", message, word3, { hint });
 }
-var valueReaders, clusterPart, names, nodes2, selectors, selectorHint, groups2, requirement, labelSelector, version2, name, image, unitSeconds, systemPartitions, maxHours, talosRoles, maxTextLength;
+var valueReaders, clusterPart, names, nodes2, nodeSelector, selectorHint, groups2, requirement, labelSelector, version2, name, image, unitSeconds, systemPartitions, maxHours, talosRoles, maxTextLength;
 var init_read_value = __esm({
   "src/chatops/read-value.ts"() {
     "use strict";
@@ -9751,12 +9768,13 @@ var init_read_value = __esm({
       selector: readLabelSelector,
       snapshot: readSnapshot,
       text: readText,
-      version: readVersion
+      version: readVersion,
+      workers: readSelectors
     };
     clusterPart = "[A-Za-z0-9](?:[A-Za-z0-9._-]{0,251}[A-Za-z0-9])?";
     names = new RegExp(`^${clusterPart}$`);
     nodes2 = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9](?:[A-Za-z0-9._:-]{0,251}[A-Za-z0-9])?$`);
-    selectors = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9*?][A-Za-z0-9*?._:-]{0,252}$`);
+    nodeSelector = new RegExp(`^(?:${clusterPart}/)?[A-Za-z0-9*?][A-Za-z0-9*?._:-]{0,252}$`);
     selectorHint = "Write names, globs such as talos-m*, all, controlplane or workers, or <cluster>/<node>.";
     groups2 = /* @__PURE__ */ new Set(["all", "controlplane", "workers"]);
     requirement = "[A-Za-z0-9][\\w./-]*(?:=[\\w.-]*)?";
@@ -10445,10 +10463,10 @@ function anchorNames(root) {
   });
   return anchors;
 }
-function findNewAnchor(prefix3, exclude) {
+function findNewAnchor(prefix3, exclude2) {
   for (let i = 1; true; ++i) {
     const name3 = `${prefix3}${i}`;
-    if (!exclude.has(name3))
+    if (!exclude2.has(name3))
       return name3;
   }
 }
@@ -17239,53 +17257,6 @@ var require_node_path = __commonJS({
   }
 });
 
-// src/cluster/read-node-list.ts
-async function readNodeList({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
-  const text4 = await files.read(file, options2);
-  const lineCounter = new LineCounter();
-  const invalid4 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
-    code: "config_invalid",
-    hint: `Fix the file. See docs/guides/${layout}.md.`,
-    location: { file, line: lineCounter.linePos(offset).line }
-  });
-  if (text4 === void 0)
-    return new UserError(`Cannot find ${file}`, {
-      code: "file_missing",
-      hint: `Check config.${layout} in the settings.`
-    });
-  const source = text4.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
-  const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
-  if (document.errors[0]) return invalid4("it isn't valid YAML", document.errors[0].pos[0]);
-  const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps2) => document.getIn(steps2, true)).find(isNode)?.range?.[0];
-  let data;
-  try {
-    data = document.toJS({ maxAliasCount: 1e3 });
-  } catch {
-    return invalid4("an alias can't be resolved");
-  }
-  const result = safeParse(schema11, data);
-  const [issue2] = result.error?.issues ?? [];
-  if (issue2) return invalid4(`${issue2.path.join(".") || "it"} ${issue2.message}`, offsetOf2(issue2.path));
-  const nodes3 = /* @__PURE__ */ new Map();
-  for (const [index, item] of result.data?.nodes.entries() ?? []) {
-    for (const entry of toEntries2(item, index)) {
-      if (nodes3.has(entry.name)) return invalid4("two nodes have the same host", offsetOf2(["nodes", index]));
-      nodes3.set(entry.name, entry);
-    }
-  }
-  return nodes3.size > maxNodes ? invalid4(`nodes must list at most ${maxNodes} nodes`) : [...nodes3.values()];
-}
-var maxNodes;
-var init_read_node_list = __esm({
-  "src/cluster/read-node-list.ts"() {
-    "use strict";
-    init_browser();
-    init_mini();
-    init_errors();
-    maxNodes = 1e3;
-  }
-});
-
 // src/chatops/permission.ts
 function isRuled(entry) {
   return permissionRisks.some((risk) => risk === entry.risk);
@@ -17338,7 +17309,7 @@ var init_windows = __esm({
 function optional2(schema11, description2) {
   return exactOptional(description2 === void 0 ? schema11 : schema11.check(described(description2)));
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts, url2, role, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, approvals, permission, bucket, retention, snapshotFields, snapshots, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/cluster/settings-schema.ts"() {
     "use strict";
@@ -17369,9 +17340,10 @@ var init_settings_schema = __esm({
     patches = array(
       union([patchPath, strictObject({ inline: nonEmpty.check(described("The patch as text.")) })])
     );
-    texts = record(nonEmpty, string2());
+    texts2 = record(nonEmpty, string2());
     url2 = matching2(/^https?:\/\/[^\s/?#@]+(\/[^\s?#]*)?$/, "must be an http or https URL");
     role = _enum(["controlplane", "worker"]);
+    workers = array(matching2(nodeSelector, "must be a worker's name, a glob such as gpu-*, or workers"));
     node2 = strictObject({
       address: optional2(address2, "Host name or IP address of the Talos API (default: from the node's patch)."),
       role: optional2(role, "The node's role (default: from {role} in its path, or machine.type)."),
@@ -17379,7 +17351,7 @@ var init_settings_schema = __esm({
       fileName: optional2(name2, "What {node} stands for in paths (default: the node's name)."),
       schematic: optional2(path, "Overrides config.schematic for this node."),
       patches: optional2(patches, "Overrides config.patches for this node."),
-      variables: optional2(texts, "Adds to or overrides config.variables for this node.")
+      variables: optional2(texts2, "Adds to or overrides config.variables for this node.")
     });
     generate = strictObject({
       secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
@@ -17559,6 +17531,15 @@ var init_settings_schema = __esm({
         "must have recipients, because uploaded snapshots are always encrypted"
       )
     );
+    limitRule = "must be a whole number from 1 without quotes, or a percentage from 1% to 100%";
+    workerLimit = union(
+      [int(limitRule).check(_gte(1, limitRule)), matching2(/^([1-9]\d?|100)%$/, limitRule)],
+      limitRule
+    );
+    labelKey = matching2(
+      /^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$/,
+      "must be the key of a label, such as topology.kubernetes.io/zone"
+    );
     operations = strictObject({
       lockNamespace: optional2(name2, "Namespace of the lock's Lease (default: talos-chatops)."),
       drain: optional2(
@@ -17569,6 +17550,8 @@ var init_settings_schema = __esm({
         array(matching2(labelSelector, "must be a label selector such as app=postgres")),
         "Label selectors for pods that a drain doesn't evict. They stop with their node."
       ),
+      exclude: optional2(workers, "Workers that operations leave alone, unless a command gives their name."),
+      mayBeOff: optional2(workers, "Workers that operations leave out while they are off. A later sync catches them up."),
       drainTimeout: optional2(duration3, "How long a node may take to drain (default: 10m)."),
       rebootTimeout: optional2(duration3, "How long a node may take to become healthy after a reboot (default: 15m)."),
       rebootMode: optional2(
@@ -17577,7 +17560,12 @@ var init_settings_schema = __esm({
       ),
       installTimeout: optional2(duration3, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
       stabilization: optional2(duration3, "How long a changed node has to stay healthy before it is done (default: 30s)."),
-      autoRevert: optional2(boolean2(), "Undo a change on the node that fails with it (default: true).")
+      autoRevert: optional2(boolean2(), "Undo a change on the node that fails with it (default: true)."),
+      maxUnavailable: optional2(
+        workerLimit,
+        "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1)."
+      ),
+      topologyKey: optional2(labelKey, "The Node label that names a worker's zone. Only one zone changes at a time.")
     });
     time5 = matching2(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time such as "02:00"');
     window2 = strictObject({
@@ -17624,6 +17612,7 @@ var init_settings_schema = __esm({
     cluster2 = strictObject({
       context: optional2(string2(), "Context of the talosconfig (default: the active context)."),
       environment: optional2(string2(), "GitHub environment whose reviewers approve changes."),
+      runner: optional2(nonEmpty, "Label of the runner that changes this cluster (default: the workflow's runner)."),
       talosVersion: optional2(
         matching2(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
         "Talos version for patching and validation (default: from the install image)."
@@ -17650,6 +17639,11 @@ var init_settings_schema = __esm({
         _enum(["plan", "ask", "sync"]),
         "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync) (default: plan)."
       ),
+      after: optional2(
+        union([name2, array(name2).check(_minLength(1, "must name a cluster"))]),
+        "Clusters that must run a commit, and be healthy, before a merge syncs this one."
+      ),
+      soak: optional2(duration3, "How long the clusters under after must have run the commit (default: 0s)."),
       permissions: optional2(
         array(permission),
         "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write)."
@@ -17681,11 +17675,58 @@ var init_settings_schema = __esm({
   }
 });
 
+// src/cluster/read-node-list.ts
+async function readNodeList({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
+  const text4 = await files.read(file, options2);
+  const lineCounter = new LineCounter();
+  const invalid4 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
+    code: "config_invalid",
+    hint: `Fix the file. See docs/guides/${layout}.md.`,
+    location: { file, line: lineCounter.linePos(offset).line }
+  });
+  if (text4 === void 0)
+    return new UserError(`Cannot find ${file}`, {
+      code: "file_missing",
+      hint: `Check config.${layout} in the settings.`
+    });
+  const source = text4.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
+  const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
+  if (document.errors[0]) return invalid4("it isn't valid YAML", document.errors[0].pos[0]);
+  const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps2) => document.getIn(steps2, true)).find(isNode)?.range?.[0];
+  let data;
+  try {
+    data = document.toJS({ maxAliasCount: 1e3 });
+  } catch {
+    return invalid4("an alias can't be resolved");
+  }
+  const result = safeParse(schema11, data);
+  const [issue2] = result.error?.issues ?? [];
+  if (issue2) return invalid4(`${issue2.path.join(".") || "it"} ${issue2.message}`, offsetOf2(issue2.path));
+  const nodes3 = /* @__PURE__ */ new Map();
+  for (const [index, item] of result.data?.nodes.entries() ?? []) {
+    for (const entry of toEntries2(item, index)) {
+      if (nodes3.has(entry.name)) return invalid4("two nodes have the same host", offsetOf2(["nodes", index]));
+      nodes3.set(entry.name, entry);
+    }
+  }
+  return nodes3.size > maxNodes2 ? invalid4(`nodes must list at most ${maxNodes2} nodes`) : [...nodes3.values()];
+}
+var maxNodes2;
+var init_read_node_list = __esm({
+  "src/cluster/read-node-list.ts"() {
+    "use strict";
+    init_browser();
+    init_mini();
+    init_errors();
+    maxNodes2 = 1e3;
+  }
+});
+
 // src/cluster/talenv.ts
 async function findBeside(talconfig, name3, files) {
   const paths2 = defaultPaths(talconfig, name3);
-  const texts2 = await Promise.all(paths2.map((path5) => files.read(path5)));
-  return paths2.filter((_, index) => texts2[index] !== void 0);
+  const texts3 = await Promise.all(paths2.map((path5) => files.read(path5)));
+  return paths2.filter((_, index) => texts3[index] !== void 0);
 }
 function defaultPaths(talconfig, name3) {
   const endings = ["yaml", "sops.yaml", "yml", "sops.yml"];
@@ -20217,7 +20258,7 @@ function fieldAccess(left, right, ast, ev) {
   switch (left?.constructor) {
     case void 0:
     case Object: {
-      const v = hasOwn(left || empty, right) ? left[right] : void 0;
+      const v = hasOwn(left || empty2, right) ? left[right] : void 0;
       if (v !== void 0) return ev.debugType(v), v;
       break;
     }
@@ -20236,7 +20277,7 @@ function fieldAccess(left, right, ast, ev) {
   }
   throw ev.createError("no_such_key", `No such key: ${right}`, ast);
 }
-var dynType2, Base, maybeAsyncArray, HOMOGENEOUS_PREFIX, empty, emptyList, emptyMap, OPERATORS, binaryOperators;
+var dynType2, Base, maybeAsyncArray, HOMOGENEOUS_PREFIX, empty2, emptyList, emptyMap, OPERATORS, binaryOperators;
 var init_operators = __esm({
   "node_modules/@marcbachmann/cel-js/lib/operators.js"() {
     init_registry();
@@ -20301,7 +20342,7 @@ var init_operators = __esm({
       heterogeneous_map_key: "Map key uses wrong type,",
       heterogeneous_map_value: "Map value uses wrong type,"
     };
-    empty = /* @__PURE__ */ Object.create(null);
+    empty2 = /* @__PURE__ */ Object.create(null);
     emptyList = () => [];
     emptyMap = () => ({});
     OPERATORS = {
@@ -25067,7 +25108,7 @@ var require_Bottleneck = __commonJS({
               wait: wait2,
               reservoir
             }) => {
-              var empty2;
+              var empty3;
               this.Events.trigger("debug", `Drained ${options2.id}`, {
                 success,
                 args,
@@ -25075,12 +25116,12 @@ var require_Bottleneck = __commonJS({
               });
               if (success) {
                 queue.shift();
-                empty2 = this.empty();
-                if (empty2) {
+                empty3 = this.empty();
+                if (empty3) {
                   this.Events.trigger("empty");
                 }
                 if (reservoir === 0) {
-                  this.Events.trigger("depleted", empty2);
+                  this.Events.trigger("depleted", empty3);
                 }
                 this._run(index, next, wait2);
                 return this.Promise.resolve(options2.weight);
@@ -31825,9 +31866,9 @@ var require_cjs2 = __commonJS({
   "node_modules/fast-copy/dist/cjs/index.cjs"(exports2) {
     "use strict";
     var MaxDepthExceededError = class extends RangeError {
-      constructor(maxDepth) {
-        super(`Maximum copy depth of ${String(maxDepth)} exceeded; the value copied is nested too deeply.`);
-        this.maxDepth = maxDepth;
+      constructor(maxDepth2) {
+        super(`Maximum copy depth of ${String(maxDepth2)} exceeded; the value copied is nested too deeply.`);
+        this.maxDepth = maxDepth2;
         this.name = "MaxDepthExceededError";
       }
     };
@@ -32024,7 +32065,7 @@ var require_cjs2 = __commonJS({
     function createDefaultCache() {
       return /* @__PURE__ */ new WeakMap();
     }
-    function getOptions({ createCache: createCacheOverride, maxDepth, methods: methodsOverride, strict }) {
+    function getOptions({ createCache: createCacheOverride, maxDepth: maxDepth2, methods: methodsOverride, strict }) {
       const defaultMethods = {
         array: strict ? copyArrayStrict : copyArray,
         arrayBuffer: strict ? copyArrayBufferStrict : copyArrayBuffer,
@@ -32048,7 +32089,7 @@ var require_cjs2 = __commonJS({
       return {
         createCache,
         copiers,
-        maxDepth: maxDepth == null ? DEFAULT_MAX_DEPTH : maxDepth,
+        maxDepth: maxDepth2 == null ? DEFAULT_MAX_DEPTH : maxDepth2,
         methods,
         strict: Boolean(strict)
       };
@@ -32090,7 +32131,7 @@ var require_cjs2 = __commonJS({
       });
     }
     function createCopier(options2 = {}) {
-      const { createCache, copiers, maxDepth } = getOptions(options2);
+      const { createCache, copiers, maxDepth: maxDepth2 } = getOptions(options2);
       const { Array: copyArray2, Object: copyObject2 } = copiers;
       function copier(value, state) {
         state.prototype = state.Constructor = void 0;
@@ -32100,8 +32141,8 @@ var require_cjs2 = __commonJS({
         if (state.cache.has(value)) {
           return state.cache.get(value);
         }
-        if (++state.depth > maxDepth) {
-          throw new MaxDepthExceededError(maxDepth);
+        if (++state.depth > maxDepth2) {
+          throw new MaxDepthExceededError(maxDepth2);
         }
         state.prototype = Object.getPrototypeOf(value);
         state.Constructor = state.prototype && state.prototype.constructor;
@@ -35379,11 +35420,11 @@ var require_registry = __commonJS({
         return mergedRegistry;
       }
     };
-    function formatLabels(labels, exclude) {
+    function formatLabels(labels, exclude2) {
       const { hasOwnProperty } = Object.prototype;
       const formatted = [];
       for (const [name3, value] of Object.entries(labels)) {
-        if (!exclude || !hasOwnProperty.call(exclude, name3)) {
+        if (!exclude2 || !hasOwnProperty.call(exclude2, name3)) {
           formatted.push(`${name3}="${escapeLabelValue(value)}"`);
         }
       }
@@ -41017,14 +41058,14 @@ function readFields(spec, words2, nameSpan) {
   const { flags, args, commits } = sortWords(spec, words2);
   const flagFields = readFlags(spec, flags);
   const commit = readCommit(spec, commits);
-  const { fields, selectors: selectors2 } = readArguments(spec, args, nameSpan);
+  const { fields, selectors } = readArguments(spec, args, nameSpan);
   requireCompatibleFlags(spec, flags, flagFields);
   const command = { name: spec.name, ...flagFields, ...fields, ...commit };
-  requireOneCluster(spec, command, selectors2);
+  requireOneCluster(spec, command, selectors);
   const isDestructive = spec.risk === "destroy" || "confirm" in command;
-  if (!isDestructive) return { kind: "command", command, selectors: selectors2 };
-  const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors2[0] ?? nameSpan;
-  return checkConfirmation(command, selectors2, span);
+  if (!isDestructive) return { kind: "command", command, selectors };
+  const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
+  return checkConfirmation(command, selectors, span);
 }
 function readCommit({ name: name3, usesCommit }, [word3, second]) {
   if (word3 === void 0) return {};
@@ -41034,26 +41075,26 @@ function readCommit({ name: name3, usesCommit }, [word3, second]) {
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
   throw new ParseError("value_invalid", "This isn't a commit SHA", word3, { hint });
 }
-function requireOneCluster({ risk }, { cluster: cluster3 }, selectors2) {
-  const qualified = selectors2.filter(({ selector: selector2 }) => selector2.includes("/"));
+function requireOneCluster({ risk }, { cluster: cluster3 }, selectors) {
+  const qualified = selectors.filter(({ selector: selector2 }) => selector2.includes("/"));
   const expected = cluster3 ?? (risk === "read" ? void 0 : qualified[0]?.selector.split("/")[0]);
   const other = expected && qualified.find(({ selector: selector2 }) => !selector2.startsWith(`${expected}/`));
   if (!other) return;
   throw new ParseError("flag_conflict", "This is a different cluster", other, { hint: "Use one command per cluster." });
 }
-function checkConfirmation(command, selectors2, span) {
+function checkConfirmation(command, selectors, span) {
   if (!("node" in command)) return checkClusterConfirmation(command, span);
   const { name: name3, node: node3, confirm: confirm2, dryRun: dryRun2 } = command;
   const bare = node3.slice(node3.indexOf("/") + 1);
   const isConfirmed = confirm2 === node3 || confirm2 === bare;
-  if (isConfirmed || confirm2 === void 0 && dryRun2) return { kind: "command", command, selectors: selectors2 };
+  if (isConfirmed || confirm2 === void 0 && dryRun2) return { kind: "command", command, selectors };
   if (confirm2 !== void 0) {
     throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, { nearest: bare });
   }
   const message = `${name3} must be confirmed with the node's name`;
   const hint = `Type: ${confirmedLine(command)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint };
-  return { kind: "unconfirmed", command, selectors: selectors2, problem };
+  return { kind: "unconfirmed", command, selectors, problem };
 }
 function checkClusterConfirmation(command, span) {
   if (command.confirm !== void 0 || command.dryRun) return { kind: "command", command, selectors: [] };
@@ -41070,7 +41111,7 @@ function readArguments({ args: [spec], name: name3 }, all, nameSpan) {
   const words2 = spec?.kind === "nodes" ? all.flatMap(splitAtCommas) : all;
   const [first, second] = words2;
   if (first === void 0 && spec?.required) throw missing(name3, spec, nameSpan);
-  if (spec?.kind === "nodes") return readSelectors(spec, words2);
+  if (spec?.kind === "nodes") return readSelectors2(spec, words2);
   if (spec?.kind === "stages") return { fields: { [spec.field]: readStages(words2) }, selectors: [] };
   if (first === void 0) return { fields: {}, selectors: [] };
   if (spec === void 0) throw surplus(`${name3} takes no arguments`, first);
@@ -41079,15 +41120,15 @@ function readArguments({ args: [spec], name: name3 }, all, nameSpan) {
   }
   const value = valueReaders[spec.kind](first);
   if (second !== void 0) throw surplus(`${name3} takes one ${spec.kind}`, second);
-  const selectors2 = spec.kind === "node" ? [{ selector: value, ...spanOf(first) }] : [];
-  return { fields: { [spec.field]: value }, selectors: selectors2 };
+  const selectors = spec.kind === "node" ? [{ selector: value, ...spanOf(first) }] : [];
+  return { fields: { [spec.field]: value }, selectors };
 }
 function splitAtCommas(word3) {
   return [...word3.text.matchAll(/[^,]+/g)].map(
     ({ 0: text4, index }) => word3.quoted ? { ...word3, text: text4 } : { ...word3, text: text4, offset: word3.offset + index, length: text4.length }
   );
 }
-function readSelectors({ field }, words2) {
+function readSelectors2({ field }, words2) {
   const unique2 = new Map(words2.map((word3) => [word3.text, { selector: valueReaders.nodes(word3), ...spanOf(word3) }]));
   return { fields: { [field]: [...unique2.keys()] }, selectors: [...unique2.values()] };
 }
@@ -41697,6 +41738,29 @@ function decodeEntities(text4) {
     return code2 <= 1114111 ? String.fromCodePoint(code2) : whole;
   });
 }
+
+// src/config/tree/subtree-cache.ts
+var SubtreeCache = class {
+  entries = /* @__PURE__ */ new WeakMap();
+  /**
+   * Returns the latest result for this subtree if it had the same inputs, and otherwise computes it.
+   *
+   * @param inputs everything else that the result depends on, compared by `===`. A JSON patch can put a subtree in
+   * another place, so its place may be one of them.
+   */
+  get(subtree, inputs, compute) {
+    if (subtree.kind === "scalar") return compute();
+    const known2 = this.entries.get(subtree);
+    if (known2 !== void 0 && known2.inputs === inputs) return known2.result;
+    const result = compute();
+    this.entries.set(subtree, { inputs, result });
+    return result;
+  }
+  /** Makes the next `get` compute the result again. */
+  forget(subtree) {
+    this.entries.delete(subtree);
+  }
+};
 
 // src/config/tree/secret.ts
 var import_node_util = __toESM(require_node_util(), 1);
@@ -43190,24 +43254,78 @@ function doubleQuoted(text4) {
 // src/config/tree/machine-config.ts
 init_errors();
 
-// src/config/tree/parse-yaml.ts
-init_browser();
+// src/config/tree/parse-in-sections.ts
 init_errors();
 
 // src/shared/memoize.ts
-var maxEntries = 64;
+var maxEntries = 256;
 var maxTextLength2 = 64 * 1024;
+var maxTotalLength = 1024 * 1024;
 function memoize(compute) {
   const results = /* @__PURE__ */ new Map();
+  let totalLength = 0;
   return (text4) => {
-    if (results.size > maxEntries) results.clear();
     const result = results.get(text4) ?? compute(text4);
-    if (text4.length <= maxTextLength2) results.set(text4, result);
+    if (text4.length > maxTextLength2) return result;
+    if (!results.delete(text4)) totalLength += text4.length;
+    results.set(text4, result);
+    for (const oldest of results.keys()) {
+      if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
+      results.delete(oldest);
+      totalLength -= oldest.length;
+    }
     return result;
   };
 }
 
 // src/config/tree/parse-yaml.ts
+init_browser();
+init_errors();
+
+// src/config/tree/yaml-problem.ts
+var texts = {
+  ALIAS_PROPS: "an alias cannot have an anchor or tag",
+  BAD_ALIAS: "an alias is broken",
+  BAD_COLLECTION_TYPE: "a tag does not fit its value",
+  BAD_DIRECTIVE: "a % directive is broken",
+  BAD_DQ_ESCAPE: "a double-quoted string has an invalid escape",
+  BAD_INDENT: "the indentation is wrong, or a bracket is not closed",
+  BAD_PROP_ORDER: "an anchor or tag is in the wrong place",
+  BAD_SCALAR_START: "a value starts with a reserved character: quote it",
+  BLOCK_AS_IMPLICIT_KEY: "a value contains a second colon: quote it, or indent what follows",
+  BLOCK_IN_FLOW: "a block is inside brackets",
+  DUPLICATE_KEY: "a key occurs twice in one map",
+  IMPOSSIBLE: "the YAML is broken",
+  KEY_OVER_1024_CHARS: "a key is longer than 1024 characters",
+  MISSING_CHAR: "a character is missing: a quote, a comma, a colon or a space",
+  MULTILINE_IMPLICIT_KEY: "a key runs over several lines, perhaps a missing colon or quote",
+  MULTIPLE_ANCHORS: "a value has two anchors",
+  MULTIPLE_DOCS: "the documents are not separated by ---",
+  MULTIPLE_TAGS: "a value has two tags",
+  NON_STRING_KEY: "a key must be a plain value",
+  RESOURCE_EXHAUSTION: "values are nested too deep",
+  TAB_AS_INDENT: "a tab is used as indentation: use spaces",
+  TAG_RESOLVE_FAILED: "a tag does not fit its value",
+  UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes"
+};
+function describeYamlProblem(code2) {
+  return texts[code2];
+}
+
+// src/config/tree/parse-yaml.ts
+var maxDocuments = 1e3;
+var maxNodes = 2e5;
+var maxDepth = 100;
+function parseYaml(text4, options2) {
+  refuseLarge(text4, options2);
+  try {
+    const { documents, lineCounter } = parseDocuments(text4);
+    const reader = new Reader(text4, options2, lineCounter);
+    return documents.flatMap((document) => reader.read(document));
+  } catch (error) {
+    throw error instanceof RangeError ? tooMuch(options2.file, "values are nested too deep") : error;
+  }
+}
 var parseDocuments = memoize((text4) => {
   const lineCounter = new LineCounter();
   const documents = parseAllDocuments(text4, {
@@ -43230,14 +43348,179 @@ function dropAddedNewline(node3, text4) {
 `);
   if (isLastLineText) node3.value = String(node3.value).slice(0, -1);
 }
+function refuseLarge(text4, options2) {
+  const maxBytes = options2.maxBytes ?? 4 * 1024 * 1024;
+  if (Buffer.byteLength(text4) > maxBytes) throw tooMuch(options2.file, `it is larger than ${maxBytes} bytes`);
+  const separators = text4.match(/^(---|\.\.\.)/gm)?.length ?? 0;
+  if (separators > maxDocuments) throw tooMuch(options2.file, `it has more than ${maxDocuments} documents`);
+}
+function tooMuch(file, reason) {
+  return new UserError(`Cannot read ${file}: ${reason}`, { code: "config_invalid", location: { file } });
+}
 var stringTag = "tag:yaml.org,2002:str";
 var supportedTags = /* @__PURE__ */ new Set([
   stringTag,
   ...["bool", "float", "int", "map", "null", "seq"].map((name3) => `tag:yaml.org,2002:${name3}`)
 ]);
+var empty = { kind: "scalar", value: null, text: "", quoted: false };
+var Reader = class {
+  aliases = 0;
+  anchors = /* @__PURE__ */ new Map();
+  /** The depth of alias expansion. Anchors inside an alias are already registered. */
+  expanding = 0;
+  nodes = 0;
+  text;
+  options;
+  lineCounter;
+  constructor(text4, options2, lineCounter) {
+    this.text = text4;
+    this.options = options2;
+    this.lineCounter = lineCounter;
+  }
+  read(document) {
+    const problem = document.errors[0] ?? document.warnings[0];
+    if (problem !== void 0) throw this.invalid(describeYamlProblem(problem.code), problem.pos[0]);
+    if (document.contents === null) return [];
+    this.anchors.clear();
+    const node3 = this.convert(document.contents, 0);
+    const isEmptyDocument = node3.kind === "scalar" && node3.value === null && node3.text === "";
+    return isEmptyDocument ? [] : [node3];
+  }
+  convert(node3, depth) {
+    this.nodes += 1;
+    if (this.nodes > maxNodes) throw this.invalid(`more than ${maxNodes} values`, node3.range[0]);
+    if (depth > maxDepth) throw this.invalid(`values are nested deeper than ${maxDepth}`, node3.range[0]);
+    if (isAlias(node3)) return this.followAlias(node3, depth);
+    if (node3.anchor !== void 0 && this.expanding === 0) this.anchors.set(node3.anchor, node3);
+    if (node3.tag !== void 0 && !supportedTags.has(node3.tag)) {
+      throw this.invalid("a tag is not supported", node3.range[0]);
+    }
+    if (isMap(node3)) return this.convertBracedReference(node3) ?? this.convertMap(node3, depth);
+    if (isSeq(node3)) {
+      const items = node3.items.map((item) => this.convert(item, depth + 1));
+      return { kind: "list", items, origin: this.originAt(node3.range[0]) };
+    }
+    return this.convertScalar(node3);
+  }
+  followAlias(alias, depth) {
+    const { maxAliases: maxAliases2 = 1e3 } = this.options;
+    this.aliases += 1;
+    if (this.aliases > maxAliases2) throw this.invalid(`more than ${maxAliases2} aliases`, alias.range[0]);
+    const target = this.anchors.get(alias.source);
+    if (target === void 0) throw this.invalid("an alias has no anchor before it", alias.range[0]);
+    this.expanding += 1;
+    const node3 = this.convert(target, depth + 1);
+    this.expanding -= 1;
+    return node3;
+  }
+  /** Reads 1Password's `{{ op://… }}` without quotes as text. To YAML, it is a map in a map. */
+  convertBracedReference({ range: [start, end2] }) {
+    const text4 = this.text.slice(start, end2);
+    if (!/^\{\{ *op:\/\/[^{}\n]*\}\}$/.test(text4)) return void 0;
+    return { kind: "scalar", value: text4, text: text4, quoted: false, origin: this.originAt(start) };
+  }
+  convertMap(map3, depth) {
+    const entries2 = /* @__PURE__ */ new Map();
+    const merged2 = /* @__PURE__ */ new Set();
+    const counts = /* @__PURE__ */ new Map();
+    for (const { key, value } of map3.items) {
+      if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map3).range[0]);
+      let name3 = scalarText(key);
+      if (name3 === "<<" && key.type === "PLAIN") {
+        this.mergeInto(entries2, merged2, value, depth, key.range[0]);
+        continue;
+      }
+      if (entries2.has(name3) && !merged2.delete(name3)) {
+        if (!this.options.numbersDuplicates) throw this.invalid("a key occurs twice in one map", key.range[0]);
+        counts.set(name3, (counts.get(name3) ?? 1) + 1);
+        name3 = `${name3} (${counts.get(name3)})`;
+      }
+      const node3 = value === null ? { ...empty, origin: this.originAt(key.range[0]) } : this.convert(value, depth + 1);
+      entries2.set(name3, this.withKeyOrigin(node3, key.range[0]));
+    }
+    return { kind: "map", entries: entries2, origin: this.originAt(map3.range[0]) };
+  }
+  withKeyOrigin(node3, keyOffset) {
+    if (node3.kind === "scalar") return node3;
+    const origin2 = this.originAt(keyOffset);
+    return origin2 === void 0 || origin2.line === node3.origin?.line ? node3 : { ...node3, keyOrigin: origin2 };
+  }
+  /** Applies a `<<` key. The map's own keys win, then the first merged map: https://yaml.org/type/merge.html */
+  mergeInto(entries2, merged2, value, depth, offset) {
+    if (value === null) return;
+    const source = this.convert(value, depth + 1);
+    const maps = source.kind === "list" ? source.items : [source];
+    for (const map3 of maps) {
+      if (map3.kind !== "map") throw this.invalid("<< merges only maps", offset);
+      for (const [key, entry] of map3.entries) {
+        if (entries2.has(key)) continue;
+        entries2.set(key, entry);
+        merged2.add(key);
+      }
+    }
+  }
+  convertScalar(node3) {
+    return {
+      kind: "scalar",
+      value: scalarValue(node3),
+      text: scalarText(node3),
+      quoted: node3.type !== "PLAIN" || node3.tag === stringTag,
+      origin: this.originAt(node3.range[0])
+    };
+  }
+  originAt(offset) {
+    const { file, origins } = this.options;
+    const { line } = this.lineCounter.linePos(offset);
+    return origins === void 0 ? { file, line } : origins[line - 1];
+  }
+  invalid(reason, offset) {
+    const { line, col } = this.lineCounter.linePos(offset);
+    const origin2 = this.options.origins?.[line - 1];
+    const location = origin2 ?? { file: this.options.file, line, column: col };
+    const source = this.text.slice(this.lineCounter.lineStarts[line - 1], this.lineCounter.lineStarts[line]);
+    const where = this.options.origins === void 0 ? `line ${line}, column ${col}` : `line ${line} of the rendered text`;
+    return new UserError(`Cannot read ${this.options.file}: ${reason} (${where})`, {
+      code: "config_invalid",
+      location,
+      hint: /\{\{ *op:\/\//.test(source) ? "Put quotes around the value that contains {{ op://\u2026 }}." : void 0
+    });
+  }
+};
+function scalarText(node3) {
+  return node3.type === "PLAIN" ? node3.source ?? String(node3.value) : String(node3.value);
+}
+function scalarValue(node3) {
+  const { value } = node3;
+  if (node3.type !== "PLAIN" || node3.tag === stringTag) return scalarText(node3);
+  if (typeof value === "number") return exactNumber(value, scalarText(node3));
+  return typeof value === "boolean" || value === null ? value : scalarText(node3);
+}
+var longestInteger = 100;
+function exactNumber(value, text4) {
+  const isExact = !Number.isInteger(value) || Number.isSafeInteger(value);
+  if (isExact || text4.length > longestInteger || !/^([-+]?[0-9]+|0[ox][0-9a-fA-F]+)$/.test(text4)) return value;
+  return text4.startsWith("-") ? -BigInt(text4.slice(1)) : BigInt(text4.replace(/^\+/, ""));
+}
+
+// src/config/tree/parse-in-sections.ts
+var NotSeparable = class extends Error {
+};
+var parseSection = memoize((description2) => {
+  const file = "live config";
+  const end2 = description2.indexOf("\n");
+  const origins = description2.slice(0, end2).split(",").map((line) => ({ file, line: Number(line) }));
+  const [root] = parseYaml(description2.slice(end2 + 1), { file, origins, maxAliases: 0 });
+  if (root?.kind !== "map") throw new NotSeparable();
+  return root;
+});
 
 // src/diff/compare-trees.ts
+var comparisons = new SubtreeCache();
 function canonicalText(node3, secrets2 = "values") {
+  return secrets2 === "names" ? namedTexts.get(node3, secrets2, () => writeText(node3, secrets2)) : writeText(node3, secrets2);
+}
+var namedTexts = new SubtreeCache();
+function writeText(node3, secrets2) {
   if (node3.kind === "scalar") return JSON.stringify(secrets2 === "names" ? withoutSecret(node3) : plainValue2(node3));
   if (node3.kind === "list") return `[${node3.items.map((item) => canonicalText(item, secrets2))}]`;
   const entries2 = [...node3.entries].sort(([a], [b]) => a < b ? -1 : 1);
@@ -43336,6 +43619,7 @@ function normaliseDocument({ id: id5, root }) {
   return normaliseMap(root, findField(id5.kind) ?? freeYaml);
 }
 var freeYaml = { kind: "any" };
+var normalised = new SubtreeCache();
 function normaliseMap(map3, field) {
   return mapChildren(map3, (value, key) => {
     const child = childField(field, key) ?? freeYaml;
@@ -43345,10 +43629,16 @@ function normaliseMap(map3, field) {
   });
 }
 function normalise(node3, field) {
-  if (node3.kind === "map") return normaliseMap(node3, field);
   if (node3.kind === "scalar") return field.kind === "any" ? normaliseFree(node3) : normaliseTyped(node3, field);
-  return mapChildren(
+  return normalised.get(
     node3,
+    field,
+    () => node3.kind === "map" ? normaliseMap(node3, field) : normaliseList(node3, field)
+  );
+}
+function normaliseList(list5, field) {
+  return mapChildren(
+    list5,
     (item) => field.kind === "list" && isNull(item) ? void 0 : normalise(item, childField(field, 0) ?? freeYaml)
   );
 }
@@ -43444,7 +43734,7 @@ function withoutParameters(reference3) {
 }
 function piecesOf(node3) {
   const { value } = node3;
-  if (!(value instanceof Secret)) return [{ text: scalarText(node3) }];
+  if (!(value instanceof Secret)) return [{ text: scalarText2(node3) }];
   const pieces = value.revealPieces();
   const isSplit = pieces.some(({ reference: reference3 }) => reference3 !== void 0);
   return isSplit ? pieces : [{ text: value.reveal(), reference: value.references.join(", ") }];
@@ -43455,7 +43745,7 @@ function writtenText(node3) {
 function joinWritten(pieces) {
   return pieces.map(({ text: text4, reference: reference3 }) => reference3 ?? text4).join("");
 }
-function scalarText({ value, text: text4 }) {
+function scalarText2({ value, text: text4 }) {
   if (value instanceof Secret) return value.reveal();
   return typeof value === "string" ? value : text4;
 }
@@ -43470,6 +43760,8 @@ var ConfigSourceIndex = class {
   trustedValues = /* @__PURE__ */ new Set();
   trustedLines = /* @__PURE__ */ new Set();
   referencePlaces = /* @__PURE__ */ new Set();
+  addedPaths = new SubtreeCache();
+  addedPlaces = new SubtreeCache();
   onVisible;
   constructor(onVisible) {
     this.onVisible = onVisible;
@@ -43478,11 +43770,7 @@ var ConfigSourceIndex = class {
     this.kinds.add(source);
     for (const document of documents) {
       this.addPaths(document.root, [], source);
-      visitPlaces(normaliseDocument(document), documentPlace(document.id), (node3, place) => {
-        this.addVisible(place.key, source);
-        this.addVisible(node3.origin?.file ?? "", source);
-        if (node3.kind === "scalar") this.addScalar(node3, place, source);
-      });
+      this.addPlaces(normaliseDocument(document), documentPlace(document.id), source);
     }
   }
   /** Checks that a trusted revision has this text at this place. */
@@ -43503,9 +43791,20 @@ var ConfigSourceIndex = class {
   }
   /** Messages join keys into paths, which can spell a guess that no single key has. */
   addPaths(node3, path5, source) {
-    const children = [...childrenOf(node3)];
-    if (children.length === 0) this.addVisible(formatPath(path5), source);
-    for (const [step, child] of children) this.addPaths(child, [...path5, step], source);
+    const text4 = formatPath(path5);
+    this.addedPaths.get(node3, `${source} ${text4}`, () => {
+      const children = [...childrenOf(node3)];
+      if (children.length === 0) this.addVisible(text4, source);
+      for (const [step, child] of children) this.addPaths(child, [...path5, step], source);
+    });
+  }
+  addPlaces(node3, place, source) {
+    this.addedPlaces.get(node3, `${source} ${place.class} ${place.path}`, () => {
+      this.addVisible(place.key, source);
+      this.addVisible(node3.origin?.file ?? "", source);
+      if (node3.kind === "scalar") this.addScalar(node3, place, source);
+      for (const [step, child] of childrenOf(node3)) this.addPlaces(child, placeBelow(place, step), source);
+    });
   }
   addScalar(node3, place, source) {
     const text4 = writtenText(node3);
@@ -43709,9 +44008,9 @@ var ValueIndex = class {
     }));
   }
   /** Finds every form that occurs in one of the texts, even inside another form. */
-  findForms(texts2) {
+  findForms(texts3) {
     const found = /* @__PURE__ */ new Set();
-    for (const text4 of [...texts2].map(squeeze)) {
+    for (const text4 of [...texts3].map(squeeze)) {
       const slices = new SliceHashes(text4);
       for (let index = 0; index <= text4.length - prefix; ) {
         const entry = this.entryAt(text4, index, slices, (form) => !found.has(form) && text4.startsWith(form, index));
@@ -43794,6 +44093,9 @@ var KnownSecrets = class {
   sources;
   /** The `valueKey` of each live value in the place of a reference. */
   liveValues = /* @__PURE__ */ new Set();
+  /** The subtrees whose secrets were learned, and those that were searched for image digests. */
+  learnedTrees = new SubtreeCache();
+  searchedTrees = new SubtreeCache();
   isPublished;
   index = new ValueIndex();
   proposed = new ValueIndex();
@@ -43818,8 +44120,8 @@ var KnownSecrets = class {
     this.sources.add(config5, source);
     this.formsInGit.clear();
   }
-  addVisible(texts2) {
-    for (const text4 of texts2) this.sources.addVisible(text4, "proposed");
+  addVisible(texts3) {
+    for (const text4 of texts3) this.sources.addVisible(text4, "proposed");
     this.formsInGit.clear();
   }
   /** Redacts a value everywhere. A word or a short value is redacted only as the whole value of the same key. */
@@ -43880,9 +44182,9 @@ var KnownSecrets = class {
     const shapes = findShapes(text4, { context: context === "text" ? context : "setting", isPublic });
     return shapes.map((shape) => ({ ...shape, value: text4.slice(shape.start, shape.end) }));
   }
-  formsIn(texts2) {
-    const forms = this.formsInGit.get(texts2) ?? this.index.findForms(texts2);
-    this.formsInGit.set(texts2, forms);
+  formsIn(texts3) {
+    const forms = this.formsInGit.get(texts3) ?? this.index.findForms(texts3);
+    this.formsInGit.set(texts3, forms);
     return forms;
   }
   /** `part` is what may occur in a text, `value` the secret that it belongs to. */
@@ -44033,11 +44335,11 @@ function decode2(part) {
 
 // src/redaction/redact-scalar.ts
 function redactWritten(node3, place, { byShape }) {
-  if (isAlwaysShown(node3, place)) return scalarText(node3);
+  if (isAlwaysShown(node3, place)) return scalarText2(node3);
   return showPieces(piecesOf(node3), (text4) => redactText(text4, place, byShape));
 }
 function redactUnknown(node3, place, secrets2) {
-  const text4 = scalarText(node3);
+  const text4 = scalarText2(node3);
   if (secrets2.isWhole(text4, place.key)) return placeholder2("", placeholderKind(place));
   if (isAlwaysShown(node3, place)) return secrets2.forLive.replace(text4, "setting");
   return place.class === "file" && !isReference(text4) ? placeholder2() : redactText(text4, place, secrets2.forLive);
@@ -44106,9 +44408,9 @@ function findNamedSecret(line) {
 // src/redaction/learn-config.ts
 function learnConfig(config5, secrets2) {
   allowImageDigests(config5, secrets2);
-  visitScalars(config5, (node3, place) => {
+  visitNewScalars(config5, secrets2.learnedTrees, (node3, place) => {
     if (!(node3.value instanceof Secret)) return learnScalar(node3, place, secrets2);
-    learnSecret(scalarText(node3), place, secrets2);
+    learnSecret(scalarText2(node3), place, secrets2);
     for (const { text: text4, reference: reference3 } of piecesOf(node3)) if (reference3 !== void 0) learnSecret(text4, place, secrets2);
   });
 }
@@ -44117,14 +44419,14 @@ function learnProposed(config5, secrets2) {
     for (const { text: text4, reference: reference3 } of piecesOf(node3)) {
       if (reference3 === void 0) continue;
       const isFromRepository = /^(ref\+)?(sops|echo|file):/.test(reference3);
-      const isLive = secrets2.liveValues.has(valueKey(scalarText(node3), place));
+      const isLive = secrets2.liveValues.has(valueKey(scalarText2(node3), place));
       if (isFromRepository && !isLive) secrets2.addProposed(text4);
       else learnSecret(text4, place, secrets2);
     }
   });
 }
 function allowImageDigests(config5, secrets2) {
-  visitScalars(config5, (node3, { key }) => {
+  visitNewScalars(config5, secrets2.searchedTrees, (node3, { key }) => {
     if (key === "image") for (const [digest] of writtenText(node3).matchAll(imageDigest)) secrets2.addPublic(digest);
   });
 }
@@ -44133,12 +44435,21 @@ function visitScalars({ documents }, visit3) {
     visitPlaces(root, documentPlace(id5), (node3, place) => node3.kind === "scalar" && visit3(node3, place));
   }
 }
+function visitNewScalars({ documents }, visited, visit3) {
+  const walk = (node3, place) => {
+    visited.get(node3, `${place.class} ${place.path}`, () => {
+      if (node3.kind === "scalar") visit3(node3, place);
+      for (const [step, child] of childrenOf(node3)) walk(child, placeBelow(place, step));
+    });
+  };
+  for (const { root, id: id5 } of documents) walk(root, documentPlace(id5));
+}
 function learnSecret(value, place, secrets2) {
   const isWord = place.class === void 0 && /^[A-Za-z]{0,11}$/.test(value);
   secrets2.addSecret(value, placeholderKind(place), { key: place.key, isWord });
 }
 function learnScalar(node3, place, secrets2) {
-  const text4 = scalarText(node3);
+  const text4 = scalarText2(node3);
   if (typeof node3.value === "boolean" || text4 === "" || !secrets2.isNew(text4, place.path) || isReference(text4)) return;
   const wasResolved = secrets2.sources.hasReferenceAt(place) && !secrets2.sources.hasValue(text4, place);
   if (wasResolved) secrets2.liveValues.add(valueKey(text4, place));
@@ -44262,7 +44573,7 @@ function placeOfKey(place, key) {
 // src/redaction/redact-live.ts
 function redactLive(live, desired, place, secrets2) {
   const { sources: sources2 } = secrets2;
-  const text4 = scalarText(live);
+  const text4 = scalarText2(live);
   if (text4 === "" || sources2.hasValue(text4, place)) return asOld(redactWritten(live, place, secrets2));
   if (place.class === "file") return redactFile(text4, desired, place, secrets2);
   const hidden2 = asOld(placeholder2("", placeholderKind(place)));
@@ -44356,7 +44667,7 @@ function redactPair(live, desired, place, secrets2) {
 function toScalar2(node3, redacted) {
   const { value, text: text4, quoted } = node3;
   const shown3 = showUnknown(redacted);
-  const isUnredacted = !(value instanceof Secret) && shown3 === scalarText(node3);
+  const isUnredacted = !(value instanceof Secret) && shown3 === scalarText2(node3);
   if (isUnredacted) return { kind: "scalar", value, text: text4, quoted };
   return { kind: "scalar", value: shown3, text: shown3, quoted: false };
 }
@@ -44389,7 +44700,7 @@ function redactFileDocuments(file, secrets2) {
 function redactDocument(document, root, show, secrets2) {
   const replaced = new Set(document.changes.flatMap(({ live: live2 }) => live2 ? scalarsOf(live2) : []));
   const label = (node3, shown3) => {
-    if (!replaced.has(node3) || shown3 === scalarText(node3)) return shown3;
+    if (!replaced.has(node3) || shown3 === scalarText2(node3)) return shown3;
     return asOld(shown3) === shown3 ? `<old> ${shown3}` : asOld(shown3);
   };
   const strayKeys = /* @__PURE__ */ new Set();
@@ -44613,7 +44924,7 @@ function createRedactor({ isPublished = false, onVisible } = {}) {
       secrets2.addSource(config5, source);
       allowImageDigests(config5, secrets2);
     },
-    addVisible: (texts2) => secrets2.addVisible(texts2),
+    addVisible: (texts3) => secrets2.addVisible(texts3),
     learn: (config5) => learnConfig(config5, secrets2),
     learnProposed: (config5) => learnProposed(config5, secrets2),
     learnValue: (value) => secrets2.addSecret(value, "secret"),
@@ -44753,11 +45064,11 @@ function chooseBatch(file, candidates) {
   return [...batch.values()];
 }
 function rankAround(file, { others, fillsUp }) {
-  const texts2 = others.filter(
+  const texts3 = others.filter(
     ({ kind, path: path5, bytes }) => kind === "file" && bytes <= maxTextBytes && !noConfig.test(path5)
   );
   const folder = import_node_path.posix.dirname(file.path);
-  const ranked = texts2.map((entry) => ({
+  const ranked = texts3.map((entry) => ({
     entry,
     sibling: Number(import_node_path.posix.dirname(entry.path) === folder),
     likely: Number(isLikelyFile(entry.path)),
@@ -44925,6 +45236,171 @@ function refuseTooMuch(files, bytes, { maxFiles, maxBytes }) {
 init_browser();
 init_mini();
 init_errors();
+
+// src/cluster/check-order.ts
+init_nearest_name();
+
+// src/cluster/settings-problem.ts
+init_browser();
+init_errors();
+init_nearest_name();
+init_settings_schema();
+function settingsProblem(source, issues) {
+  const rank = ({ code: code2 }) => code2 === "unrecognized_keys" ? 0 : 1;
+  const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue2) => describe3(source, issue2));
+  const [first, ...others] = problems;
+  if (first === void 0) throw new Error("a refused settings file must have an issue");
+  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
+  return settingsError(source, { ...first, message: `${first.message}${more}` });
+}
+function settingsError(source, problem) {
+  const place = problem.path.length === 0 ? "" : `${formatSettingsPath(problem.path)} `;
+  return new UserError(`Cannot use ${source.path}: ${place}${problem.message}`, {
+    code: "settings_invalid",
+    location: locate(source, problem.path, problem.atKey === true),
+    hint: problem.hint
+  });
+}
+function describe3(source, issue2) {
+  switch (issue2.code) {
+    case "unrecognized_keys":
+      return issue2.keys.map((key) => unknownKey([...issue2.path, key]));
+    case "invalid_key":
+      return [{ path: issue2.path, message: messageOf(issue2.issues[0]) ?? "isn't a valid name", atKey: true }];
+    case "invalid_type":
+      return [wrongType(source, issue2)];
+    case "invalid_value":
+      return [wrongChoice(source, issue2)];
+    default:
+      return [{ path: issue2.path, message: messageOf(issue2) ?? "is not valid" }];
+  }
+}
+function wrongChoice(source, { path: path5, values }) {
+  const choices = values.map(String);
+  const nearest = nearestName(String(source.document.getIn([...path5])), choices);
+  return { path: path5, message: `must be one of ${choices.join(", ")}`, hint: nearest && `Did you mean ${nearest}?` };
+}
+function messageOf(issue2) {
+  return issue2 === void 0 || issue2.message === "Invalid input" ? void 0 : issue2.message;
+}
+function unknownKey(path5) {
+  const known2 = knownKeys(path5.slice(0, -1));
+  const nearest = nearestName(String(path5.at(-1)), known2);
+  const hint = nearest === void 0 ? `Use one of: ${known2.join(", ")}.` : `Did you mean ${nearest}?`;
+  return { path: path5, message: "is an unknown setting", hint, atKey: true };
+}
+var typeNames = {
+  string: "text",
+  object: "a map",
+  record: "a map",
+  array: "a list",
+  boolean: "true or false"
+};
+function wrongType(source, issue2) {
+  const value = source.document.getIn([...issue2.path]);
+  if (value === void 0) return { path: issue2.path, message: "is missing" };
+  const message = `must be ${typeNames[issue2.expected] ?? issue2.expected}`;
+  const needsQuotes2 = issue2.expected === "string" && ["boolean", "number"].includes(typeof value);
+  const hint = needsQuotes2 ? `Write it in quotes: ${JSON.stringify(String(value))}.` : void 0;
+  return { path: issue2.path, message, hint };
+}
+function knownKeys(path5, schema11 = settingsSchema) {
+  const { innerType, shape = {}, valueType, element } = schema11._zod.def;
+  if (innerType) return knownKeys(path5, innerType);
+  const [step, ...rest] = path5;
+  if (step === void 0) return Object.keys(shape);
+  const child = shape[step] ?? valueType ?? element;
+  return child ? knownKeys(rest, child) : [];
+}
+function locate(source, path5, atKey) {
+  const offset = offsetOf(source.document, path5, atKey);
+  if (offset === void 0) return { file: source.path };
+  const { line, col } = source.lines.linePos(offset);
+  return { file: source.path, line, column: col };
+}
+function offsetOf(document, path5, atKey) {
+  const keys = path5.filter((step) => typeof step !== "symbol");
+  const value = document.getIn(keys, true);
+  if (!atKey && isScalar(value) && value.range) return value.range[0];
+  for (let length = keys.length; length > 0; length--) {
+    const range = keyAt(document, keys.slice(0, length))?.range;
+    if (range) return range[0];
+  }
+  return document.contents?.range[0];
+}
+function keyAt(document, path5) {
+  const parent = path5.length === 1 ? document.contents : document.getIn(path5.slice(0, -1), true);
+  const last = path5.at(-1);
+  if (!isMap(parent)) return document.getIn(path5, true);
+  const pair = parent.items.find(
+    (item) => isPair(item) && isScalar(item.key) && item.key.value === last
+  );
+  return pair?.key;
+}
+function formatSettingsPath(path5) {
+  return path5.reduce((text4, step) => {
+    if (typeof step === "number") return `${text4}[${step}]`;
+    return text4 === "" ? String(step) : `${text4}.${String(step)}`;
+  }, "");
+}
+
+// src/cluster/check-order.ts
+var approvalDays = 14;
+function checkOrder(source, clusters) {
+  const refuse3 = ({ name: name3 }, key, problem) => {
+    if (problem) throw settingsError(source, { path: ["clusters", name3, key], ...problem });
+  };
+  for (const cluster3 of clusters) refuse3(cluster3, "after", findWrongAfter(cluster3, clusters));
+  for (const cluster3 of clusters) refuse3(cluster3, "soak", findWrongSoak(cluster3, clusters));
+}
+function findWrongAfter(cluster3, clusters) {
+  const { name: name3, after = [] } = cluster3;
+  const others = clusters.filter((other) => other !== cluster3).map((other) => other.name);
+  if (after.includes(name3)) return { message: "names the cluster itself", hint: "Name the cluster that goes first." };
+  const unknown2 = after.find((earlier) => !others.includes(earlier));
+  if (unknown2 !== void 0) {
+    const nearest = nearestName(unknown2, others);
+    const hint = nearest ? `Did you mean ${nearest}?` : "Name another cluster of this file.";
+    return { message: `names an unknown cluster: ${unknown2}`, hint };
+  }
+  const cycle = findCycle([cluster3], clusters, /* @__PURE__ */ new Set());
+  if (cycle)
+    return { message: `is a cycle: ${cycle.join(" after ")}`, hint: "Remove after from the one that goes first." };
+  const unsynced = [cluster3, ...clustersBefore(cluster3, clusters)].find(({ onMerge }) => onMerge === "plan");
+  if (after.length === 0 || unsynced === void 0) return void 0;
+  return {
+    message: `orders merges, but no merge syncs ${unsynced.name}`,
+    hint: `Set onMerge of ${unsynced.name} to sync or ask.`
+  };
+}
+function findCycle(path5, clusters, seen) {
+  for (const earlier of clustersBefore(path5.at(-1) ?? {}, clusters)) {
+    if (earlier === path5[0]) return [...path5, earlier].map(({ name: name3 }) => name3);
+    if (seen.has(earlier)) continue;
+    seen.add(earlier);
+    const cycle = findCycle([...path5, earlier], clusters, seen);
+    if (cycle) return cycle;
+  }
+  return void 0;
+}
+function findWrongSoak(cluster3, clusters) {
+  if (cluster3.soakSeconds === void 0) return void 0;
+  if (cluster3.after === void 0)
+    return { message: "has no effect without after", hint: "Set after, or remove soak." };
+  const expires = cluster3.onMerge === "sync" && totalSoakSeconds(cluster3, clusters) >= approvalDays * 86400;
+  if (!expires) return void 0;
+  return {
+    message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
+    hint: "Shorten it. The soak times of a chain add up."
+  };
+}
+function totalSoakSeconds(cluster3, clusters) {
+  const earlier = clustersBefore(cluster3, clusters).map((other) => totalSoakSeconds(other, clusters));
+  return (cluster3.soakSeconds ?? 0) + Math.max(0, ...earlier);
+}
+function clustersBefore({ after }, clusters) {
+  return clusters.filter(({ name: name3 }) => after?.includes(name3));
+}
 
 // src/cluster/discover-nodes.ts
 init_errors();
@@ -45147,12 +45623,16 @@ function toOperations(raw) {
     lockNamespace: raw?.lockNamespace ?? "talos-chatops",
     drain: raw?.drain,
     drainExclude: raw?.drainExclude,
+    exclude: raw?.exclude,
+    mayBeOff: raw?.mayBeOff,
     drainSeconds: seconds(raw?.drainTimeout, 600),
     rebootSeconds: seconds(raw?.rebootTimeout, 900),
     rebootMode: raw?.rebootMode ?? "default",
     installSeconds: seconds(raw?.installTimeout, 900),
     stabilizationSeconds: seconds(raw?.stabilization, 30),
-    autoRevert: raw?.autoRevert ?? true
+    autoRevert: raw?.autoRevert ?? true,
+    maxUnavailable: raw?.maxUnavailable,
+    topologyKey: raw?.topologyKey
   };
 }
 function toBot({ appId, workflow, expires }) {
@@ -45171,108 +45651,94 @@ function durationSeconds(text4) {
   return seconds2;
 }
 
-// src/cluster/settings-problem.ts
-init_browser();
+// src/chatops/select-nodes.ts
 init_errors();
 init_nearest_name();
-init_settings_schema();
-function settingsProblem(source, issues) {
-  const rank = ({ code: code2 }) => code2 === "unrecognized_keys" ? 0 : 1;
-  const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue2) => describe3(source, issue2));
-  const [first, ...others] = problems;
-  if (first === void 0) throw new Error("a refused settings file must have an issue");
-  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
-  return settingsError(source, { ...first, message: `${first.message}${more}` });
+var groups3 = ["all", "controlplane", "workers"];
+function selectNodes(clusterName, nodes3, selectors) {
+  const words2 = selectors.flatMap((selector2) => selector2.split(",")).filter((word3) => word3 !== "");
+  if (words2.length === 0) {
+    throw new UserError("Cannot select nodes: no node was named", {
+      code: "input_invalid",
+      hint: "Use node names, all, controlplane or workers."
+    });
+  }
+  const chosen = new Set(words2.flatMap((word3) => select(clusterName, nodes3, word3)));
+  return nodes3.filter((node3) => chosen.has(node3));
 }
-function settingsError(source, problem) {
-  const place = problem.path.length === 0 ? "" : `${formatSettingsPath(problem.path)} `;
-  return new UserError(`Cannot use ${source.path}: ${place}${problem.message}`, {
-    code: "settings_invalid",
-    location: locate(source, problem.path, problem.atKey === true),
-    hint: problem.hint
+function select(clusterName, nodes3, word3) {
+  const slash = word3.indexOf("/");
+  if (slash !== -1 && word3.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes3, word3);
+  const selector2 = word3.slice(slash + 1);
+  const found = nodes3.filter(matcher(selector2));
+  if (found.length > 0) return found;
+  if (isGroup(selector2)) throw emptyGroupError(clusterName, nodes3, selector2);
+  throw unknownNodeError(clusterName, nodes3, selector2);
+}
+function matcher(selector2) {
+  if (selector2 === "all") return () => true;
+  if (selector2 === "controlplane") return (node3) => node3.role !== "worker";
+  if (selector2 === "workers") return (node3) => node3.role !== "controlplane";
+  return (node3) => matchGlob(selector2, node3.name);
+}
+function isGroup(selector2) {
+  return groups3.some((group) => group === selector2);
+}
+function emptyGroupError(clusterName, nodes3, group) {
+  const what = { all: "any node", controlplane: "control plane nodes", workers: "workers" }[group];
+  return new UserError(`Cannot find ${what} in cluster ${clusterName}`, {
+    code: "node_unknown",
+    hint: nodes3.length === 0 ? void 0 : `The cluster has ${listSome(nodes3.map(({ name: name3 }) => name3))}.`
   });
 }
-function describe3(source, issue2) {
-  switch (issue2.code) {
-    case "unrecognized_keys":
-      return issue2.keys.map((key) => unknownKey([...issue2.path, key]));
-    case "invalid_key":
-      return [{ path: issue2.path, message: messageOf(issue2.issues[0]) ?? "isn't a valid name", atKey: true }];
-    case "invalid_type":
-      return [wrongType(source, issue2)];
-    case "invalid_value":
-      return [wrongChoice(source, issue2)];
-    default:
-      return [{ path: issue2.path, message: messageOf(issue2) ?? "is not valid" }];
+function unknownNodeError(clusterName, nodes3, selector2) {
+  const names2 = nodes3.map((node3) => node3.name);
+  const present = groups3.filter((group) => nodes3.some(matcher(group)));
+  const nearest = nearestName(selector2, [...names2, ...present]);
+  return new UserError(`Cannot find a node ${JSON.stringify(selector2)} in cluster ${clusterName}`, {
+    code: "node_unknown",
+    hint: nearest === void 0 ? `The cluster has ${listSome(names2)}.` : `Did you mean ${nearest}?`
+  });
+}
+function listSome(names2) {
+  const shown3 = names2.slice(0, 10).join(", ");
+  return names2.length > 10 ? `${shown3} and ${names2.length - 10} more` : shown3;
+}
+function matchGlob(glob, name3) {
+  let globIndex = 0;
+  let nameIndex = 0;
+  let starIndex = -1;
+  let starMatchEnd = 0;
+  while (nameIndex < name3.length) {
+    if (glob[globIndex] === "*") {
+      starIndex = globIndex;
+      starMatchEnd = nameIndex;
+      globIndex++;
+    } else if (glob[globIndex] === "?" || glob[globIndex] === name3[nameIndex]) {
+      globIndex++;
+      nameIndex++;
+    } else if (starIndex !== -1) {
+      starMatchEnd++;
+      globIndex = starIndex + 1;
+      nameIndex = starMatchEnd;
+    } else {
+      return false;
+    }
   }
+  while (glob[globIndex] === "*") globIndex++;
+  return globIndex === glob.length;
 }
-function wrongChoice(source, { path: path5, values }) {
-  const choices = values.map(String);
-  const nearest = nearestName(String(source.document.getIn([...path5])), choices);
-  return { path: path5, message: `must be one of ${choices.join(", ")}`, hint: nearest && `Did you mean ${nearest}?` };
-}
-function messageOf(issue2) {
-  return issue2 === void 0 || issue2.message === "Invalid input" ? void 0 : issue2.message;
-}
-function unknownKey(path5) {
-  const known2 = knownKeys(path5.slice(0, -1));
-  const nearest = nearestName(String(path5.at(-1)), known2);
-  const hint = nearest === void 0 ? `Use one of: ${known2.join(", ")}.` : `Did you mean ${nearest}?`;
-  return { path: path5, message: "is an unknown setting", hint, atKey: true };
-}
-var typeNames = {
-  string: "text",
-  object: "a map",
-  record: "a map",
-  array: "a list",
-  boolean: "true or false"
-};
-function wrongType(source, issue2) {
-  const value = source.document.getIn([...issue2.path]);
-  if (value === void 0) return { path: issue2.path, message: "is missing" };
-  const message = `must be ${typeNames[issue2.expected] ?? issue2.expected}`;
-  const needsQuotes2 = issue2.expected === "string" && ["boolean", "number"].includes(typeof value);
-  const hint = needsQuotes2 ? `Write it in quotes: ${JSON.stringify(String(value))}.` : void 0;
-  return { path: issue2.path, message, hint };
-}
-function knownKeys(path5, schema11 = settingsSchema) {
-  const { innerType, shape = {}, valueType, element } = schema11._zod.def;
-  if (innerType) return knownKeys(path5, innerType);
-  const [step, ...rest] = path5;
-  if (step === void 0) return Object.keys(shape);
-  const child = shape[step] ?? valueType ?? element;
-  return child ? knownKeys(rest, child) : [];
-}
-function locate(source, path5, atKey) {
-  const offset = offsetOf(source.document, path5, atKey);
-  if (offset === void 0) return { file: source.path };
-  const { line, col } = source.lines.linePos(offset);
-  return { file: source.path, line, column: col };
-}
-function offsetOf(document, path5, atKey) {
-  const keys = path5.filter((step) => typeof step !== "symbol");
-  const value = document.getIn(keys, true);
-  if (!atKey && isScalar(value) && value.range) return value.range[0];
-  for (let length = keys.length; length > 0; length--) {
-    const range = keyAt(document, keys.slice(0, length))?.range;
-    if (range) return range[0];
+
+// src/cluster/optional-workers.ts
+init_errors();
+function findWrongSelector(cluster3, nodes3, selector2) {
+  try {
+    const controlPlane2 = selectNodes(cluster3, nodes3, [selector2]).find(({ role: role2 }) => role2 === "controlplane");
+    return controlPlane2 && { message: `names a control plane node: ${controlPlane2.name}`, hint: "Name only workers." };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { message: `matches no node: ${selector2}`, hint: error.hint };
   }
-  return document.contents?.range[0];
-}
-function keyAt(document, path5) {
-  const parent = path5.length === 1 ? document.contents : document.getIn(path5.slice(0, -1), true);
-  const last = path5.at(-1);
-  if (!isMap(parent)) return document.getIn(path5, true);
-  const pair = parent.items.find(
-    (item) => isPair(item) && isScalar(item.key) && item.key.value === last
-  );
-  return pair?.key;
-}
-function formatSettingsPath(path5) {
-  return path5.reduce((text4, step) => {
-    if (typeof step === "number") return `${text4}[${step}]`;
-    return text4 === "" ? String(step) : `${text4}.${String(step)}`;
-  }, "");
 }
 
 // src/cluster/read-settings.ts
@@ -45297,6 +45763,7 @@ async function readSettings(files, options2 = {}) {
     clusters.push(await completeCluster(source, name3, cluster3, files, options2));
   }
   if (clusters.length === 0) throw settingsError(source, { path: ["clusters"], message: "names no cluster" });
+  checkOrder(source, clusters);
   if (raw.bot === void 0) return { path: path5, clusters: withNeighbors(clusters) };
   return { path: path5, clusters: withNeighbors(clusters), bot: toBot(raw.bot) };
 }
@@ -45362,6 +45829,7 @@ async function completeCluster(source, name3, raw, files, options2) {
   const { nodesFrom = files } = options2;
   const nodes3 = raw.nodes === void 0 ? await findNodes(source, name3, config5, nodesFrom, options2) : listNodes(raw.nodes, source);
   if (nodes3.length === 0) throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "names no node" });
+  if (raw.nodes !== void 0) checkOptionalWorkers(source, name3, raw.operations, nodes3);
   const patched = nodes3.find(({ patches: patches2 }) => patches2 !== void 0);
   const layout = layoutOf(raw.config);
   if (patched !== void 0 && !isUsedBy(layout, "patches")) {
@@ -45372,9 +45840,10 @@ async function completeCluster(source, name3, raw, files, options2) {
   if (raw.nodes === void 0 && nodesFrom !== files) {
     defaultBranchNodes = (await discoverNodes(config5, files, options2)).nodes;
   }
+  const { after, soak, ...others } = raw;
   return {
     name: name3,
-    ...raw,
+    ...others,
     config: config5,
     nodes: nodes3,
     defaultBranchNodes,
@@ -45384,11 +45853,21 @@ async function completeCluster(source, name3, raw, files, options2) {
     checks: await toChecks(source, name3, raw.checks),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
+    after: typeof after === "string" ? [after] : after,
+    soakSeconds: durationSeconds(soak ?? ""),
     permissions: toPermissions(raw.permissions),
     snapshots: { recipients: [], beforeControlPlanes: true, ...raw.snapshots },
     operations: toOperations(raw.operations),
     windows: raw.windows ?? []
   };
+}
+function checkOptionalWorkers(source, cluster3, operations2, nodes3) {
+  for (const key of ["exclude", "mayBeOff"]) {
+    for (const [index, selector2] of (operations2?.[key] ?? []).entries()) {
+      const problem = findWrongSelector(cluster3, nodes3, selector2);
+      if (problem) throw settingsError(source, { path: ["clusters", cluster3, "operations", key, index], ...problem });
+    }
+  }
 }
 var settingsWithNodeList = ["secretsBundle", "variables", "todo"];
 function toSources(source, path5, raw) {
@@ -45556,90 +46035,10 @@ var roles = ["read", "triage", "write", "maintain", "admin"];
 
 // src/chatops/authorize-command.ts
 init_command_table();
-
-// src/chatops/select-nodes.ts
-init_errors();
-init_nearest_name();
-var groups3 = ["all", "controlplane", "workers"];
-function selectNodes(clusterName, nodes3, selectors2) {
-  const words2 = selectors2.flatMap((selector2) => selector2.split(",")).filter((word3) => word3 !== "");
-  if (words2.length === 0) {
-    throw new UserError("Cannot select nodes: no node was named", {
-      code: "input_invalid",
-      hint: "Use node names, all, controlplane or workers."
-    });
-  }
-  const chosen = new Set(words2.flatMap((word3) => select(clusterName, nodes3, word3)));
-  return nodes3.filter((node3) => chosen.has(node3));
-}
-function select(clusterName, nodes3, word3) {
-  const slash = word3.indexOf("/");
-  if (slash !== -1 && word3.slice(0, slash) !== clusterName) throw unknownNodeError(clusterName, nodes3, word3);
-  const selector2 = word3.slice(slash + 1);
-  const found = nodes3.filter(matcher(selector2));
-  if (found.length > 0) return found;
-  if (isGroup(selector2)) throw emptyGroupError(clusterName, nodes3, selector2);
-  throw unknownNodeError(clusterName, nodes3, selector2);
-}
-function matcher(selector2) {
-  if (selector2 === "all") return () => true;
-  if (selector2 === "controlplane") return (node3) => node3.role !== "worker";
-  if (selector2 === "workers") return (node3) => node3.role !== "controlplane";
-  return (node3) => matchGlob(selector2, node3.name);
-}
-function isGroup(selector2) {
-  return groups3.some((group) => group === selector2);
-}
-function emptyGroupError(clusterName, nodes3, group) {
-  const what = { all: "any node", controlplane: "control plane nodes", workers: "workers" }[group];
-  return new UserError(`Cannot find ${what} in cluster ${clusterName}`, {
-    code: "node_unknown",
-    hint: nodes3.length === 0 ? void 0 : `The cluster has ${listSome(nodes3.map(({ name: name3 }) => name3))}.`
-  });
-}
-function unknownNodeError(clusterName, nodes3, selector2) {
-  const names2 = nodes3.map((node3) => node3.name);
-  const present = groups3.filter((group) => nodes3.some(matcher(group)));
-  const nearest = nearestName(selector2, [...names2, ...present]);
-  return new UserError(`Cannot find a node ${JSON.stringify(selector2)} in cluster ${clusterName}`, {
-    code: "node_unknown",
-    hint: nearest === void 0 ? `The cluster has ${listSome(names2)}.` : `Did you mean ${nearest}?`
-  });
-}
-function listSome(names2) {
-  const shown3 = names2.slice(0, 10).join(", ");
-  return names2.length > 10 ? `${shown3} and ${names2.length - 10} more` : shown3;
-}
-function matchGlob(glob, name3) {
-  let globIndex = 0;
-  let nameIndex = 0;
-  let starIndex = -1;
-  let starMatchEnd = 0;
-  while (nameIndex < name3.length) {
-    if (glob[globIndex] === "*") {
-      starIndex = globIndex;
-      starMatchEnd = nameIndex;
-      globIndex++;
-    } else if (glob[globIndex] === "?" || glob[globIndex] === name3[nameIndex]) {
-      globIndex++;
-      nameIndex++;
-    } else if (starIndex !== -1) {
-      starMatchEnd++;
-      globIndex = starIndex + 1;
-      nameIndex = starMatchEnd;
-    } else {
-      return false;
-    }
-  }
-  while (glob[globIndex] === "*") globIndex++;
-  return globIndex === glob.length;
-}
-
-// src/chatops/authorize-command.ts
 function authorizeCommand(command, cluster3, { person, rules }) {
-  const selectors2 = selectorsOf(command);
+  const selectors = selectorsOf(command);
   const byDefault = "nodes" in command ? cluster3.nodes : [];
-  const nodes3 = selectors2.length === 0 ? byDefault : selectNodes(cluster3.name, cluster3.nodes, selectors2);
+  const nodes3 = selectors.length === 0 ? byDefault : selectNodes(cluster3.name, cluster3.nodes, selectors);
   const trustedRoles = new Map(cluster3.defaultBranchNodes.map(({ name: name3, role: role2 }) => [name3, role2]));
   const nodeRoles = nodes3.map(({ name: name3, role: role2 }) => trustedRoles.get(name3) === role2 ? role2 : void 0);
   return decidePermission(command, person, rules, nodeRoles);
@@ -45675,8 +46074,8 @@ async function resolvePermissions(rules, identity2, people, options2) {
     rules: rules.map(withUserIds)
   };
 }
-function unique(texts2) {
-  return [...new Set(texts2)];
+function unique(texts3) {
+  return [...new Set(texts3)];
 }
 
 // src/bot/commands/command-context.ts
@@ -45703,7 +46102,7 @@ async function readCommandContext(repo, { pullRequest, requester }, cachedSettin
   return { access, defaultBranch, pull, settings: settings2, rights };
 }
 function keepSettingsError(error) {
-  if (error instanceof UserError && error.code !== "github_failed") return error;
+  if (isAboutFiles(error)) return error;
   throw error;
 }
 function once(read) {
@@ -45755,8 +46154,8 @@ function chooseCluster(settings2, choice) {
     hint: `Name one of ${listNames(settings2)}: before a node, as <cluster>/<node>, or with --cluster.`
   });
 }
-function namesIn({ name: name3, selectors: selectors2 = [] }) {
-  const prefixes = selectors2.flatMap((selector2) => selector2.split(",")).filter((selector2) => selector2.includes("/")).map((selector2) => selector2.slice(0, selector2.indexOf("/")));
+function namesIn({ name: name3, selectors = [] }) {
+  const prefixes = selectors.flatMap((selector2) => selector2.split(",")).filter((selector2) => selector2.includes("/")).map((selector2) => selector2.slice(0, selector2.indexOf("/")));
   const names2 = name3 === void 0 ? prefixes : [name3, ...prefixes];
   return [...new Set(names2)];
 }
@@ -45775,16 +46174,16 @@ function findCluster(settings2, name3) {
 function listNames(settings2) {
   return settings2.clusters.map((cluster3) => cluster3.name).join(", ");
 }
-function chooseClusters(settings2, { name: name3, selectors: selectors2 }) {
-  if (name3 !== void 0 || selectors2.some((selector2) => selector2.includes("/"))) {
-    return [chooseCluster(settings2, { name: name3, selectors: selectors2 })];
+function chooseClusters(settings2, { name: name3, selectors }) {
+  if (name3 !== void 0 || selectors.some((selector2) => selector2.includes("/"))) {
+    return [chooseCluster(settings2, { name: name3, selectors })];
   }
-  const matching3 = settings2.clusters.filter((cluster3) => hasNodes(cluster3, selectors2));
+  const matching3 = settings2.clusters.filter((cluster3) => hasNodes(cluster3, selectors));
   return matching3.length > 0 ? matching3 : settings2.clusters;
 }
-function hasNodes({ name: name3, nodes: nodes3 }, selectors2) {
+function hasNodes({ name: name3, nodes: nodes3 }, selectors) {
   try {
-    return selectNodes(name3, nodes3, selectors2).length > 0;
+    return selectNodes(name3, nodes3, selectors).length > 0;
   } catch (error) {
     if (error instanceof UserError) return false;
     throw error;
@@ -45792,8 +46191,8 @@ function hasNodes({ name: name3, nodes: nodes3 }, selectors2) {
 }
 
 // src/cluster/check-nodes.ts
-function checkNodes({ command, selectors: selectors2 }, clusters) {
-  for (const placed of selectors2) {
+function checkNodes({ command, selectors }, clusters) {
+  for (const placed of selectors) {
     const problem = checkSelector(placed, command.cluster, clusters);
     if (problem !== void 0) return problem;
   }
@@ -46188,8 +46587,8 @@ function composeAnswer(answer3, context) {
 }
 var maxLineLength2 = 1e3;
 function composeConfig(node3, documents) {
-  const texts2 = documents.map((document) => encodeYaml(document, { secret: () => "<secret>" }));
-  const text4 = visibleText(texts2.join("---\n"));
+  const texts3 = documents.map((document) => encodeYaml(document, { secret: () => "<secret>" }));
+  const text4 = visibleText(texts3.join("---\n"));
   const wrappers = [foldFor(node3), codeFence(text4, "yaml")];
   const lines = text4.replace(/\n$/, "").split("\n");
   return lines.map((line) => ({ wrappers, text: `${cutText(line, maxLineLength2)}
@@ -46406,8 +46805,8 @@ function clustersOf(command, settings2) {
   return [chooseCluster(settings2, selectionOf(command, []))];
 }
 function selectionOf(command, fallback) {
-  const selectors2 = selectorsOf(command);
-  return { name: command.cluster, selectors: selectors2.length > 0 ? selectors2 : fallback };
+  const selectors = selectorsOf(command);
+  return { name: command.cluster, selectors: selectors.length > 0 ? selectors : fallback };
 }
 function rightsIn({ name: name3 }, { rights }) {
   const found = rights.get(name3);
@@ -46557,8 +46956,9 @@ function requestProgress(record2, snapshot) {
 function isWaiting({ kind }) {
   return kind !== "ended" && kind !== "planning" && kind !== "operating" && kind !== "finishing";
 }
-function isHandover({ run: run3 }) {
-  return run3?.kind === "found" && run3.isHandover;
+function isHandover(snapshot) {
+  const { run: run3 } = snapshot;
+  return run3?.kind === "found" && run3.isHandover || noteOf(snapshot, "operate")?.code === "time_limit";
 }
 function isExpired({ expiresAt }, { now }) {
   return Date.parse(now) >= Date.parse(expiresAt);
@@ -46575,7 +46975,8 @@ function progressOfNote(note, begun) {
     case "planned":
       return void 0;
     case "handed-over":
-      return note.operation === void 0 ? void 0 : { kind: "handed-over", operation: note.operation };
+      if (note.operation === void 0) return void 0;
+      return { kind: "handed-over", operation: note.operation, nextRun: note.nextRun };
     default:
       return { kind: "ended", outcome: note.outcome, code: note.code, begun };
   }
@@ -46683,7 +47084,9 @@ var schema9 = object({
   /** How the plan has to be approved. */
   approval: optional(_enum(["environment", "comment", "none"])),
   /** The operation's id. */
-  operation: optional(string2().check(_regex(/^[0-9A-Za-z-]{1,64}$/)))
+  operation: optional(string2().check(_regex(/^[0-9A-Za-z-]{1,64}$/))),
+  /** The id of the run that resumes the operation, if GitHub has named it. */
+  nextRun: optional(int().check(_positive()))
 });
 var runNoteTitle = "talos-chatops";
 function formatRunNote(note) {
@@ -46777,16 +47180,16 @@ function isPlanJob({ name: name3 }) {
 
 // src/bot/requests/read-snapshot.ts
 async function readSnapshot2(repo, { runId, sha: sha3, appId, id: id5 }, now) {
-  const empty2 = { now: new Date(now).toISOString(), run: void 0, notes: [], pending: [], reviews: [] };
-  if (runId === void 0) return { snapshot: empty2 };
+  const empty3 = { now: new Date(now).toISOString(), run: void 0, notes: [], pending: [], reviews: [] };
+  if (runId === void 0) return { snapshot: empty3 };
   const run3 = await readRun(repo.github, runId, repo);
   if (run3 === void 0) {
-    return { snapshot: { ...empty2, run: { kind: "gone", id: runId, url: `${repo.url}/actions/runs/${runId}` } } };
+    return { snapshot: { ...empty3, run: { kind: "gone", id: runId, url: `${repo.url}/actions/runs/${runId}` } } };
   }
   const details = await readDetails(repo, run3, id5);
   const isPlanned = details.notes.some(({ outcome }) => outcome === "planned");
   const [first] = isPlanned ? await listApprovals(repo.github, { sha: sha3, appId, request: id5 }, repo) : [];
-  return { snapshot: { ...empty2, ...details, approval: first?.record }, run: run3 };
+  return { snapshot: { ...empty3, ...details, approval: first?.record }, run: run3 };
 }
 async function readDetails(repo, run3, request2) {
   const { id: id5, url: url3, status, conclusion, createdAt } = run3;
@@ -46892,27 +47295,27 @@ __export(mdurl_exports, {
 
 // node_modules/mdurl/lib/decode.mjs
 var decodeCache = {};
-function getDecodeCache(exclude) {
-  let cache = decodeCache[exclude];
+function getDecodeCache(exclude2) {
+  let cache = decodeCache[exclude2];
   if (cache) {
     return cache;
   }
-  cache = decodeCache[exclude] = [];
+  cache = decodeCache[exclude2] = [];
   for (let i = 0; i < 128; i++) {
     const ch = String.fromCharCode(i);
     cache.push(ch);
   }
-  for (let i = 0; i < exclude.length; i++) {
-    const ch = exclude.charCodeAt(i);
+  for (let i = 0; i < exclude2.length; i++) {
+    const ch = exclude2.charCodeAt(i);
     cache[ch] = "%" + ("0" + ch.toString(16).toUpperCase()).slice(-2);
   }
   return cache;
 }
-function decode3(string4, exclude) {
-  if (typeof exclude !== "string") {
-    exclude = decode3.defaultChars;
+function decode3(string4, exclude2) {
+  if (typeof exclude2 !== "string") {
+    exclude2 = decode3.defaultChars;
   }
-  const cache = getDecodeCache(exclude);
+  const cache = getDecodeCache(exclude2);
   return string4.replace(/(%[a-f0-9]{2})+/gi, function(seq2) {
     let result = "";
     for (let i = 0, l = seq2.length; i < l; i += 3) {
@@ -46975,12 +47378,12 @@ var decode_default = decode3;
 
 // node_modules/mdurl/lib/encode.mjs
 var encodeCache = {};
-function getEncodeCache(exclude) {
-  let cache = encodeCache[exclude];
+function getEncodeCache(exclude2) {
+  let cache = encodeCache[exclude2];
   if (cache) {
     return cache;
   }
-  cache = encodeCache[exclude] = [];
+  cache = encodeCache[exclude2] = [];
   for (let i = 0; i < 128; i++) {
     const ch = String.fromCharCode(i);
     if (/^[0-9a-z]$/i.test(ch)) {
@@ -46989,20 +47392,20 @@ function getEncodeCache(exclude) {
       cache.push("%" + ("0" + i.toString(16).toUpperCase()).slice(-2));
     }
   }
-  for (let i = 0; i < exclude.length; i++) {
-    cache[exclude.charCodeAt(i)] = exclude[i];
+  for (let i = 0; i < exclude2.length; i++) {
+    cache[exclude2.charCodeAt(i)] = exclude2[i];
   }
   return cache;
 }
-function encode2(string4, exclude, keepEscaped) {
-  if (typeof exclude !== "string") {
-    keepEscaped = exclude;
-    exclude = encode2.defaultChars;
+function encode2(string4, exclude2, keepEscaped) {
+  if (typeof exclude2 !== "string") {
+    keepEscaped = exclude2;
+    exclude2 = encode2.defaultChars;
   }
   if (typeof keepEscaped === "undefined") {
     keepEscaped = true;
   }
-  const cache = getEncodeCache(exclude);
+  const cache = getEncodeCache(exclude2);
   let result = "";
   for (let i = 0, l = string4.length; i < l; i++) {
     const code2 = string4.charCodeAt(i);
@@ -61448,6 +61851,7 @@ var gateTexts = {
   image_missing: "the installer image doesn't exist",
   image_unverified: "the installer image couldn't be verified",
   journal_invalid: "the journal is invalid",
+  journal_too_large: "the operation has too many nodes for its journal",
   kubernetes_change: "the config changes a Kubernetes version",
   kubernetes_nodes_differ: "the Kubernetes nodes don't match the settings",
   kubernetes_removed_feature: "the config uses a feature that this Kubernetes version removed",
@@ -61463,10 +61867,13 @@ var gateTexts = {
   manifest_kept: "kube-proxy can't be updated",
   node_identity: "a different node answers at a configured address",
   node_role: "a live node doesn't have the role that the repository gives it",
+  node_left_out: "a worker is left out",
+  node_off: "a worker is off",
   node_not_ready: "a node is not ready",
   node_still_running: "the old machine still runs",
   node_unreachable: "a node cannot be reached",
   operation_unfinished: "an earlier operation is unfinished",
+  order_skipped: "the clusters that go first haven't passed this commit",
   outside_window: "no maintenance window is open",
   partition_unknown: "the node has no such partition",
   platform_unsupported: "Talos can't do this in a container",
@@ -61490,6 +61897,8 @@ var gateTexts = {
   staged_upgrade: "a node has a staged upgrade",
   version_unchecked: "a version is newer than talos-chatops knows",
   version_path: "unsupported Talos upgrade path",
+  topology_key_unknown: "no Node has the topology label",
+  workers_unavailable: "too many workers are down",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes"
 };
 var byCode = new Map([
@@ -61648,13 +62057,13 @@ function openApprovalText({ record: record2, snapshot, progress }) {
   if (progress.kind === "awaits-approval") {
     return `needs a comment from someone other than ${bold(record2.requester.login)}`;
   }
-  const texts2 = snapshot.pending.map(({ environment: environment2, reviewers, waitMinutes }) => {
+  const texts3 = snapshot.pending.map(({ environment: environment2, reviewers, waitMinutes }) => {
     const by = reviewers.length === 0 ? "" : `by ${nameAll(reviewers, bold)} `;
     const wait2 = waitMinutes === 0 ? "" : `, after ${waitMinutes} min`;
     return `${by}in the environment ${codeSpan(environment2)}${wait2}`;
   });
   const other = record2.risk === "destroy" ? `; needs someone other than ${bold(record2.requester.login)}` : "";
-  return `${texts2.length === 0 ? "by the environment's reviewers" : texts2.slice(0, 6).join("; ")}${other}`;
+  return `${texts3.length === 0 ? "by the environment's reviewers" : texts3.slice(0, 6).join("; ")}${other}`;
 }
 function givenApprovalText({ snapshot }) {
   const { approval, reviews, notes } = snapshot;
@@ -62031,7 +62440,7 @@ function endTitle({ outcome, code: code2, by, begun }, { run: run3 }) {
     refused: `Refused: ${reasonText(code2).text}`,
     failed: `Failed: ${reasonText(code2).text}`,
     cancelled: begun ? "Cancelled while running" : "Cancelled; nothing was changed",
-    paused: "Paused before the next node",
+    paused: code2 === "next_run_missing" ? "Paused: comment /talos continue to resume" : "Paused before the next node",
     "timed-out": "The workflow run timed out",
     rejected: `Rejected by ${by ?? "a reviewer"}; nothing was changed`,
     expired: begun ? "Expired before another run resumed it" : expired2
@@ -62065,9 +62474,9 @@ async function bindApprovedRun(repo, request2, run3) {
   if (dispatched !== void 0 && !isOurs) await cancelRun(repo.github, dispatched.runId, repo);
   return isBound;
 }
-async function bindHandoverRun(repo, request2, run3) {
-  if (run3.startedBy?.login === actionsLogin) return false;
-  const next = (await listLaterRuns(repo, request2, run3)).find(({ startedBy }) => startedBy === actionsLogin);
+async function bindHandoverRun(repo, request2, run3, nextRun) {
+  const later = await listLaterRuns(repo, request2, run3);
+  const next = later.find(({ runId, startedBy }) => startedBy === actionsLogin && runId === (nextRun ?? runId));
   return next !== void 0 && rebind(repo, request2, next);
 }
 async function listLaterRuns(repo, request2, run3) {
@@ -62253,10 +62662,10 @@ function lacksNote(progress, { run: run3 }) {
   const hasWorked = run3?.kind === "found" && [run3.plan, run3.operate].some((job) => job?.conclusion === "success");
   return progress.kind === "ended" && progress.outcome === "failed" && progress.code === void 0 && hasWorked;
 }
-async function bindNextRun(repo, request2, run3, { kind }) {
+async function bindNextRun(repo, request2, run3, progress) {
   if (request2.status === "completed") return false;
-  if (kind === "approved") return bindApprovedRun(repo, request2, run3);
-  return kind === "handed-over" && bindHandoverRun(repo, request2, run3);
+  if (progress.kind === "approved") return bindApprovedRun(repo, request2, run3);
+  return progress.kind === "handed-over" && bindHandoverRun(repo, request2, run3, progress.nextRun);
 }
 async function viewWithdrawal(repo, { conclusion, record: record2 }, progress) {
   const origin2 = commentOf(record2.origin);
