@@ -15,7 +15,7 @@ import { UserError } from "../shared/errors.ts";
 import { blockingErrors, executePlan, type OperationContext, openOperation } from "./engine/execute-plan.ts";
 import { invalidJournal } from "./engine/gates/gate-lock.ts";
 import { changedParts, changedSince, planChanged } from "./engine/planning/compare-digests.ts";
-import { type ExecutablePlan, withFindings } from "./engine/planning/executable-plan.ts";
+import { type ExecutablePlan, replaceFindings } from "./engine/planning/executable-plan.ts";
 import type {
   ApprovedPlan,
   OperateOptions,
@@ -77,7 +77,7 @@ export async function prepareResume(
     const isWaitedFor = finding.severity === "error" && !blocking.includes(finding);
     return isWaitedFor ? { ...finding, severity: "warning" as const } : finding;
   });
-  const { prepared } = withFindings(plan, findings);
+  const { prepared } = replaceFindings(plan, findings);
 
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: digest.value, digestParts: digest.parts };

@@ -129,6 +129,21 @@ describe("maxUnavailable", () => {
     expect(findings.filter(({ code }) => code === "topology_key_unknown").map(({ hint }) => hint)).toEqual(hints);
   });
 
+  it.each(["upgrade-k8s", "sync"])("refuses `%s` for the same reasons as one by one", async (line) => {
+    const errorsWith = async (operations: string) => {
+      const scene = await fleet("a-b", operations, syncing({}, { kubernetes: "v1.34.2" }));
+      scene.world.goDown(scene.world.at("m2"), "off");
+      await scene.world.time.elapse(60_000);
+      const { findings } = await scene.prepare(line);
+      return findings.filter(({ severity }) => severity === "error").map(({ code }) => code);
+    };
+
+    const oneByOne = await errorsWith("maxUnavailable: 1");
+
+    expect(oneByOne).not.toEqual([]);
+    expect(await errorsWith("maxUnavailable: 2")).toEqual(oneByOne);
+  });
+
   it.each(["upgrade-k8s", "sync"])("restarts the kubelets of %s together", async (line) => {
     const scene = await fleet("-------", "maxUnavailable: 4", syncing({}, { kubernetes: "v1.34.2" }));
     const restarting = () => scene.world.nodes.filter(({ components }) => !components.get("kubelet")?.ready);

@@ -3,7 +3,7 @@
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
-import { type ExecutablePlan, type PlanInputs, withFindings } from "../planning/executable-plan.ts";
+import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import type { Attendance } from "../planning/plan-absent.ts";
 import { gateDamage } from "../planning/plan-repair.ts";
@@ -31,7 +31,7 @@ export async function withCommonGates(
   const own = gateDamage(plan, prepared.findings);
 
   const verified = { ...plan, prepared: { ...prepared, verification: spec.cluster.operations } };
-  return withFindings(verified, [
+  return replaceFindings(verified, [
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
     ...own,

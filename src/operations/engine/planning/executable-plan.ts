@@ -125,7 +125,7 @@ export function toPrepared(
 }
 
 /** Replaces the findings of a plan. Errors come first. */
-export function withFindings(plan: ExecutablePlan, findings: readonly GateFinding[]): ExecutablePlan {
+export function replaceFindings(plan: ExecutablePlan, findings: readonly GateFinding[]): ExecutablePlan {
   return { ...plan, prepared: { ...plan.prepared, findings: withoutDuplicates(findings) } };
 }
 

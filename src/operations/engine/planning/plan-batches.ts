@@ -8,7 +8,7 @@ import type { TaskKind } from "../../state/durations.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type Candidate, chooseBatch, interruptedFirst, isOneByOne, toCandidate } from "../rollout/choose-batch.ts";
-import { type ExecutablePlan, type Pass, withFindings } from "./executable-plan.ts";
+import { type ExecutablePlan, type Pass, replaceFindings } from "./executable-plan.ts";
 import type { OperationPlan, OperationSpec } from "./operation-spec.ts";
 
 /** Binds an approval to the settings that decide which workers go together. */
@@ -33,7 +33,7 @@ export function withBatches(plan: ExecutablePlan, spec: OperationSpec): Executab
   const others = prepared.canaries?.filter(({ role }) => role !== "worker") ?? [];
   const nodes = inOrderOf(list, prepared.nodes);
   const batched = { ...plan, prepared: { ...prepared, batches, nodes, canaries: [...canaries, ...others] } };
-  return withFindings(batched, gateTopologyKey(prepared.observation, operations));
+  return replaceFindings(batched, [...prepared.findings, ...gateTopologyKey(prepared.observation, operations)]);
 }
 
 /** Chooses batch after batch, as if each of them went well and no pod moved. */

@@ -8,7 +8,7 @@ import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { type ExecutablePlan, type PlanInputs, withFindings } from "./executable-plan.ts";
+import { type ExecutablePlan, type PlanInputs, replaceFindings } from "./executable-plan.ts";
 import type { PreparePorts } from "./operation-spec.ts";
 
 interface Submission {
@@ -42,7 +42,7 @@ export async function withNewSchematics(
 
   const others = findings.filter((other) => !submissions.some(({ finding }) => finding === other));
   return {
-    ...withFindings(plan, [...others, ...submissions.map((submission) => describeSubmission(submission, host))]),
+    ...replaceFindings(plan, [...others, ...submissions.map((submission) => describeSubmission(submission, host))]),
     changeNodes: async (execution) => {
       for (const submission of submissions) await submit(submission, factory, execution);
       return plan.changeNodes(execution);
