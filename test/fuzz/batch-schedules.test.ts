@@ -4,7 +4,9 @@ import { runBatchSchedule } from "./run-schedule.ts";
 
 const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
-it.each(seeds)("the fault schedule with seed %i breaks no law of batches", async (seed) => {
+const pastFailures = [5083, 7116];
+
+it.each([...seeds, ...pastFailures])("the fault schedule with seed %i breaks no law of batches", async (seed) => {
   expect((await runBatchSchedule(seed)).failure).toBeUndefined();
 });
 

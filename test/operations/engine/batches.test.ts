@@ -424,7 +424,8 @@ describe("after a kill in a batch", () => {
     await scene.operate("sync workers", { process });
     const result = await run(scene, "continue");
 
-    expect(result).toMatchObject({ state: "succeeded", batches: ["w2 w3", "w4"] });
+    const resumed = write === "uncordon w2" ? "w3 w2" : "w2 w3";
+    expect(result).toMatchObject({ state: "succeeded", batches: [resumed, "w4"] });
     expect(changes(scene)).toEqual(onceEach);
   });
 

@@ -78,7 +78,11 @@ export function interruptedFirst<Task extends PlannedTask>(
   };
 
   const order = ["resumed", "inherited", undefined];
-  return candidates.map(mark).sort((a, b) => order.indexOf(a.interrupted) - order.indexOf(b.interrupted));
+  // One that was uncordoned may still have its reboot ahead, so it waits for those that are drained.
+  const isBack = ({ name, interrupted }: Candidate) =>
+    interrupted === "resumed" && journal.previous(name)?.step === "uncordon";
+  const rank = (candidate: Candidate) => 2 * order.indexOf(candidate.interrupted) + Number(isBack(candidate));
+  return candidates.map(mark).sort((a, b) => rank(a) - rank(b));
 }
 
 /** Checks whether the order alone decides that this node is the next batch. */
