@@ -4,8 +4,9 @@ import { parseAllDocuments } from "yaml";
 /**
  * `node` keeps the Kubernetes Node from being Ready. `network` cuts the machine off from its clients.
  * With `api`, the API server's pod is ready, but accepts no connection.
+ * Only the in-memory world has these two: a `controller` refuses the config, and a firewall closes `new-connections`.
  */
-export type Part = Program | "api" | "network" | "node";
+export type Part = Program | "api" | "controller" | "network" | "new-connections" | "node";
 
 export interface Defect {
   readonly part: Part;

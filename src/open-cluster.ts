@@ -89,10 +89,11 @@ export async function openCluster(
 export async function openPlanAccess(
   cluster: Cluster,
   files: RepositoryFiles,
-  options: ClusterOptions,
+  options: ClusterOptions & { readonly readsEffects?: boolean },
 ): Promise<PlanAccess> {
   const [talos, stores] = await Promise.all([openTalos(cluster, options), openStores(cluster, files, options)]);
-  return { liveNodes: talos.liveNodes, stores, close: () => talos.close() };
+  const effects = options.readsEffects ? talos.nodes : undefined;
+  return { liveNodes: talos.liveNodes, effects, stores, close: () => talos.close() };
 }
 
 /** Opens read-only access to the nodes, Kubernetes and the lock. The caller closes it. */
@@ -102,7 +103,7 @@ export async function openInspectAccess(
   options: ClusterOptions,
 ): Promise<InspectAccess> {
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
-  return { nodes: talos.nodes, kubernetes: kubernetes.probe, lock: kubernetes.lock, close };
+  return { nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: kubernetes.probe, lock: kubernetes.lock, close };
 }
 
 /** Opens the stored snapshots. It reads the talosconfig, but calls no node. */

@@ -19,12 +19,17 @@ export interface ClusterReport {
   readonly findings: readonly GateFinding[];
 }
 
+/**
+ * - `invalid`: the repository doesn't give the node's role and address.
+ * - `config-refused`: Talos refuses the config of the kubelet or the control plane, whose old processes still run.
+ */
+export type ReportedState = LiveState | "config-refused" | "invalid" | "version-skew";
+
 export interface NodeReport {
   readonly name: string;
-  /** `invalid`: the repository doesn't give its role and address. */
-  readonly state: LiveState | "invalid" | "version-skew";
+  readonly state: ReportedState;
   /** All states that apply, starting with `state`. */
-  readonly states: readonly (LiveState | "invalid" | "version-skew")[];
+  readonly states: readonly ReportedState[];
   /** Doesn't depend on the version. */
   readonly healthy: boolean;
   readonly role?: Role;

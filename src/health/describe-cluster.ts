@@ -1,4 +1,5 @@
 import type { ClusterReport, EtcdReport, KubernetesReport, LockReport, NodeReport } from "./cluster-report.ts";
+import type { GapReport } from "./effects/describe-gaps.ts";
 import {
   countVotes,
   type EtcdMemberView,
@@ -22,6 +23,8 @@ export interface DescribeOptions {
   /** Desired versions, by node name. */
   readonly targets?: ReadonlyMap<string, NodeTarget>;
   readonly findings: readonly GateFinding[];
+  /** The nodes whose config isn't in effect. */
+  readonly gaps?: readonly GapReport[];
   readonly checks: number;
   readonly lock?: LockReport;
   /** Nodes whose role or address is unknown. */
@@ -30,7 +33,8 @@ export interface DescribeOptions {
 
 /** Turns an observation and its findings into the report for `status`, `health` and `etcd status`. */
 export function describeCluster(observation: ClusterObservation, options: DescribeOptions): ClusterReport {
-  const { cluster, chosen, findings, checks, lock, invalid = [] } = options;
+  const { cluster, chosen, checks, lock, gaps = [], invalid = [] } = options;
+  const findings = [...options.findings, ...gaps.map(({ finding }) => finding)];
   const isChosen = (name: string) => chosen === undefined || chosen.has(name);
   const { endpoints, roles, daysLeft } = observation.access;
 
@@ -39,7 +43,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
     ...observation.nodes
       .filter(({ node }) => isChosen(node.name))
       .map((observed) => describeNode(observed, observation, members, options.targets?.get(observed.node.name)))
-      .map((node) => withSkew(node, findings)),
+      .map((node) => withGaps(withSkew(node, findings), gaps)),
     ...invalid.filter(({ name }) => isChosen(name)).map(describeInvalid),
   ];
 
@@ -60,9 +64,21 @@ function withSkew(node: NodeReport, findings: readonly GateFinding[]): NodeRepor
   const skew = findings.find((finding) => finding.code === "kubernetes_skew" && finding.node === node.name);
   if (skew === undefined) return node;
 
-  const notes = [...node.notes, ...skew.evidence];
-  if (!node.healthy) return { ...node, notes };
-  return { ...node, notes, healthy: false, state: "version-skew", states: ["version-skew", ...node.states] };
+  return withState({ ...node, notes: [...node.notes, ...skew.evidence] }, "version-skew");
+}
+
+/** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */
+function withGaps(node: NodeReport, gaps: readonly GapReport[]): NodeReport {
+  const gap = gaps.find(({ finding }) => finding.node === node.name && finding.code === "config_not_in_effect");
+  if (gap === undefined) return node;
+
+  const noted = { ...node, notes: [...node.notes, "its config isn't in effect"] };
+  return gap.breaksBoot ? withState(noted, "config-refused") : noted;
+}
+
+/** Makes a healthy node unhealthy. One that is unhealthy already keeps its state. */
+function withState(node: NodeReport, state: NodeReport["state"]): NodeReport {
+  return node.healthy ? { ...node, healthy: false, state, states: [state, ...node.states] } : node;
 }
 
 function describeInvalid({ name, reason }: { readonly name: string; readonly reason: string }): NodeReport {

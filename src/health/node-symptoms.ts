@@ -9,9 +9,13 @@ import { failedPods, findMirror, withMirrorPods } from "./static-pods.ts";
 /** One thing that is wrong with a node. */
 export interface Symptom {
   readonly kind:
+    | "backing-off"
     | "check"
+    | "controller"
+    | "effect"
     | "identity"
     | "kubernetes-silent"
+    | "locked-out"
     | "machine"
     | "node"
     | "service"
@@ -22,6 +26,8 @@ export interface Symptom {
   readonly name?: string;
   /** Completes "The node is unhealthy: …". */
   readonly text: string;
+  /** What the node says about it. It can contain secrets, so redact it as a log. */
+  readonly detail?: string;
 }
 
 export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API does not answer" };
@@ -34,6 +40,10 @@ export const apiServerClosed: Symptom = {
 
 /** Checks for silence. It isn't health, but it doesn't prove that the node is broken either. */
 export const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
+
+/** Checks for a symptom of a node that may be healthy, but whose config isn't in effect. */
+export const isGap = (symptom: Symptom | undefined) =>
+  ["backing-off", "controller", "effect"].includes(symptom?.kind ?? "");
 
 /** Sums up the symptoms in one text, which differs whenever one of them does. */
 export const stateOf = (symptoms: readonly Symptom[]): string => symptoms.map(({ text }) => text).join("; ");

@@ -14,12 +14,50 @@ export interface NodeProbe {
 }
 
 /** Needs the role os:admin. All methods throw UserError `unreachable` or `credential_invalid`. */
-export interface ComponentProbe {
+export interface ComponentProbe extends EffectProbe {
   components(node: Node, abortable: Abortable): Promise<ComponentFacts>;
   /** The bootstrap manifests that a control plane node generates from its config. */
   manifests(node: Node, abortable: Abortable): Promise<readonly Manifest[]>;
   /** The last lines of a log. They are untrusted and can contain secrets. */
   logTail(node: Node, source: LogSource, abortable: Abortable): Promise<readonly string[]>;
+}
+
+/** Shows whether a node's config is in effect. Methods throw UserError `unreachable` or `credential_invalid`. */
+export interface EffectProbe {
+  /** The controllers that are stopped by a failure, or have failed since the node got its active config. */
+  controllers(node: Node, abortable: Abortable): Promise<readonly ControllerFailure[]>;
+  /** Empty if the node's Talos doesn't have the type, or the role can't read it. */
+  resources(
+    node: Node,
+    kind: { readonly namespace: string; readonly type: string },
+    abortable: Abortable,
+  ): Promise<readonly TalosResource[]>;
+  /** The endpoints of the talosconfig at which the node with this hostname accepts a new connection itself. */
+  endpointsOf(node: Node, hostname: string, abortable: Abortable): Promise<readonly string[]>;
+  /** Checks that each of these endpoints accepts a new connection, and that a new run would reach the node. */
+  acceptsConnection(node: Node, endpoints: readonly string[], abortable: Abortable): Promise<boolean>;
+}
+
+export interface ControllerFailure {
+  /** `k8s.KubeletSpecController` */
+  readonly controller: string;
+  /** With the active config, oldest first. If it hasn't tried that yet, its last one. They can contain secrets. */
+  readonly errors: readonly string[];
+  /** Unix milliseconds, by the node's clock. */
+  readonly failedAt: number;
+  /** It does nothing until Talos starts it again, which takes up to 90 seconds. */
+  readonly isStopped: boolean;
+  readonly hasTriedConfig: boolean;
+}
+
+/** Its id and its spec can contain secrets. Times are Unix milliseconds, by the node's clock. */
+export interface TalosResource<Spec = unknown> {
+  readonly id: string;
+  /** Starts at 1 with each boot. */
+  readonly version: number;
+  readonly createdAt: number;
+  readonly updatedAt: number;
+  readonly spec: Spec;
 }
 
 export interface LogSource {
@@ -40,7 +78,7 @@ export interface KubernetesScope {
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */
   observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
-  /** Checks that the API server on this very node answers a request. Rejects only if the signal aborts. */
+  /** Checks that the API server on this very node answers over a new connection. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(

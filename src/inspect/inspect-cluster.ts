@@ -8,17 +8,20 @@ import { desireNodes } from "../config/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
+import { evidenceNames } from "../diff/evidence.ts";
+import type { LiveNodes } from "../diff/live-nodes.ts";
 import { type Absence, isOff } from "../health/absent-workers.ts";
 import type { ClusterReport, LockReport } from "../health/cluster-report.ts";
 import { describeCluster } from "../health/describe-cluster.ts";
 import { toDrainPolicy } from "../health/drained-pods.ts";
+import { describeGaps } from "../health/effects/describe-gaps.ts";
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
 import { gateCluster } from "../health/gates/gate-cluster.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
-import type { KubernetesProbe, NodeProbe } from "../health/probes.ts";
+import type { EffectProbe, KubernetesProbe, NodeProbe } from "../health/probes.ts";
 import type { ClusterLock } from "../operations/ports/cluster-lock.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { Safe } from "../redaction/redact-data.ts";
@@ -33,7 +36,8 @@ export interface InspectRequest {
 }
 
 export interface InspectAccess {
-  readonly nodes: NodeProbe;
+  readonly nodes: NodeProbe & EffectProbe;
+  readonly liveNodes: LiveNodes;
   readonly kubernetes: KubernetesProbe;
   readonly lock: Pick<ClusterLock, "read">;
   close(): void;
@@ -77,13 +81,17 @@ export async function inspectCluster(
     ]);
     for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
 
+    const shown = observation.nodes.filter(({ node }) => chosen.has(node.name));
+    const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
+    const gaps = await describeGaps(shown, evidenceNames, { ...access, kubernetes, redactor, signal });
+
     const absent = findAbsent(cluster, identified, observation, lock);
     const findings = [...checked, ...gateCluster(observation, absent, toDrainPolicy(cluster.operations))];
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
     const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length, invalid };
-    return redactor.data(describeCluster(observation, { ...options, lock }));
+    return redactor.data(describeCluster(observation, { ...options, gaps, lock }));
   } finally {
     access.close();
   }

@@ -20,6 +20,7 @@ import { noteAbsent, noteUnseen } from "../diff/note-absent.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import { UserError } from "../shared/errors.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
+import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
@@ -72,7 +73,7 @@ export async function compareWithLive(
       .map(({ diff, evidence }) => ({ diff: noteAbsent(diff, optional), evidence }));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
     if (trusted && request.marksPending) return await withPending(compared, built, trusted, request);
-    return compared;
+    return await noteNotInEffect(compared, await access, redactor, context);
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
   }

@@ -5,6 +5,7 @@ import type { SecretStore } from "../config/secrets/secret-store.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import type { Plan } from "../diff/plan.ts";
+import type { EffectProbe, NodeProbe } from "../health/probes.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { SafePlan } from "../redaction/redacted.ts";
 
@@ -32,6 +33,8 @@ export interface PlanRequest {
 
 export interface PlanAccess {
   readonly liveNodes: LiveNodes;
+  /** If it is given, the plan also reads whether each node's active config is in effect. */
+  readonly effects?: NodeProbe & EffectProbe;
   readonly stores: readonly SecretStore[];
   close(): void;
 }

@@ -17,6 +17,7 @@ export const consentReasons = {
   "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
   "unhealthy-nodes":
     "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
+  "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
   "failing-checks": "The operation doesn't wait for your checks. A reboot can make the cause of a failing one worse.",
   "lose-fallback":
     "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",

@@ -35,13 +35,14 @@ const changes = {
 
 const components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"] as const;
 const parts = [...components, "etcd", "node"] as const;
+const cutsOff = (part: Part) => part === "network" || part === "new-connections";
 const breaking = (kind: keyof typeof changes, some: readonly Part[]) => some.map((part) => ({ kind, part }));
 
 const badChange = fc.record({
   // Only a try can undo a change that cuts the node off. After a reboot, that takes the console.
   cause: fc.constantFrom(
-    ...breaking("config", [...parts, "api", "network"]),
-    ...breaking("reboot", [...parts, "api"]),
+    ...breaking("config", [...parts, "api", "network", "controller", "new-connections"]),
+    ...breaking("reboot", [...parts, "api", "controller"]),
     ...breaking("talos", parts),
     ...breaking("kubernetes", components),
   ),
@@ -59,7 +60,7 @@ const badChange = fc.record({
 /** What differs in a pool of workers. */
 const inPool = fc.record({
   cause: fc.constantFrom(
-    ...breaking("config", ["kubelet", "node", "network"]),
+    ...breaking("config", ["kubelet", "node", "network", "controller", "new-connections"]),
     ...breaking("reboot", ["kubelet", "node"]),
     ...breaking("talos", ["kubelet", "node"]),
     ...breaking("kubernetes", ["kubelet"]),
@@ -89,8 +90,8 @@ export function runBadChange(seed: number): Promise<ScheduleResult> {
 export function runBadBatchChange(seed: number): Promise<ScheduleResult> {
   const [common, own] = sample(fc.tuple(badChange, inPool), seed);
   const pool = createPool(seed);
-  // Nothing brings back a node that is cut off after its try was confirmed.
-  const isNeverLate = own.failsChecks || own.cause.part === "network";
+  // Nothing brings back a node that is cut off after its try was confirmed. A controller refuses a config at once.
+  const isNeverLate = own.failsChecks || cutsOff(own.cause.part) || own.cause.part === "controller";
   const lateSeconds = isNeverLate ? undefined : own.lateSeconds;
   const hasChecks = pool.hasChecks || own.failsChecks === true;
   const change = { ...common, ...own, lateSeconds, pool: { ...pool, hasChecks } };
@@ -99,7 +100,7 @@ export function runBadBatchChange(seed: number): Promise<ScheduleResult> {
 
 /** @param repeat the arguments that repeat it */
 async function runTrial(sampled: BadChange, repeat: string): Promise<ScheduleResult> {
-  const schedule = { ...sampled, autoRevert: sampled.autoRevert || sampled.cause.part === "network" };
+  const schedule = { ...sampled, autoRevert: sampled.autoRevert || cutsOff(sampled.cause.part) };
   const repository = sceneOptions(schedule);
   const scene = await operateScene(repository);
   const { pool } = schedule;
@@ -132,7 +133,9 @@ function sceneOptions({ cause, size, autoRevert, pool }: BadChange) {
 
 function affects({ cause, every, lateSeconds }: Trial, { node }: WorldNode): boolean {
   if (every ?? lateSeconds) return node.role === "worker" && Number(node.name.slice(1)) % (every ?? 1) === 0;
-  return node.role === "controlplane" || ["kubelet", "network", "node"].includes(cause.part);
+  return (
+    node.role === "controlplane" || ["controller", "kubelet", "network", "new-connections", "node"].includes(cause.part)
+  );
 }
 
 const isBad = (trial: Trial, one: WorldNode) =>

@@ -12,8 +12,8 @@ import type { RunLog } from "../job/run-log.ts";
 
 interface DiffRequest extends Omit<Selection, "clusters"> {
   readonly cluster: Cluster;
-  /** An offline diff says nothing about drift. */
-  readonly mustBeLive: boolean;
+  /** The diff is for the drift issue. An offline one would say nothing about drift. */
+  readonly seeksDrift: boolean;
   /** The files that the pull request changes, if it is open. */
   readonly changedPaths: readonly string[];
   /** Called when a node has been read, or rendered in an offline diff. */
@@ -26,7 +26,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  * @throws UserError if there is no plan. Problems with single nodes are part of the plan.
  */
 export async function diffCluster(
-  { cluster, files, selectors, target, isDetected, baseClusters, mustBeLive, changedPaths, onStarted }: DiffRequest,
+  { cluster, files, selectors, target, isDetected, baseClusters, seeksDrift, changedPaths, onStarted }: DiffRequest,
   { filesAt, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
@@ -50,12 +50,13 @@ export async function diffCluster(
       defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
     };
     return withSecretScope(async (scope) => {
-      const openAccess = () => openPlanAccess(cluster, files, { ...connector.optionsFor(cluster), ...scope });
+      const openAccess = () =>
+        openPlanAccess(cluster, files, { ...connector.optionsFor(cluster), ...scope, readsEffects: seeksDrift });
       return planChanges(live, { ...ports, ...scope, openAccess, factory: await openFactory(cluster) }, { signal });
     });
   }
 
-  const base = mustBeLive ? undefined : await target.readBase();
+  const base = seeksDrift ? undefined : await target.readBase();
   if (base === undefined) throw talosconfigMissing(cluster);
 
   const missing = isDetected ? "No settings" : "No talosconfig";

@@ -137,7 +137,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     const places = placesOf(cluster.name);
     const diff = async (onStarted: () => void) => {
       try {
-        const request = { ...selection, cluster, changedPaths, mustBeLive: places.driftIssue !== undefined, onStarted };
+        const request = { ...selection, cluster, changedPaths, seeksDrift: places.driftIssue !== undefined, onStarted };
         const result = await diffCluster(request, repository, connector, publisher.log);
         const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
 

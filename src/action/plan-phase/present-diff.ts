@@ -66,12 +66,15 @@ export function presentDiff(
   const shownTexts = showsDetails ? texts : countsOnly;
 
   let drift: ClusterDiff["drift"] = "clean";
-  if (differs) drift = "drifted";
-  else if (unreachable + invalid > 0) drift = "unknown";
+  if (differs || hasNote(safe, "config_not_in_effect")) drift = "drifted";
+  else if (unreachable + invalid > 0 || hasNote(safe, "effect_unreadable")) drift = "unknown";
 
   const failure = mustFail || isBroken(safe) ? `${safe.cluster}: ${headline}` : undefined;
   return { kind: "planned", result, showsDetails, ...shownTexts, drift, failure };
 }
+
+const hasNote = ({ nodes }: PlanResult["safe"], code: string) =>
+  nodes.some(({ notes }) => notes.some((note) => note.code === code));
 
 /** Checks for a node that doesn't answer, and that a sync can't do without. */
 function isMissing({ kind, notes }: SafeNodeDiff): boolean {

@@ -114,6 +114,10 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       components: async (node, abortable) => (await nodes()).components(node, abortable),
       manifests: async (node, abortable) => (await nodes()).manifests(node, abortable),
       logTail: async (node, source, abortable) => (await nodes()).logTail(node, source, abortable),
+      controllers: async (...args) => (await nodes()).controllers(...args),
+      resources: async (...args) => (await nodes()).resources(...args),
+      endpointsOf: async (...args) => (await nodes()).endpointsOf(...args),
+      acceptsConnection: async (...args) => (await nodes()).acceptsConnection(...args),
     },
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),

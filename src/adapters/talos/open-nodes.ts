@@ -6,8 +6,17 @@ import type { ComponentProbe, NodeProbe } from "../../health/probes.ts";
 import { type Caller, createCallNode } from "./connection/call-node.ts";
 import { type ChannelOptions, createChannel } from "./connection/channel.ts";
 import type { OpenControl } from "./open-control.ts";
+import { acceptsConnection, type Dialler, findEndpointsOf } from "./reading/new-connections.ts";
 import { observeNode } from "./reading/observe-node.ts";
-import { readComponents, readLogTail, readManifests, readVolumes } from "./reading/read-components.ts";
+import {
+  queryOrThrow,
+  readComponents,
+  readLogTail,
+  readManifests,
+  readResources,
+  readVolumes,
+} from "./reading/read-components.ts";
+import { readControllers } from "./reading/read-controllers.ts";
 import { readLiveNode } from "./reading/read-live-node.ts";
 import type { Endpoint } from "./talosconfig/parse-talosconfig.ts";
 
@@ -31,12 +40,25 @@ export function openNodes({ endpoints, ahead, limits, secureContext, roles, head
   );
   const call = createCallNode({ channels, limits, roles, headers });
 
+  const withNew: Dialler["withNew"] = async (chosen, use) => {
+    const fresh = chosen.map((endpoint) => createChannel(endpoint, { limits, secureContext, ahead: undefined }));
+    try {
+      return await use(createCallNode({ channels: fresh, limits, roles, headers }));
+    } finally {
+      for (const channel of fresh) channel.close();
+    }
+  };
+
   return {
     read: (node, { signal }) => readLiveNode(node, { call, nodeMs: limits.nodeMs, signal }),
     observe: (node, { signal }) => observeNode(node, { call, nodeMs: limits.nodeMs, signal, roles: roles() }),
     components: (node, { signal }) => readComponents(node, { call, nodeMs: limits.nodeMs, signal }),
     manifests: (node, { signal }) => readManifests(node, { call, nodeMs: limits.nodeMs, signal }),
     logTail: (node, source, { signal }) => readLogTail(node, source, { call, nodeMs: limits.nodeMs, signal }),
+    controllers: (node, { signal }) => queryOrThrow(node, readControllers, { call, nodeMs: limits.nodeMs, signal }),
+    resources: (node, kind, { signal }) => readResources(node, kind, { call, nodeMs: limits.nodeMs, signal }),
+    endpointsOf: (node, hostname, { signal }) => findEndpointsOf(node, hostname, { endpoints, withNew }, signal),
+    acceptsConnection: (node, labels, { signal }) => acceptsConnection(node, labels, { endpoints, withNew }, signal),
     volumes: (node, { signal }) => readVolumes(node, { call, nodeMs: limits.nodeMs, signal }),
     control: async () => {
       const { openControl } = await import("./open-control.ts");

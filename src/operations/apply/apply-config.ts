@@ -30,6 +30,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     unchanged: change.unchanged && !change.unsaved,
     summary: summarize(change, options, reboots),
     changes: change.changes,
+    effects: change.unchanged || options.mode === "staged" ? undefined : change.effects,
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {

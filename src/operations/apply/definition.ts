@@ -1,6 +1,8 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../cluster/cluster.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import { compareImages } from "../../diff/compare-images.ts";
+import { expectEffects } from "../../diff/evidence.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import { gateKubernetesChange } from "../../health/gates/gate-kubernetes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
@@ -54,6 +56,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
   if (evidence?.desired === undefined || evidence.live === undefined) throw unread(node);
 
   const documents = diff?.kind === "changed" ? diff.documents : [];
+  const awaitsImage = compareImages(evidence.desired, evidence.live).upgrade !== "none";
   return {
     config: Buffer.from(encodeMachineConfig(evidence.desired.config, { secrets: "reveal" })),
     live: evidence.live.config,
@@ -62,6 +65,7 @@ function configChange(node: Node, known: NodeInputs): ConfigChange {
     reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
     changes: listChanges(documents),
     restarts: forecastRestarts(documents, node.role),
+    effects: expectEffects(documents, { ...evidence.live, awaitsImage }),
   };
 }
 

@@ -1,11 +1,13 @@
 /** Mode try: the config is active immediately, and the node reverts it unless it is confirmed in time. */
+
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeView } from "../execution/node-task.ts";
 import { apiSeconds, poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
-import { restartStages, watchSeconds } from "../steps/verify-node.ts";
+import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
+import { restartStages, unhealthy, watchSeconds } from "../steps/verify-node.ts";
 
 /** Confirming has to reach the node before its timer ends. */
 const shareToVerify = 0.7;
@@ -45,10 +47,11 @@ export async function tryConfig(
     detail([`reverts after ${revertAfterSeconds} seconds unless confirmed`, ...warnings].join("; "));
   });
 
-  // The repair of an unhealthy node may be partial. It stays, as long as the node still answers.
+  // The repair of an unhealthy node may be partial. It stays, as long as the next run can reach the node.
   const isRepair = seconds === undefined && before !== undefined && before.symptoms.length > 0;
   if (isRepair) {
     await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
+    await requireWayIn(context);
     await confirm(context, config, revertsAt);
     return context.verify({ config });
   }
@@ -56,6 +59,11 @@ export async function tryConfig(
   await context.verify({ config, endsAt });
   await requireGates(context);
   await confirm(context, config, revertsAt);
+}
+
+async function requireWayIn(context: NodeContext): Promise<void> {
+  const isOpen = async () => ((await isLockedOut(context)) ? undefined : true);
+  if (!(await poll(isOpen, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
 }
 
 /**

@@ -36,7 +36,7 @@ import type {
 import { repairsApi } from "./planning/plan-repair.ts";
 import { listOldConfigs } from "./planning/plan-takeover.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
-import { withRedactedLogs, withRedactedWarnings } from "./redact-logs.ts";
+import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
 import { inheritNodes, resumeNodes } from "./start-journal.ts";
 import { reasonToChangeJobs } from "./time-limit.ts";
 
@@ -155,7 +155,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     owned: ownedBy(plan.intent),
     ports: {
       probes,
-      components: withRedactedLogs(access, plan.prepared),
+      components: access.nodes,
+      redactLog: createLogRedactor(access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
       nodeControl: redacting(withRedactedWarnings(write.nodes, plan.prepared)),

@@ -3,30 +3,27 @@
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveReading } from "../../diff/live-nodes.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { ComponentProbe } from "../../health/probes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { NodeControl } from "../ports/node-control.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 
-/** Returns a probe that gives a log only after the redactor has learned the node's config. */
-export function withRedactedLogs(
-  { nodes, liveNodes }: ReadAccess,
+/** Returns a function that gives a node's log only after the redactor has learned that node's config. */
+export function createLogRedactor(
+  { liveNodes }: ReadAccess,
   { redactor, evidence }: OperationPlan,
-): ComponentProbe {
-  return {
-    ...nodes,
-    logTail: async (node, source, abortable) => {
-      const lines = (await nodes.logTail(node, source, abortable)).map(withoutWorkloadData);
-      if (lines.length === 0) return [];
+): ExecutionPorts["redactLog"] {
+  return async (node, log, abortable) => {
+    const lines = log.filter((line) => line.trim() !== "").map(withoutWorkloadData);
+    if (lines.length === 0) return [];
 
-      const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
-      const reading: LiveReading = live ? { kind: "read", live } : await liveNodes.read(node, abortable);
-      if (reading.kind !== "read") return [];
+    const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
+    const reading: LiveReading = live ? { kind: "read", live } : await liveNodes.read(node, abortable);
+    if (reading.kind !== "read") return [];
 
-      const { config } = parseLiveConfig(node, reading.live);
-      redactor.learn(config);
-      return redactor.log(lines.join("\n"), { live: config, desired: desired?.config }).split("\n");
-    },
+    const { config } = parseLiveConfig(node, reading.live);
+    redactor.learn(config);
+    return redactor.log(lines.join("\n"), { live: config, desired: desired?.config }).split("\n");
   };
 }
 

@@ -24,6 +24,8 @@ import type { Detail } from "./record-progress.ts";
 export interface ExecutionPorts {
   readonly probes: ClusterProbes;
   readonly components: ComponentProbe;
+  /** Makes lines from a node safe to show. Empty if that needs its config, and the node doesn't answer. */
+  readonly redactLog: (node: Node, lines: readonly string[], abortable: Abortable) => Promise<readonly string[]>;
   readonly machines: MachineProbe;
   readonly liveNodes: LiveNodes;
   readonly nodeControl: NodeControl;

@@ -19,6 +19,14 @@ export function keyOf({ kind, name }: Symptom): string {
   return name === undefined ? kind : `${kind}/${name}`;
 }
 
+/** Every other symptom means that the node is broken. */
+const signalsByKind: Partial<Record<Symptom["kind"], SignalName>> = {
+  check: "check_broken",
+  controller: "controller_failed",
+  effect: "not_in_effect",
+  "locked-out": "locked_out",
+};
+
 /** Finds the signal behind the symptoms of a node that didn't become healthy after its change. */
 export function signalOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): SignalName {
   const open = openChangeOf(entry);
@@ -26,7 +34,10 @@ export function signalOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord
 
   const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
   if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
-  if (caused.length > 0) return caused.every(({ kind }) => kind === "check") ? "check_broken" : "node_broken";
+  if (caused.some(({ kind }) => signalsByKind[kind] === undefined)) return "node_broken";
+  const [named] = caused.flatMap(({ kind }) => signalsByKind[kind] ?? []);
+  if (named !== undefined) return named;
+  if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
 
   // A node that was verified may just have been switched off.
   if (open !== undefined && symptoms.some(({ kind }) => kind === "silent")) return "node_lost";
@@ -34,7 +45,7 @@ export function signalOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord
 }
 
 function isCaused(symptom: Symptom, before: Baseline | undefined): boolean {
-  return !isMissingAnswer(symptom) && !before?.symptoms.includes(keyOf(symptom));
+  return !isMissingAnswer(symptom) && symptom.kind !== "backing-off" && !before?.symptoms.includes(keyOf(symptom));
 }
 
 /** Checks whether a failure only says that something took too long, which is a reason to pause. */

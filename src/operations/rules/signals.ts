@@ -36,6 +36,23 @@ const table = {
     meaning: "harm",
     limit: "restartTimeout",
   },
+  controller_failed: {
+    seen: "One of Talos' controllers fails with a new config, in a way that it didn't before",
+    meaning: "harm",
+    limit: "restartTimeout",
+    consent: "no-effect",
+  },
+  not_in_effect: {
+    seen: "What runs on a node doesn't follow its new config",
+    meaning: "harm",
+    limit: "restartTimeout",
+    consent: "no-effect",
+  },
+  locked_out: {
+    seen: "A node with a new config accepts no new connection",
+    meaning: "harm",
+    limit: "restartTimeout",
+  },
   node_lost: {
     seen: "A node doesn't come back from its change",
     meaning: "harm",
@@ -59,6 +76,11 @@ const table = {
     meaning: "harm",
     limit: "timeout",
     consent: "failing-checks",
+  },
+  controller_backing_off: {
+    seen: "A controller has failed with the previous config, and Talos has yet to start it again",
+    meaning: "not-yet",
+    limit: "restartTimeout",
   },
   check_false: {
     seen: "A check is false",

@@ -1,5 +1,7 @@
 /** The journal as it is stored in the cluster. It has all that `continue` needs. */
+
 import type { OperationSettings } from "../../cluster/cluster.ts";
+import type { EffectBaseline } from "../../health/effects/judge-gaps.ts";
 import type { NodeState, OperationState, StepName } from "./operation.ts";
 
 export interface OperationRecord {
@@ -139,6 +141,10 @@ export interface Baseline {
   readonly passedChecks: boolean;
   /** Its own API server has answered this runner, and has to do so again. */
   readonly servedApi?: boolean;
+  /** For a new config: the endpoints at which the node has accepted a new connection, and has to do so again. */
+  readonly endpoints?: readonly string[];
+  /** For a new config, unless the command allows it to have no effect. */
+  readonly effects?: EffectBaseline;
 }
 
 /** A node has one of these: the config that is being sent, one that is staged, or the one before them. */

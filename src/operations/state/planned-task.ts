@@ -1,3 +1,4 @@
+import type { ExpectedEffects } from "../../diff/evidence.ts";
 import type { NodeIntent } from "../../health/intent.ts";
 
 /** What a plan says about the work on one node. */
@@ -11,6 +12,8 @@ export interface PlannedTask {
   readonly revertible?: boolean;
   /** It upgrades a part of Kubernetes. The node stays up, but the work waits for the same things as a reboot. */
   readonly restartsKubernetes?: boolean;
+  /** Set if it activates a new config. */
+  readonly effects?: ExpectedEffects;
   /** What the summary leaves out, such as the changed fields. Workers that differ in it have their own canary. */
   readonly changes?: readonly string[];
 }

@@ -1,4 +1,5 @@
 import type { Component } from "../../config/images/kubernetes-images.ts";
+import type { ExpectedEffects } from "../../diff/evidence.ts";
 import type { DocumentDiff, RebootForecast } from "../../diff/node-diff.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeContext, Verification } from "../execution/node-task.ts";
@@ -20,6 +21,7 @@ export interface ConfigChange {
   readonly changes: readonly string[];
   /** The Kubernetes components that restart with it. */
   readonly restarts: readonly Component[];
+  readonly effects: ExpectedEffects;
 }
 
 type ActiveConfig = "same" | "different" | "unknown";

@@ -1,11 +1,18 @@
-/** A change is done when the node is the same as before, is healthy, and has stayed so for the stabilization time. */
+/** A change is done when it is in effect, and the node has stayed healthy for the stabilization time. */
 
 import type { Node, OperationSettings } from "../../cluster/cluster.ts";
 import { lacksApiServer } from "../../health/api-outage.ts";
 import { matchesName } from "../../health/gates/gate-identity.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { hasRebooted } from "../../health/node-state.ts";
-import { findSymptoms, isMissingAnswer, kubernetesSilent, type Symptom, stateOf } from "../../health/node-symptoms.ts";
+import {
+  findSymptoms,
+  isGap,
+  isMissingAnswer,
+  kubernetesSilent,
+  type Symptom,
+  stateOf,
+} from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { unknownPods, withMirrorPods } from "../../health/static-pods.ts";
@@ -15,6 +22,7 @@ import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import type { Baseline } from "../state/operation-record.ts";
+import { sampleEffects } from "./verify-effects.ts";
 
 export type NodeWatch = Pick<
   BasicNodeContext,
@@ -65,8 +73,17 @@ export async function waitUntilStable(
   };
   if (await poll(attempt, context, seconds, endsAt)) return;
 
-  const message = `${node.name} is unhealthy: ${symptoms[0]?.text}`;
-  throw new UnhealthyNodeError(message, { code: "node_timeout", hint: unhealthyHint, node, symptoms });
+  throw unhealthy(node, symptoms);
+}
+
+export const effectHint = "Fix or revert the change. To keep a config that isn't in effect, add `--allow no-effect`.";
+
+/** Creates the error for a node whose first symptom hasn't gone away. */
+export function unhealthy(node: Node, symptoms: readonly Symptom[]): UnhealthyNodeError {
+  const [first] = symptoms;
+  const lead = isGap(first) ? `The config of ${node.name} isn't in effect` : `${node.name} is unhealthy`;
+  const hint = isGap(first) ? effectHint : unhealthyHint;
+  return new UnhealthyNodeError(`${lead}: ${first?.text}`, { code: "node_timeout", hint, node, symptoms });
 }
 
 /**
@@ -79,32 +96,44 @@ export const restartStages = 3;
 export const unhealthyHint =
   "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
 
-/** Returns the first symptoms that appear within the stabilization time. */
+/** Returns the first symptoms that appear within the stabilization time. Effects are read at its start and its end. */
 async function watchNode(context: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
-  const { node, limits, ports, clock, signal } = context;
+  const { node, limits, clock, signal } = context;
+  const first = await sampleHealth(context, 1);
+  if (first.kind === "unhealthy") return first.symptoms;
+
+  const { symptoms, gaps } = await sampleEffects(context, first.facts);
   const seconds = watchSeconds(node, limits);
-  let first: { readonly facts: NodeFacts; readonly at: number } | undefined;
-  let lostAnswers = 0;
+  if (symptoms.length > 0 || seconds === 0) return symptoms;
 
+  detail(`has to stay healthy for ${seconds} s`);
+  const endsAt = clock.now() + seconds * 1000;
   for (;;) {
-    const { symptoms, reading } = await examine(context, await ports.probes.nodes.observe(node, { signal }));
-
+    await clock.sleep(Math.min(sampleMs, Math.max(endsAt - clock.now(), 0)), signal);
     // One lost answer is asked for again. A restart in between would still show.
-    lostAnswers = symptoms.some(isMissingAnswer) ? lostAnswers + 1 : 0;
-    if (first !== undefined && lostAnswers === 1) continue;
-    if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
+    const sample = await sampleHealth(context, 2);
+    if (sample.kind === "unhealthy") return sample.symptoms;
 
-    // The task began without the Kubernetes API, and this node may have brought it back.
-    if (context.kubernetesName === undefined) await context.holdLock?.();
-
-    first ??= { facts: reading.facts, at: clock.now() };
-    const restarts = findRestarts(first.facts, reading.facts);
-    const remainingMs = first.at + seconds * 1000 - clock.now();
-    if (restarts.length > 0 || remainingMs <= 0) return restarts;
-
-    detail(`has to stay healthy for ${seconds} s`);
-    await clock.sleep(Math.min(sampleMs, remainingMs), signal);
+    const restarts = findRestarts(first.facts, sample.facts);
+    if (restarts.length > 0) return restarts;
+    if (clock.now() >= endsAt) return (await sampleEffects(context, sample.facts, gaps)).symptoms;
   }
+}
+
+type HealthSample =
+  | { readonly kind: "healthy"; readonly facts: NodeFacts }
+  | { readonly kind: "unhealthy"; readonly symptoms: readonly Symptom[] };
+
+/** @param attempts how often to ask if an answer is missing */
+async function sampleHealth(context: NodeWatch, attempts: number): Promise<HealthSample> {
+  const { node, ports, signal } = context;
+  const { symptoms, reading } = await examine(context, await ports.probes.nodes.observe(node, { signal }));
+  if (attempts > 1 && symptoms.some(isMissingAnswer)) return sampleHealth(context, attempts - 1);
+  if (symptoms.length > 0 || reading.kind !== "read") return { kind: "unhealthy", symptoms };
+
+  // The task began without the Kubernetes API, and this node may have brought it back.
+  if (context.kubernetesName === undefined) await context.holdLock?.();
+  return { kind: "healthy", facts: reading.facts };
 }
 
 /** Lists what is wrong with the node. It asks Kubernetes only if Talos reports no cause. */
@@ -204,9 +233,17 @@ function findRestarts(first: NodeFacts, now: NodeFacts): readonly Symptom[] {
     .map(({ name }) => ({ kind: "static-pod", name, text: `${name} keeps restarting` }));
 }
 
-/** Reads the last log lines of what failed. Undefined if there are none, or the node doesn't give them. */
+const maxDetails = 5;
+
+/** Quotes what the node says about its symptoms, or the last log lines of what failed. Undefined if there are none, or the node doesn't give them. */
 export async function readFailureLog(context: NodeWatch, symptoms: readonly Symptom[]): Promise<string | undefined> {
   const { node, kubernetesName = node.name, ports, signal } = context;
+  const details = symptoms.flatMap(({ text, detail }) => (detail === undefined ? [] : [`${text}: ${detail}`]));
+  if (details.length > 0) {
+    const lines = await ports.redactLog(node, details.slice(0, maxDetails).join("\n").split("\n"), { signal });
+    return [`Reported by ${node.name}:`, ...lines].join("\n");
+  }
+
   const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
   if (failed === undefined) return undefined;
 
@@ -217,7 +254,7 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
 
   for (const source of sources) {
     try {
-      const lines = await ports.components.logTail(node, source, { signal });
+      const lines = await ports.redactLog(node, await ports.components.logTail(node, source, { signal }), { signal });
       if (lines.length > 0) return [`Last log lines of ${source.name} on ${node.name}:`, ...lines].join("\n");
     } catch (error) {
       if (!(error instanceof UserError)) throw error;

@@ -14,7 +14,8 @@ import { configChangeOf, type NodeGap, timeConfig } from "./node-goal.ts";
 /** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
 export async function chooseSyncTask(round: Round, gap: NodeGap): Promise<NodeTask> {
   const { desired, target, facts, rebootMode } = gap;
-  const change = configChangeOf(gap);
+  const awaitsImage = round.kind !== "nodes" && target !== undefined && !runsTarget(facts, target);
+  const change = configChangeOf(gap, awaitsImage);
   const noChange = { ...change, config: change.live, unchanged: true, changes: [], unsaved: facts.stagedConfig };
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 
@@ -64,6 +65,7 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
   return {
     ...upgrade,
     changes: change.changes,
+    effects: change.unchanged ? undefined : change.effects,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     run: async (context) => {
       await retryNode(() => checkLive(node, change, context.ports, context), context);

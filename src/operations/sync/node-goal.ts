@@ -10,6 +10,7 @@ import { addsUnknownNames, findNewErrors } from "../../config/validation/find-ne
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { expectEffects } from "../../diff/evidence.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { DocumentDiff } from "../../diff/node-diff.ts";
@@ -128,8 +129,14 @@ export function imageIn(config: MachineConfig, component: Component): string | u
   return image?.value instanceof Secret ? image.value.reveal() : image?.text;
 }
 
-/** Turns a gap into the change that is sent to the node. Its config has the secrets in plain text. */
-export function configChangeOf({ desired, config, live, documents, facts }: NodeGap): ConfigChange {
+/**
+ * Turns a gap into the change that is sent to the node. Its config has the secrets in plain text.
+ * @param awaitsImage the node gets the desired image only later
+ */
+export function configChangeOf(
+  { desired, config, live, documents, facts }: NodeGap,
+  awaitsImage: boolean,
+): ConfigChange {
   return {
     config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
     live: live.config,
@@ -138,6 +145,7 @@ export function configChangeOf({ desired, config, live, documents, facts }: Node
     reboot: forecastReboot(documents, facts.version),
     changes: listChanges(documents),
     restarts: forecastRestarts(documents, desired.node.role),
+    effects: expectEffects(documents, { ...facts, awaitsImage }),
   };
 }
 

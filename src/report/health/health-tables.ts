@@ -70,6 +70,7 @@ const stateWords: Readonly<Record<NodeReport["state"], { readonly words: string;
   "running-target": { words: "ready", tone: "good" },
   "running-target-wrong-schematic": { words: "different schematic", tone: "notice" },
   unreachable: { words: "unreachable", tone: "bad" },
+  "config-refused": { words: "config refused", tone: "bad" },
   "version-skew": { words: "version skew", tone: "bad" },
 };
 

@@ -67,6 +67,7 @@ function consequenceText(operation: OperationPlanView, options: TerminalOptions)
 /** Warnings that leave the user something to do. */
 const repeated: ReadonlySet<string> = new Set([
   "change_not_active",
+  "change_not_verified",
   "node_left_out",
   "node_off",
   "operation_unfinished",

@@ -44,7 +44,7 @@ export function renderSummary(plan: SafePlan, context: CommentContext): string {
 /** Renders the body of the issue that reports drift. */
 export function renderDriftIssue(plan: SafePlan, context: ReportContext): string {
   return [
-    "The nodes differ from the default branch. Lines with `-` are live, and lines with `+` are in Git.",
+    "The nodes don't run what the default branch says. Lines with `-` are live, and lines with `+` are in Git.",
     "Apply the plan or update Git. Each scheduled run updates this issue, and closes it when the drift is gone.\n",
     ...renderComment(plan, { ...context, maxParts: 1 }),
   ].join("\n");

@@ -73,6 +73,10 @@ function headline(plan: SafePlan, counts: Counts): string {
   const parts = plan.mode === "offline" ? offlineParts(plan, counts) : liveParts(counts);
   const unbootable = plan.nodes.filter(({ notes }) => notes.some(breaksBoot)).length;
   if (unbootable > 0) parts.push(`${unbootable} can't boot`);
+  const notInEffect = plan.nodes.filter(({ notes }) =>
+    notes.some(({ code }) => code === "config_not_in_effect"),
+  ).length;
+  if (notInEffect > 0) parts.push(`not in effect on ${plural(notInEffect, "node")}`);
   if (invalid > 0) parts.push(`${invalid} invalid`);
   if (unreachable > 0) parts.push(`${unreachable} unreachable`);
   if (withheld > 0) parts.push(`${withheld} withheld`);

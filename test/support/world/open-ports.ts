@@ -19,6 +19,7 @@ import type {
 } from "../../../src/health/observation.ts";
 import type {
   ComponentProbe,
+  ControllerFailure,
   KubernetesProbe,
   KubernetesScope,
   NodeProbe,
@@ -105,7 +106,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
       access: { endpoints: ["10.0.0.1"], roles: ["os:admin"], daysLeft: 300 },
       observe: (node) =>
         readSlowly(node, () => {
-          const isLost = world.isCutOff(node.name) || process.failsRead?.(node.name);
+          const isLost = world.isCutOff(node.name, process) || process.failsRead?.(node.name);
           const reading = isLost ? noAnswer : observe(world, node);
           if (isLost || (reading.kind === "read" && reading.facts.etcd))
             world.watch.lookedAt(seenBy(process, node.name));
@@ -113,6 +114,10 @@ export function openPorts(world: World, process: Process): WorldPorts {
         }),
       components: (node) => read(() => ({ images: configuredImages(world.at(node.name)), commands: world.commands })),
       logTail: (node, { name }) => read(() => [...crashLog(world.at(node.name).config, name), ...world.logLines]),
+      controllers: (node) => read(() => failingControllers(world, world.at(node.name))),
+      resources: (node, { type }) => read(() => world.talosResources(world.at(node.name), type)),
+      endpointsOf: () => read(() => []),
+      acceptsConnection: ({ name }) => read(() => !world.isCutOff(name)),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },
     machines: {
@@ -134,7 +139,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
       resources: (query) => read(() => world.resources(query)),
       ...objectProbe(world, read),
     },
-    liveNodes: { read: (node) => read(() => readLive(world, node)) },
+    liveNodes: { read: (node) => read(() => readLive(world, node, process)) },
     control: nodeControl(world, process, { changing, underLock }),
     kubernetesControl: kubernetesControl(world, changing, read),
     lock: lockOf(world, process, read, write),
@@ -244,6 +249,12 @@ function podsWithoutKubelet(one: WorldNode): readonly StaticPodFacts[] {
   return podStatusOf(one).map((pod) => (pod.state === "ready" ? { ...pod, state: "unknown" } : pod));
 }
 
+function failingControllers(world: World, one: WorldNode): readonly ControllerFailure[] {
+  const refusal = { controller: "test.RefusingController", errors: ["the config is refused"], failedAt: 0 };
+  const refusals = one.broken.has("controller") ? [{ ...refusal, isStopped: true, hasTriedConfig: true }] : [];
+  return [...refusals, ...world.controllers(one)];
+}
+
 function listensForApi({ node, broken }: WorldNode): boolean {
   return node.role === "controlplane" && !broken.closesApiPort;
 }
@@ -309,9 +320,9 @@ function componentPods(
   }));
 }
 
-function readLive(world: World, node: Node): Awaited<ReturnType<LiveNodes["read"]>> {
+function readLive(world: World, node: Node, process: Process): Awaited<ReturnType<LiveNodes["read"]>> {
   const one = world.at(node.name);
-  if (world.isCutOff(node.name) || (one.phase !== "running" && one.phase !== "booting")) {
+  if (world.isCutOff(node.name, process) || (one.phase !== "running" && one.phase !== "booting")) {
     return { kind: "problem", problem: { kind: "unreachable", message: `${node.name} does not answer` } };
   }
   return {
@@ -341,7 +352,8 @@ interface Writes {
 function nodeControl(world: World, process: Process, { changing, underLock }: Writes): NodeControl {
   const running = ({ name }: Node): WorldNode => {
     const one = world.at(name);
-    if (one.phase !== "running" || world.isCutOff(name)) throw failure("unreachable", `${name} does not answer`);
+    if (one.phase !== "running" || world.isCutOff(name, process))
+      throw failure("unreachable", `${name} does not answer`);
     return one;
   };
   const act = <T>(node: Node, what: string, change: (one: WorldNode) => T): Promise<T> =>

@@ -10,7 +10,13 @@ import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
 import { atLeast } from "../../../src/config/images/talos-version.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
-import type { ComponentFacts, Manifest, ManifestObject } from "../../../src/health/probes.ts";
+import type {
+  ComponentFacts,
+  ControllerFailure,
+  Manifest,
+  ManifestObject,
+  TalosResource,
+} from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { Durations } from "../../../src/operations/state/durations.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
@@ -121,6 +127,8 @@ export interface Process {
   /** Killed at this write, counted from 1: before it takes effect, or right after. */
   readonly killAt: number | undefined;
   readonly killAfter: boolean;
+  /** The nodes to which it has an open connection. */
+  readonly connected?: Set<string>;
   /** Called when a write has taken effect. If it throws, the answer is lost. */
   afterWrite?: (what: string) => void;
   /** How many milliseconds a write is on its way. */
@@ -209,6 +217,10 @@ export class World {
   defects: (one: WorldNode) => readonly Defect[] = () => [];
   /** The YAML of schematics, by id. Default: one without extensions. */
   readonly schematics = new Map<string, string>();
+  /** The controllers that fail on a node for another reason than a defect. */
+  controllers: (one: WorldNode) => readonly ControllerFailure[] = () => [];
+  /** A node's resources of one type. Default: none, so that everything is in effect. */
+  talosResources: (one: WorldNode, type: string) => readonly TalosResource[] = () => [];
   /** Lines that every log ends with. */
   logLines: readonly string[] = [];
   /** Called when a node tries a config. */
@@ -325,8 +337,14 @@ export class World {
     return this.hasQuorum && this.nodes.some(servesApi);
   }
 
-  isCutOff(name: string): boolean {
-    return this.unreachable.has(name) || this.at(name).broken.has("network");
+  /** A firewall lets the connections of a process go on, if they were open before. Default: a new process. */
+  isCutOff(name: string, process?: Process): boolean {
+    const { broken } = this.at(name);
+    if (this.unreachable.has(name) || broken.has("network")) return true;
+    if (broken.has("new-connections")) return !process?.connected?.has(name);
+
+    process?.connected?.add(name);
+    return false;
   }
 
   /** Makes an API unreachable for a while. */
@@ -392,6 +410,7 @@ export class World {
       writes: 0,
       killAt: kill.at,
       killAfter: kill.after ?? false,
+      connected: new Set(),
     };
   }
 

@@ -17,6 +17,8 @@ const baselineSchema = z.object({
   symptoms: z.array(z.string()),
   passedChecks: z.boolean(),
   servedApi: z.optional(z.boolean()),
+  endpoints: z.optional(z.array(z.string())),
+  effects: z.optional(z.object({ evidence: z.array(z.string()), known: z.array(z.string()) })),
 });
 const openChange = {
   change: z.optional(z.string()),

@@ -1,3 +1,4 @@
+import { Agent } from "node:https";
 import type { Abortable } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { createCallApi } from "../connection/call-api.ts";
@@ -17,7 +18,13 @@ export async function isServing(
   const { hostname } = new URL(serverUrl(address));
   const access = async () => {
     const { kubeconfig, servers } = await credentials.access();
-    return { kubeconfig, servers: servers.filter(({ url }) => url.hostname === hostname) };
+    const own = servers.filter(({ url }) => url.hostname === hostname);
+    // Talos' firewall lets open connections go on, so only a new one shows that the port is still open.
+    const withNewAgent = own.map((server) => ({
+      ...server,
+      agent: new Agent({ ...server.agent.options, keepAlive: false }),
+    }));
+    return { kubeconfig, servers: withNewAgent };
   };
 
   try {

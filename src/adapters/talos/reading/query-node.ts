@@ -94,14 +94,14 @@ export async function getResource(
   return resource;
 }
 
-/** Protects against a node that floods us. Real nodes have a few dozen resources of the kinds we read. */
-const maxResources = 1_000;
+/** Protects against a node that floods us. The longest real list has a route for each node and pod. */
+const maxResources = 10_000;
 const maxSpecLength = 256 * 1024;
 
 /**
  * Lists the COSI resources of one kind.
  *
- * @throws RangeError if there are more than 1,000
+ * @throws RangeError if there are more than 10,000
  */
 export async function listResources(
   transport: Transport,

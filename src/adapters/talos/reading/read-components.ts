@@ -1,11 +1,12 @@
 /** Reads a node's Kubernetes components, bootstrap manifests and volumes. */
 
+import type { Timestamp } from "@bufbuild/protobuf/wkt";
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
 import type { NodeVolume } from "../../../health/bare-machine.ts";
-import type { ComponentFacts, LogSource, Manifest } from "../../../health/probes.ts";
+import type { ComponentFacts, LogSource, Manifest, TalosResource } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
@@ -17,6 +18,7 @@ import {
   parseSpec,
   type QueryOptions,
   queryNode,
+  type ResourceKind,
   resourceCall,
 } from "./query-node.ts";
 
@@ -40,12 +42,18 @@ export function readLogTail(node: Node, source: LogSource, options: Options): Pr
   return queryOrThrow(node, (callApi) => callApi(logCall(source)), options);
 }
 
+/** Lists the node's resources of one kind, with their specs as plain data. */
+export function readResources(node: Node, kind: ResourceKind, options: Options): Promise<readonly TalosResource[]> {
+  return queryOrThrow(node, async (callApi) => (await ifPresent(callApi(resourcesCall(kind)))) ?? [], options);
+}
+
 /** Lists the node's volumes. */
 export function readVolumes(node: Node, options: Options): Promise<readonly NodeVolume[]> {
   return queryOrThrow(node, (callApi) => callApi(volumesCall), options);
 }
 
-async function queryOrThrow<Value>(
+/** Runs calls that need the role os:admin. @throws UserError `unreachable`, `credential_invalid` */
+export async function queryOrThrow<Value>(
   node: Node,
   read: (callApi: CallTalosApi) => Promise<Value>,
   options: Options,
@@ -138,28 +146,28 @@ const manifestsCall: ApiCall<readonly Manifest[]> = {
   },
 };
 
-const tailLines = 10;
-const maxLogBytes = 256 * 1024;
+const maxBytesPerLine = 25 * 1024;
 
 function containerOf({ name, pod }: LogSource) {
   if (pod === undefined) return { namespace: "system", driver: ContainerDriver.CONTAINERD, id: name };
   return { namespace: "k8s.io", driver: ContainerDriver.CRI, id: `${pod}:${name}` };
 }
 
-function logCall(source: LogSource): ApiCall<readonly string[]> {
+/** Creates the call that reads the last lines of a log. */
+export function logCall(source: LogSource, tailLines = 10): ApiCall<readonly string[]> {
   const container = containerOf(source);
   return {
     action: `read the log of ${source.name}`,
     run: async (transport, options) => {
-      let log = Buffer.alloc(0);
-      for await (const { bytes } of createClient(MachineService, transport).logs(
-        { ...container, tailLines },
-        options,
-      )) {
-        log = Buffer.concat([log, bytes]);
-        if (log.length > maxLogBytes) throw new RangeError(`a log of more than ${maxLogBytes} bytes`);
+      const chunks: Uint8Array[] = [];
+      let size = 0;
+      const client = createClient(MachineService, transport);
+      for await (const { bytes } of client.logs({ ...container, tailLines }, options)) {
+        chunks.push(bytes);
+        size += bytes.length;
+        if (size > tailLines * maxBytesPerLine) throw new RangeError("a log with very long lines");
       }
-      return log.toString().split("\n").filter(Boolean).slice(-tailLines);
+      return Buffer.concat(chunks).toString().split("\n").filter(Boolean).slice(-tailLines);
     },
   };
 }
@@ -176,3 +184,21 @@ const volumesCall: ApiCall<readonly NodeVolume[]> = {
     });
   },
 };
+
+const resourcesCall = (kind: ResourceKind): ApiCall<readonly TalosResource[]> => ({
+  action: `read ${kind.type}`,
+  run: async (transport, options) => {
+    const resources = await listResources(transport, kind, options);
+    return resources.map((resource) => ({
+      id: resource.metadata?.id ?? "",
+      version: Number(resource.metadata?.version),
+      createdAt: toMs(resource.metadata?.created),
+      updatedAt: toMs(resource.metadata?.updated),
+      spec: parseSpec(resource, z.unknown(), maxManifestLength),
+    }));
+  },
+});
+
+/** Rounds down, as Talos' log does. */
+export const toMs = (time: Timestamp | undefined) =>
+  Number(time?.seconds ?? 0) * 1000 + Math.floor((time?.nanos ?? 0) / 1e6);

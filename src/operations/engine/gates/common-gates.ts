@@ -10,6 +10,8 @@ import { gateDamage } from "../planning/plan-repair.ts";
 import { findUndone, inheritFailures } from "../planning/plan-takeover.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
+import { gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
+import { gateFirewall } from "./gate-firewall.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
@@ -42,6 +44,9 @@ export async function withCommonGates(
     ...gateLock(plan, inputs.lock),
     ...gateSuspects(plan, own, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
+    ...gateFirewall(plan, inputs),
+    ...(await gateRefusedConfigs(plan, inputs, ports)),
+    ...gateUnverified(plan),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),

@@ -3,15 +3,19 @@
 import type { Node } from "../../../cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { findGaps } from "../../../health/effects/find-gaps.ts";
+import { toBaseline } from "../../../health/effects/judge-gaps.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../../health/node-symptoms.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
-import { apiSeconds, retry } from "../../execution/poll.ts";
+import { apiSeconds, poll, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
+import { gapSourceOf } from "../../steps/verify-effects.ts";
 
 /**
  * Reads how the node is now.
@@ -44,9 +48,39 @@ export async function readBaseline(task: NodeTask, view: NodeView, passedChecks:
     symptoms,
     passedChecks,
     servedApi: servesApi,
+    ...(await readBeforeConfig(task, view, execution)),
   };
 
   return { before, config: live?.config };
+}
+
+/** Talos waits up to 90 seconds before it starts a failed controller again. */
+const backOffSeconds = 100;
+
+/** Reads what a new config is verified against: the routes to the node, and what wasn't in effect before. */
+async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, execution: Execution) {
+  if (effects === undefined) return {};
+
+  const { node, reading, observation } = view;
+  const { allow = [] } = execution.intent.consents;
+  const facts = factsOf(node, reading);
+  // With consent, a change may close the direct route, as long as another endpoint still leads to the node.
+  const endpoints = allow.includes("network")
+    ? []
+    : await execution.ports.components.endpointsOf(node, facts.hostname, execution);
+  if (allow.includes("no-effect")) return { endpoints };
+
+  const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
+  const source = gapSourceOf({ ...execution, node, kubernetesName }, facts);
+  const read = () => retry(() => findGaps(source, effects.evidence), execution, apiSeconds);
+  // An error from an earlier config mustn't excuse the same error when that config is sent again.
+  const readCurrent = async () => {
+    const gaps = await read();
+    return gaps.some(({ state }) => state.kind === "backing-off") ? undefined : gaps;
+  };
+
+  const gaps = (await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
+  return { endpoints, effects: toBaseline(effects, gaps, intent.target !== undefined) };
 }
 
 /**

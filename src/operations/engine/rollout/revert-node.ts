@@ -7,6 +7,7 @@ import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
+import { isGap } from "../../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { requireGo } from "../../execution/await-gates.ts";
@@ -29,6 +30,8 @@ import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { drainAndReboot, rebootNode } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
+import { verifyNode } from "../../steps/verify-config.ts";
+import { effectHint } from "../../steps/verify-node.ts";
 import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { canRevertLate } from "./late-revert.ts";
@@ -40,7 +43,12 @@ interface Revert {
   /** The config before the change. Undefined if another process made the change. */
   readonly previous?: Uint8Array;
   readonly log?: string;
+  /** The node was healthy, but its config wasn't in effect. */
+  readonly isGap: boolean;
 }
+
+const fixHint =
+  "Fix or revert the change before you try again. If the node was only slow, raise `operations.restartTimeout`.";
 
 /** A node can end a try later than announced. */
 const graceSeconds = 30;
@@ -72,7 +80,10 @@ export async function revertHarm(
   }
 
   const task = way?.task ?? planned ?? rebootNode(node, execution.cluster.operations.rebootMode);
-  return revertNode({ task, failure: message, previous: way?.config, log }, execution);
+  return revertNode(
+    { task, failure: message, previous: way?.config, log, isGap: isGap(failure?.symptoms?.[0]) },
+    execution,
+  );
 }
 
 async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
@@ -84,8 +95,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   try {
     await goBack(revert, execution);
     const state = await verifyRevert(task, execution);
-    const hint =
-      "Fix or revert the change before you try again. If the node was only slow, raise `operations.restartTimeout`.";
+    const hint = revert.isGap ? effectHint : fixHint;
     return new UserError(`${failure}. ${state}. ${extent}`, { code: "canary_failed", hint, log });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -230,8 +240,7 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  * @returns a sentence about the node's state
  */
 async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
-  const verifyingContext = await openNodeContext(task, execution);
-  await verifyingContext.verify();
+  await verifyNode(withoutEvidence(await openNodeContext(task, execution)));
 
   // The Kubernetes API may be back only now, and with it the node's cordon.
   const context = await openNodeContext(task, execution);
@@ -244,4 +253,12 @@ async function verifyRevert(task: NodeTask, execution: Execution): Promise<strin
   }
   const target = context.task.intent.disrupts ? `${version} and its previous config` : "its previous config";
   return `${node.name} went back to ${target}, and is healthy`;
+}
+
+/** The previous config may not have been in effect either. Only the controllers have to be as they were. */
+function withoutEvidence(context: NodeContext): NodeContext {
+  const { before } = context;
+  return before?.effects
+    ? { ...context, before: { ...before, effects: { ...before.effects, evidence: [] } } }
+    : context;
 }

@@ -1,0 +1,74 @@
+/** Talos has no resource for the state of its controllers. It only logs when one fails, and when it starts again. */
+import { stripVTControlCharacters } from "node:util";
+import * as z from "zod/mini";
+import type { ControllerFailure } from "../../../health/probes.ts";
+import { type ApiCall, type CallTalosApi, getResource, ifPresent } from "./query-node.ts";
+import { logCall, toMs } from "./read-components.ts";
+
+/** A failing controller logs at least every 90 seconds. A boot writes about half as many lines. */
+const tailLines = 2000;
+
+/** Lists the controllers that are stopped by a failure, or have failed since the node got its active config. */
+export async function readControllers(callApi: CallTalosApi): Promise<readonly ControllerFailure[]> {
+  // The config comes first. With a newer one, a failure would pass for that of the older one.
+  const configuredAt = (await ifPresent(callApi(configTimeCall))) ?? 0;
+  const lines = await callApi(logCall({ name: "controller-runtime" }, tailLines));
+
+  const byController = Map.groupBy(lines.flatMap(parseLine), ({ controller }) => controller);
+  return [...byController.values()].flatMap((events) => summarize(events, configuredAt));
+}
+
+/** Only admins can read this. */
+const configTimeCall: ApiCall<number> = {
+  action: "read the machine config",
+  run: async (transport, options) => {
+    const kind = { namespace: "config", type: "MachineConfigs.config.talos.dev", id: "v1alpha1" };
+    return toMs((await getResource(transport, kind, options)).metadata?.updated);
+  },
+};
+
+interface ControllerEvent {
+  readonly controller: string;
+  readonly at: number;
+  /** Undefined if the controller has started. */
+  readonly error?: string;
+}
+
+/** Time, level, message and fields, as COSI's runtime logs them. */
+const linePattern = /^(\S+) \w+ controller (failed|starting) (\{.*\})$/;
+const fieldsSchema = z.object({
+  controller: z.string().check(z.regex(/^[\w.]{1,100}$/)),
+  error: z.optional(z.string()),
+});
+
+function parseLine(line: string): readonly ControllerEvent[] {
+  const [, time = "", verb, json] = linePattern.exec(stripVTControlCharacters(line)) ?? [];
+  const fields = json === undefined ? undefined : fieldsSchema.safeParse(parseJson(json)).data;
+  if (fields === undefined) return [];
+
+  const { controller, error = "" } = fields;
+  return [{ controller, at: Date.parse(time), error: verb === "failed" ? error : undefined }];
+}
+
+/** The log is a ring buffer, so a line can be cut. */
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function summarize(events: readonly ControllerEvent[], configuredAt: number): readonly ControllerFailure[] {
+  const failures = events.filter(({ error }) => error !== undefined);
+  const last = failures.at(-1);
+  if (last === undefined) return [];
+
+  const isStopped = last === events.at(-1);
+  const withConfig = failures.filter(({ at }) => at >= configuredAt);
+  const hasTriedConfig = withConfig.length > 0;
+  if (!isStopped && !hasTriedConfig) return [];
+
+  const errors = (hasTriedConfig ? withConfig : [last]).map(({ error = "" }) => error);
+  return [{ controller: last.controller, errors, failedAt: last.at, isStopped, hasTriedConfig }];
+}

@@ -1,0 +1,193 @@
+/**
+ * What shows that a change to a config field is in effect. The source is the controllers in Talos' `machined`.
+ *
+ * Every field is in this table, also those without evidence. After a change, run `npm run generate:docs`.
+ */
+import { findDelays, touchedBy } from "./delayed-changes.ts";
+import type { DocumentDiff } from "./node-diff.ts";
+
+export interface Evidence {
+  /** For the reference. */
+  readonly seen: string;
+  /** As `DelayRule.fields`. */
+  readonly fields: readonly string[];
+  /** Controllers that do nothing for any of these fields while they fail. */
+  readonly stoppedBy?: RegExp;
+  /** Kubernetes doesn't start at the next boot while one of those controllers fails. */
+  readonly isNeededToBoot?: true;
+  /** These fields may need a new system extension. Until it is installed, the controllers named here fail. */
+  readonly needsImage?: readonly string[];
+  /** Talos ignores these fields when it runs in a container. */
+  readonly needsMachine?: true;
+}
+
+const below = (parent: string, keys: string) => keys.split(" ").map((key) => `${parent}.${key}`);
+const kinds = (stems: string) => stems.split(/\s+/).map((stem) => `${stem}Config`);
+
+const table = {
+  kubelet: {
+    seen: "The kubelet has started with its latest config, and has an address in `validSubnets`",
+    fields: [
+      "machine.kubelet",
+      ...kinds("Kubelet KubeCredentialProvider"),
+      ...below("KubeNodeConfig", "skipNodeRegistration registerWithFQDN nodeIP"),
+    ],
+    stoppedBy: /^k8s\.Kubelet(Config|Spec|Service)Controller$/,
+    isNeededToBoot: true,
+  },
+  "control-plane": {
+    seen: "The manifest of each static pod has the version of its config, and the mirror pod that of the manifest",
+    fields: [
+      "machine.controlPlane",
+      ...below("cluster", "apiServer controllerManager scheduler controlPlane ca acceptedCAs aggregatorCA"),
+      ...below("cluster", "serviceAccount aescbcEncryptionSecret secretboxEncryptionSecret network"),
+      "cluster.externalCloudProvider.enabled",
+      ...kinds(`KubeAPIServer KubeControllerManager KubeScheduler KubeAdmissionControl KubeAuditPolicy KubeAuthentication
+        KubeAuthorizer KubeAPIServerCA KubeAggregatorCA KubeServiceAccount KubeEtcdEncryption KubeCluster KubeNetwork`),
+    ],
+    stoppedBy: /^k8s\.(ControlPlane(?!\w+Manifests)|Render)\w+Controller$/,
+    isNeededToBoot: true,
+  },
+  "static-pods": {
+    seen: "Each of your own static pods has started with its latest manifest, and is ready",
+    fields: ["machine.pods", "KubeStaticPodConfig"],
+    stoppedBy: /^k8s\.StaticPodConfigController$/,
+  },
+  node: {
+    seen: "The Kubernetes Node has the labels, annotations and taints, and has lost those that were removed",
+    fields: [
+      ...below("machine", "nodeLabels nodeAnnotations nodeTaints"),
+      ...below("cluster", "allowSchedulingOnControlPlanes allowSchedulingOnMasters"),
+      ...below("KubeNodeConfig", "labels annotations taints"),
+    ],
+    stoppedBy: /^k8s\.NodeApplyController$/,
+  },
+  manifests: {
+    seen: "Talos has downloaded and applied each manifest",
+    fields: [
+      ...below("cluster", "inlineManifests extraManifests extraManifestHeaders externalCloudProvider.manifests"),
+      ...kinds("KubeInlineManifest KubeExternalManifest"),
+    ],
+  },
+  network: {
+    seen: "The kernel has each link with its state and MTU, each address and each route",
+    fields: [
+      "machine.network.interfaces",
+      ...kinds("Link LinkAlias DummyLink Bond Bridge VLAN VRF Veth Wireguard BlackholeRoute"),
+    ],
+  },
+  volumes: {
+    seen: "Each volume is ready",
+    fields: kinds("UserVolume RawVolume SwapVolume ExistingVolume ExternalVolume"),
+    needsMachine: true,
+  },
+  "extension-services": {
+    seen: "The service exists, has restarted with its latest config, and keeps running",
+    fields: ["ExtensionServiceConfig"],
+    needsImage: [],
+    needsMachine: true,
+  },
+  "kernel-parameters": {
+    seen: "The kernel has accepted each value",
+    fields: ["machine.sysctls", "machine.sysfs", ...kinds("Sysctl Sysfs")],
+    needsImage: ["runtime.KernelParamSpecController"],
+  },
+  "kernel-modules": {
+    seen: "The controller that loads the modules succeeds",
+    fields: ["machine.kernel", "KernelModuleConfig"],
+    needsImage: ["runtime.KernelModuleSpecController"],
+    needsMachine: true,
+  },
+  controllers: {
+    seen: "The controller that does the work succeeds",
+    fields: [
+      ...below("machine", "seccompProfiles network.hostname network.extraHostEntries network.disableSearchDomain"),
+      ...below("machine.features", "kubePrism kubernetesTalosAPIAccess nodeAddressSortAlgorithm stableHostname"),
+      ...kinds(`Hostname StaticHost Ethernet RoutingRule WatchdogTimer PCIDriverRebind Zswap OOM EtcFile KubePrism
+        KubeTalosAPIAccess`),
+    ],
+  },
+  connection: {
+    seen: "The node accepts a new connection",
+    fields: [
+      ...below("machine", "ca acceptedCAs certSANs features.rbac features.apidCheckExtKeyUsage"),
+      ...kinds("NetworkDefaultAction NetworkRule"),
+    ],
+  },
+  boot: {
+    seen: "The node is healthy after the reboot or the upgrade that activates the change",
+    fields: [
+      ...["version", "debug", "persist", "cluster.etcd"],
+      ...below("machine", "type install files env disks systemDiskEncryption features.diskQuotaSupport"),
+      ...kinds("Environment SecurityProfile Volume UnattendedInstall"),
+    ],
+  },
+  none: {
+    seen: "Nothing. The report says “applied, not verified”",
+    fields: [
+      ...below("machine", "token time registries logging udev baseRuntimeSpecOverrides"),
+      ...below("machine.features", "hostDNS imageCache"),
+      ...below("machine.network", "nameservers searchDomains kubespan"),
+      ...below("machine.network.interfaces.*", "dhcp dhcpOptions vip wireguard.peers vlans.*.dhcp vlans.*.vip"),
+      ...below("cluster", "id secret token clusterName discovery adminKubeconfig proxy coreDNS"),
+      "WireguardConfig.peers",
+      ...kinds(`Resolver TimeSync DHCPv4 DHCPv6 Layer2VIP HCloudVIP KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe
+        RegistryAuth RegistryMirror RegistryTLS TrustedRoots ImageCache ImageVerification CRIBaseRuntimeSpec
+        CRICustomization Container EventSink KmsgLog SideroLink UdevRules DiscoveryIdentity DiscoveryService KubeProxy
+        KubeCoreDNS KubeFlannelCNI FilesystemScrub FilesystemTrim LVMLogicalVolume LVMVolumeGroup RAIDArray`),
+    ],
+  },
+} as const satisfies Record<string, Evidence>;
+
+export type EvidenceName = keyof typeof table;
+export const evidenceTable: Readonly<Record<EvidenceName, Evidence>> = table;
+// `Object.keys` doesn't keep the type of the keys.
+export const evidenceNames = Object.keys(table) as readonly EvidenceName[];
+
+/** How a change can be verified on one node. */
+export interface ExpectedEffects {
+  readonly evidence: readonly EvidenceName[];
+  /** The controllers that may fail until the node has its new image. */
+  readonly excused: readonly string[];
+  /** The changed fields that become active without evidence. They are from the table, so they have no config text. */
+  readonly unverified: readonly string[];
+}
+
+export interface EffectOptions {
+  readonly version: string;
+  readonly platform: string;
+  /** The repository has another image for the node, which it gets only after this config. */
+  readonly awaitsImage: boolean;
+}
+
+/** Looks up the evidence for each change. A field that the table doesn't know is from a newer Talos, and has none. */
+export function expectEffects(documents: readonly DocumentDiff[], options: EffectOptions): ExpectedEffects {
+  const { version, platform, awaitsImage } = options;
+  const isAvailable = (name: EvidenceName) => {
+    const { needsImage, needsMachine } = evidenceTable[name];
+    return name !== "none" && !(needsImage && awaitsImage) && !(needsMachine && platform === "container");
+  };
+
+  const found = documents.flatMap((document) =>
+    document.changes.flatMap((change) => {
+      // Such a change has its own warning.
+      const isInactive = findDelays(document, change, version).some(({ waitsFor }) => waitsFor !== "reboot");
+      return findRows(touchedBy(document, change)).map((row) => ({ ...row, isInactive }));
+    }),
+  );
+
+  const names = [...new Set(found.map(({ name }) => name))];
+  const unverified = found.filter(({ name, isInactive }) => !isAvailable(name) && !isInactive);
+  return {
+    evidence: names.filter(isAvailable),
+    excused: awaitsImage ? names.flatMap((name) => evidenceTable[name].needsImage ?? []) : [],
+    unverified: [...new Set(unverified.map(({ field }) => field))],
+  };
+}
+
+function findRows(touches: (field: string) => boolean): readonly { name: EvidenceName; field: string }[] {
+  const rows = evidenceNames.flatMap((name) =>
+    evidenceTable[name].fields.filter(touches).map((field) => ({ name, field })),
+  );
+  return rows.length > 0 ? rows : [{ name: "none", field: "fields of a newer Talos" }];
+}

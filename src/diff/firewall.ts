@@ -1,0 +1,43 @@
+/** Talos' ingress firewall, as its NfTablesChainConfigController builds it from a config. */
+import { isInPrefix } from "../config/fields/parse-scalar.ts";
+import type { MachineConfig } from "../config/tree/machine-config.ts";
+import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow } from "./dangers/watched-value.ts";
+
+export interface Connection {
+  /** An IP address. */
+  readonly source: string;
+  readonly protocol: "tcp" | "udp";
+  readonly port: number;
+}
+
+/** Reads a config's firewall, and returns a test for whether it admits a new connection from another node. */
+export function readFirewall(config: MachineConfig): (connection: Connection) => boolean {
+  // The firewall trusts KubeSpan's link, which carries all traffic between the nodes.
+  if (hasValue(config, "true", "machine.network.kubespan.enabled", "KubeSpanConfig:enabled")) return () => true;
+
+  const blocks = hasValue(config, "block", "NetworkDefaultActionConfig:ingress");
+  const rules = valuesAt(config, "NetworkRuleConfig:").map(readRule);
+
+  return ({ source, protocol, port }) => {
+    const forPort = rules.filter(
+      (rule) => rule.protocol === protocol && rule.ports.some(([low = 0, high = low]) => low <= port && port <= high),
+    );
+    const includes = (subnets: readonly string[]) => subnets.some((subnet) => isInPrefix(source, subnet));
+    const lists = ({ subnets, exceptions }: Rule) => includes(subnets) && !includes(exceptions);
+
+    // With `block`, a rule accepts the sources that it lists. Otherwise it drops all others.
+    return blocks ? forPort.some(lists) : forPort.every(lists);
+  };
+}
+
+type Rule = ReturnType<typeof readRule>;
+
+function readRule(document: FoundValue) {
+  const textsAt = (path: string) => valuesBelow(document, path).map(({ text }) => text);
+  return {
+    protocol: textBelow(document, "portSelector.protocol"),
+    ports: textsAt("portSelector.ports.*").map((range) => range.split("-").map(Number)),
+    subnets: textsAt("ingress.*.subnet"),
+    exceptions: textsAt("ingress.*.except"),
+  };
+}

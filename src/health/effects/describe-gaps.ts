@@ -1,0 +1,84 @@
+/** Names the nodes whose stored config isn't in effect, whoever has applied it. */
+import pMap from "p-map";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { type EvidenceName, evidenceTable } from "../../diff/evidence.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { GateFinding } from "../gate.ts";
+import type { ObservedNode } from "../observation.ts";
+import { findGaps } from "./find-gaps.ts";
+import type { Gap, GapSource } from "./gap.ts";
+
+/** The part of the redactor that makes a node's error safe to show. */
+export interface LogRedactor {
+  learn(config: MachineConfig): void;
+  log(text: string, configs: { readonly live: MachineConfig; readonly desired: undefined }): string;
+}
+
+export type GapPorts = Omit<GapSource, "node" | "facts"> & { readonly redactor: LogRedactor };
+
+export interface GapReport {
+  readonly finding: GateFinding;
+  /** Kubernetes won't start on the node at its next boot. */
+  readonly breaksBoot: boolean;
+}
+
+const maxLines = 5;
+const maxDetailLength = 400;
+
+/** Gives one warning for each node that has gaps, or whose gaps can't be read. Other gates report a silent node. */
+export async function describeGaps(
+  nodes: readonly ObservedNode[],
+  evidence: readonly EvidenceName[],
+  ports: GapPorts,
+): Promise<readonly GapReport[]> {
+  const describe = async ({ node, reading }: ObservedNode) =>
+    reading.kind === "read" ? describeNode({ ...ports, node, facts: reading.facts }, evidence, ports.redactor) : [];
+  return (await pMap(nodes, describe, { concurrency: 8, signal: ports.signal })).flat();
+}
+
+async function describeNode(
+  source: GapSource,
+  evidence: readonly EvidenceName[],
+  redactor: LogRedactor,
+): Promise<readonly GapReport[]> {
+  const { name } = source.node;
+  const warning = { severity: "warning", node: name } as const;
+
+  try {
+    const gaps = (await findGaps(source, evidence)).filter(({ state }) => state.kind !== "past");
+    if (gaps.length === 0) return [];
+
+    const breaksBoot = gaps.some(stopsBoot);
+    const message = `The config of ${name} isn't in effect${breaksBoot ? ", and the node may not come back from a reboot" : ""}`;
+    const lines = await quote(gaps.slice(0, maxLines), source, redactor);
+    const hint = "Fix the config in the repository, and run `sync`.";
+    return [{ finding: { ...warning, code: "config_not_in_effect", message, evidence: lines, hint }, breaksBoot }];
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+
+    const message = `Cannot tell whether the config of ${name} is in effect`;
+    return [
+      { finding: { ...warning, code: "effect_unreadable", message, evidence: [error.message] }, breaksBoot: false },
+    ];
+  }
+}
+
+function stopsBoot({ controller = "" }: Gap): boolean {
+  return Object.values(evidenceTable).some(
+    ({ stoppedBy, isNeededToBoot }) => isNeededToBoot && stoppedBy?.test(controller),
+  );
+}
+
+/** A detail can quote the config, so it is shown only if the redactor can learn that config. */
+async function quote(gaps: readonly Gap[], { node, liveNodes, signal }: GapSource, redactor: LogRedactor) {
+  const reading = await liveNodes.read(node, { signal });
+  if (reading.kind === "problem") return gaps.map(({ text }) => text);
+
+  const { config } = parseLiveConfig(node, reading.live);
+  redactor.learn(config);
+  return gaps.map(({ text, detail }) => {
+    const safe = redactor.log(detail, { live: config, desired: undefined });
+    return `${text}: ${safe.replace(/\s+/g, " ").trim().slice(0, maxDetailLength)}`;
+  });
+}

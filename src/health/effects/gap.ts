@@ -1,0 +1,65 @@
+/** A gap is a difference between a node's config and what runs on the node. */
+import type * as z from "zod/mini";
+import type { Node } from "../../cluster/cluster.ts";
+import type { LiveNodes } from "../../diff/live-nodes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { NodeFacts } from "../observation.ts";
+import type { Abortable, EffectProbe, KubernetesProbe, TalosResource } from "../probes.ts";
+
+export interface Gap {
+  /** Completes "The config isn't in effect: …". It has no text from a config. */
+  readonly text: string;
+  /** Names the item, or quotes Talos' error. It can contain secrets. */
+  readonly detail: string;
+  /** What is wrong, in texts that are equal whenever it is wrong in the same way. They can contain secrets. */
+  readonly causes: readonly string[];
+  /** The causes of a controller's earlier failures with the same config. */
+  readonly earlierCauses?: readonly string[];
+  readonly controller?: string;
+  readonly state: GapState;
+}
+
+export type GapState =
+  | { readonly kind: "open" }
+  /** A controller has failed with the previous config, and has yet to try the active one. */
+  | { readonly kind: "backing-off" }
+  /** A failure or a start that is over. It is a problem only if it happens again. `at` is by the node's clock. */
+  | { readonly kind: "past"; readonly at: number };
+
+/** The node whose gaps are read, and the ways to read them. */
+export interface GapSource extends Abortable {
+  readonly node: Node;
+  readonly facts: NodeFacts;
+  readonly nodes: EffectProbe;
+  readonly liveNodes: LiveNodes;
+  /** Undefined if Kubernetes can't be asked. */
+  readonly kubernetes?: Pick<KubernetesProbe, "resources">;
+}
+
+/** @param wanted what the config asks for. With another value, the gap is a new one */
+export function openGap(text: string, detail: string, wanted: unknown = ""): Gap {
+  return { text, detail, causes: [JSON.stringify([text, detail, wanted])], state: { kind: "open" } };
+}
+
+/**
+ * Lists and parses the resources of one kind.
+ *
+ * @param kind namespace and type: `k8s/NodeIPs.kubernetes.talos.dev`
+ * @throws UserError `unreachable`, also for a resource in a form that we don't know
+ */
+export async function readResources<Spec>(
+  { node, nodes, signal }: GapSource,
+  kind: string,
+  schema: z.ZodMiniType<Spec>,
+): Promise<readonly TalosResource<Spec>[]> {
+  const [namespace = "", type = ""] = kind.split("/");
+  const resources = await nodes.resources(node, { namespace, type }, { signal });
+
+  return resources.map((resource) => {
+    const { success, data } = schema.safeParse(resource.spec);
+    if (success) return { ...resource, spec: data };
+
+    const hint = "Update talos-chatops. This Talos version may be too new for it.";
+    throw new UserError(`Cannot read ${type}: ${node.name} sent an unexpected response`, { code: "unreachable", hint });
+  });
+}

@@ -1,0 +1,86 @@
+/** Links, addresses and routes. Talos skips those of a link that doesn't exist, and reports no error. */
+import * as z from "zod/mini";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type Gap, type GapSource, openGap, readResources } from "./gap.ts";
+import { isInSubnet } from "./service-gaps.ts";
+
+/** Compares the links, addresses and routes of the config with those of the kernel. */
+export async function findNetworkGaps(source: GapSource): Promise<readonly Gap[]> {
+  return (await Promise.all([findLinkGaps(source), findAddressGaps(source), findRouteGaps(source)])).flat();
+}
+
+/** Other layers come from DHCP, the platform or Talos' defaults. */
+const isConfigured = ({ layer }: { readonly layer: string }) => layer === "configuration";
+
+const linkSpecSchema = z.object({ name: z.string(), up: z.boolean(), mtu: z.number(), layer: z.string() });
+const linkStatusSchema = z.object({
+  alias: z.optional(z.string()),
+  altNames: z.nullish(z.array(z.string())),
+  flags: z.string(),
+  mtu: z.number(),
+});
+
+async function findLinkGaps(source: GapSource): Promise<readonly Gap[]> {
+  const specs = await readResources(source, "network/LinkSpecs.net.talos.dev", linkSpecSchema);
+  const wanted = specs.map(({ spec }) => spec).filter(isConfigured);
+  if (wanted.length === 0) return [];
+
+  const links = await readResources(source, "network/LinkStatuses.net.talos.dev", linkStatusSchema);
+  return wanted.flatMap(({ name, up, mtu }) => {
+    const link = links.find(({ id, spec }) => [id, spec.alias, ...(spec.altNames ?? [])].includes(name))?.spec;
+    if (link === undefined) return [openGap("a configured link doesn't exist", name)];
+    if (up && !link.flags.split(",").includes("UP")) return [openGap("a link is down", name)];
+    return mtu > 0 && link.mtu !== mtu ? [openGap("a link has another MTU", `${name} has ${link.mtu}`, mtu)] : [];
+  });
+}
+
+/** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
+async function findAddressGaps(source: GapSource): Promise<readonly Gap[]> {
+  const wanted = await readStaticAddresses(source);
+  if (wanted.length === 0) return [];
+
+  const live = await readResources(source, "network/AddressStatuses.net.talos.dev", z.object({ address: z.string() }));
+  const withoutLength = (address: string) => address.replace(/\/.*/, "");
+  return wanted
+    .filter((address) => !live.some(({ spec }) => isInSubnet(withoutLength(spec.address), withoutLength(address))))
+    .map((address) => openGap("no link has a configured address", address));
+}
+
+const linkKinds = ["Link", "DummyLink", "Bond", "Bridge", "VLAN", "VRF", "Veth", "Wireguard"];
+
+async function readStaticAddresses({ node, liveNodes, signal }: GapSource): Promise<readonly string[]> {
+  const reading = await liveNodes.read(node, { signal });
+  if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "unreachable" });
+  const { config } = parseLiveConfig(node, reading.live);
+
+  const interfaces = valuesAt(config, "machine.network.interfaces.*").filter(
+    (item) => textBelow(item, "ignore") !== "true",
+  );
+  const paths = ["addresses.*", "cidr", "vlans.*.addresses.*", "vlans.*.cidr"];
+  return [
+    ...interfaces.flatMap((item) => paths.flatMap((path) => valuesBelow(item, path))),
+    ...valuesAt(config, ...linkKinds.map((kind) => `${kind}Config:addresses.*.address`)),
+  ].map(({ text }) => text);
+}
+
+const routeFields = { family: z.string(), dst: z.string(), gateway: z.string(), table: z.coerce.string() };
+const routeSchema = z.object(routeFields);
+
+async function findRouteGaps(source: GapSource): Promise<readonly Gap[]> {
+  const specSchema = z.object({ ...routeFields, layer: z.string() });
+  const specs = await readResources(source, "network/RouteSpecs.net.talos.dev", specSchema);
+  const wanted = specs.map(({ spec }) => spec).filter(isConfigured);
+  if (wanted.length === 0) return [];
+
+  const statuses = await readResources(source, "network/RouteStatuses.net.talos.dev", routeSchema);
+  const live = new Set(statuses.map(({ spec }) => describeRoute(spec)));
+  const missing = wanted.map(describeRoute).filter((route) => !live.has(route));
+  return missing.map((route) => openGap("the kernel lacks a configured route", route));
+}
+
+function describeRoute({ family, dst, gateway, table }: z.infer<typeof routeSchema>): string {
+  const destination = dst === "" || dst.endsWith("/0") ? `default (${family})` : dst;
+  return `${destination}${gateway === "" ? "" : ` via ${gateway}`} in table ${table}`;
+}

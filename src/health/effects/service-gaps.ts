@@ -1,0 +1,79 @@
+/** The kubelet and the extension services. Talos restarts each when the resource with its config changes. */
+import * as z from "zod/mini";
+import { isInPrefix } from "../../config/fields/parse-scalar.ts";
+import type { TalosResource } from "../probes.ts";
+import { type Gap, type GapSource, openGap, readResources } from "./gap.ts";
+
+/** Checks that the kubelet runs with its latest config, and on an address that the config allows. */
+export async function findKubeletGaps(source: GapSource): Promise<readonly Gap[]> {
+  const [[spec], running, addressGaps] = await Promise.all([
+    readResources(source, "k8s/KubeletSpecs.kubernetes.talos.dev", z.unknown()),
+    readRunning(source),
+    findAddressGaps(source),
+  ]);
+  return [...addressGaps, ...(spec ? compareStart("the kubelet", "kubelet", spec, running) : [])];
+}
+
+/** Checks that each extension service with a config exists, and runs with that config. */
+export async function findExtensionGaps(source: GapSource): Promise<readonly Gap[]> {
+  const [configs, running] = await Promise.all([
+    readResources(source, "runtime/ExtensionServiceConfigs.runtime.talos.dev", z.unknown()),
+    readRunning(source),
+  ]);
+
+  return configs.flatMap((config) => {
+    const id = `ext-${config.id}`;
+    const state = source.facts.services.find((service) => service.id === id)?.state;
+    if (state === undefined) return [openGap("no installed extension has a service that is configured", id)];
+    if (state === "Running" || state === "Finished") return compareStart("an extension service", id, config, running);
+    return [{ ...openGap("an extension service doesn't run", `${id} is ${state}`), causes: [unstable(id, config)] }];
+  });
+}
+
+/** Talos creates a service's resource when the service starts, and destroys the resource when it stops. */
+const readRunning = (source: GapSource) => readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
+
+const unstable = (id: string, { version }: TalosResource) => `${id} fails with version ${version}`;
+
+function compareStart(
+  title: string,
+  id: string,
+  config: TalosResource,
+  running: readonly TalosResource[],
+): readonly Gap[] {
+  const startedAt = running.find((service) => service.id === id)?.createdAt;
+  if (startedAt === undefined) return [];
+
+  // The first version is from the boot, during which the clock can be set back.
+  if (config.version > 1 && startedAt < config.updatedAt) return [openGap(`${title} still has its old config`, id)];
+
+  // A service that crashes late looks healthy between its restarts.
+  const state = { kind: "past", at: startedAt } as const;
+  return [{ text: `${title} keeps restarting`, detail: id, causes: [unstable(id, config)], state }];
+}
+
+const subnets = z.nullish(z.array(z.string()));
+const filterSchema = z.object({ validSubnets: subnets, excludeSubnets: subnets });
+
+/** If no address of the node matches, Talos only warns and keeps the old one. After a boot, there is none. */
+async function findAddressGaps(source: GapSource): Promise<readonly Gap[]> {
+  const [[filter], [chosen]] = await Promise.all([
+    readResources(source, "k8s/NodeIPConfigs.kubernetes.talos.dev", filterSchema),
+    readResources(source, "k8s/NodeIPs.kubernetes.talos.dev", z.object({ addresses: subnets })),
+  ]);
+  if (filter === undefined || chosen === undefined) return [];
+
+  const { validSubnets, excludeSubnets } = filter.spec;
+  const rules = [...(validSubnets ?? []), ...(excludeSubnets ?? []).map((subnet) => `!${subnet}`)];
+  const isValid = (address: string) =>
+    rules.findLast((rule) => isInSubnet(address, rule.replace(/^!/, "")))?.startsWith("!") === false;
+  if ((chosen.spec.addresses ?? []).every(isValid)) return [];
+
+  return [openGap("no address of the node is valid for the kubelet", `nodeIP ${rules.join(" ")}`)];
+}
+
+/** Checks whether an address is in a subnet, which may be written as a single address. */
+export function isInSubnet(address: string, subnet: string): boolean {
+  if (subnet.includes("/")) return isInPrefix(address, subnet);
+  return isInPrefix(address, `${subnet}/${subnet.includes(":") ? 128 : 32}`);
+}

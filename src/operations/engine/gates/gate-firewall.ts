@@ -1,0 +1,130 @@
+/**
+ * Requires consent for a firewall rule that shuts one node out of another.
+ *
+ * Their open connections survive the rule, and we can't renew them. So the harm would show only at the next restart.
+ */
+import type { Node } from "../../../cluster/cluster.ts";
+import { isIp } from "../../../config/fields/parse-scalar.ts";
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { type Connection, readFirewall } from "../../../diff/firewall.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import { requireConsent } from "../../../health/require-consent.ts";
+import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
+
+/** A port that other nodes need. The source is the recommended rules in Talos' guide to its ingress firewall. */
+interface Flow extends Omit<Connection, "source"> {
+  readonly title: string;
+  readonly isUsed: (from: Node, to: Node, cluster: ClusterObservation) => boolean;
+  readonly sourcesOf: (from: ObservedNode, cluster: ClusterObservation) => readonly string[];
+}
+
+const isControlPlane = ({ role }: Node) => role === "controlplane";
+const betweenMembers = (from: Node, to: Node) => isControlPlane(from) && isControlPlane(to);
+
+const flows: readonly Flow[] = [
+  {
+    title: "the Talos API",
+    protocol: "tcp",
+    port: 50000,
+    isUsed: isForwarded,
+    sourcesOf: ({ node }) => [node.address],
+  },
+  {
+    title: "trustd",
+    protocol: "tcp",
+    port: 50001,
+    isUsed: (from, to) => !isControlPlane(from) && isControlPlane(to),
+    sourcesOf: kubernetesAddresses,
+  },
+  { title: "etcd", protocol: "tcp", port: 2379, isUsed: betweenMembers, sourcesOf: etcdAddresses },
+  { title: "etcd", protocol: "tcp", port: 2380, isUsed: betweenMembers, sourcesOf: etcdAddresses },
+  {
+    title: "the API server",
+    protocol: "tcp",
+    port: 6443,
+    isUsed: (_, to) => isControlPlane(to),
+    sourcesOf: kubernetesAddresses,
+  },
+  { title: "the kubelet", protocol: "tcp", port: 10250, isUsed: isControlPlane, sourcesOf: kubernetesAddresses },
+  {
+    title: "Flannel",
+    protocol: "udp",
+    port: 4789,
+    isUsed: (_from, _to, cluster) => runsFlannel(cluster),
+    sourcesOf: kubernetesAddresses,
+  },
+];
+
+/** Gives one finding, with each closed port as its evidence. */
+export function gateFirewall(
+  { intent, passes = [] }: ExecutablePlan,
+  { bound, observation }: PlanInputs,
+): readonly GateFinding[] {
+  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ changes }) => changes?.some(isFirewallChange));
+  const evidence = tasks.flatMap(({ intent: { node } }) => {
+    const { desired, live } = bound.evidence.get(node.name) ?? {};
+    if (desired === undefined || live === undefined) return [];
+
+    const firewalls = { before: readFirewall(parseLiveConfig(node, live).config), after: readFirewall(desired.config) };
+    return flows.flatMap((flow) => describeClosed(flow, node, firewalls, observation));
+  });
+  if (evidence.length === 0) return [];
+
+  const message = "The firewall shuts out other nodes of the cluster";
+  const hint =
+    "Open connections go on, so the cluster would break only when they end. Add the nodes' subnet to the rules.";
+  return [requireConsent("network", { code: "dangerous_change", message, evidence, hint }, intent.consents)];
+}
+
+const isFirewallChange = (change: string) => /Network(Rule|DefaultAction)Config|kubespan/i.test(change);
+
+type Admits = (connection: Connection) => boolean;
+
+const maxNames = 3;
+
+function describeClosed(
+  flow: Flow,
+  to: Node,
+  { before, after }: { readonly before: Admits; readonly after: Admits },
+  cluster: ClusterObservation,
+): readonly string[] {
+  const { title, protocol, port } = flow;
+  const isShutOut = (from: ObservedNode) => {
+    const connections = flow
+      .sourcesOf(from, cluster)
+      .filter(isIp)
+      .map((source) => ({ source, protocol, port }));
+    return connections.some(before) && !connections.some(after);
+  };
+
+  const users = cluster.nodes.filter(({ node }) => node.name !== to.name && flow.isUsed(node, to, cluster));
+  const names = users.filter(isShutOut).map(({ node }) => node.name);
+  if (names.length === 0) return [];
+
+  const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : "";
+  return [`${to.name}: ${title} (${port}/${protocol}) is closed to ${names.slice(0, maxNames).join(", ")}${more}`];
+}
+
+/** Checks whether our calls may reach a node through the apid of another, which keeps its connection. */
+function isForwarded(from: Node, to: Node, { access: { endpoints }, nodes }: ClusterObservation): boolean {
+  const isListed = endpoints.some((endpoint) => endpoint.replace(/^\[|\]?:\d+$/g, "") === to.address);
+  // An endpoint can be a name. With enough of them, each control plane node has its own.
+  const hasOwnName = isControlPlane(to) && endpoints.length >= nodes.filter(({ node }) => isControlPlane(node)).length;
+  return isControlPlane(from) && !isListed && !hasOwnName;
+}
+
+function kubernetesAddresses(observed: ObservedNode, { kubernetes }: ClusterObservation): readonly string[] {
+  return findKubernetesNode(observed, kubernetes)?.addresses ?? [observed.node.address];
+}
+
+function etcdAddresses({ node, reading }: ObservedNode): readonly string[] {
+  const etcd = reading.kind === "read" ? reading.facts.etcd : undefined;
+  const urls = etcd?.members?.find(({ id }) => id === etcd.memberId)?.peerUrls;
+  return urls?.map((url) => url.replace(/^\w+:\/\/\[?|\]?:\d+$/g, "")) ?? [node.address];
+}
+
+function runsFlannel({ kubernetes }: ClusterObservation): boolean {
+  return kubernetes.kind === "read" && kubernetes.facts.pods.some(({ labels }) => labels["k8s-app"] === "flannel");
+}

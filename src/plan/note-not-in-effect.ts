@@ -1,0 +1,33 @@
+/** A node can have the repository's config, and still not run it. */
+import pMap from "p-map";
+import { evidenceNames } from "../diff/evidence.ts";
+import { describeGaps } from "../health/effects/describe-gaps.ts";
+import type { Abortable } from "../health/probes.ts";
+import type { Redactor } from "../redaction/create-redactor.ts";
+import type { Compared } from "./open-revision.ts";
+import type { PlanAccess } from "./plan-request.ts";
+
+/** Adds a warning to each node whose active config isn't in effect. */
+export async function noteNotInEffect(
+  compared: readonly Compared[],
+  { effects: nodes, liveNodes }: PlanAccess,
+  redactor: Redactor,
+  { signal }: Abortable,
+): Promise<readonly Compared[]> {
+  if (nodes === undefined) return compared;
+
+  const note = async ({ diff, evidence }: Compared): Promise<Compared> => {
+    if (diff.kind !== "changed" && diff.kind !== "unchanged") return { diff, evidence };
+
+    const observed = { node: diff.node, reading: await nodes.observe(diff.node, { signal }) };
+    const gaps = await describeGaps([observed], evidenceNames, { nodes, liveNodes, redactor, signal });
+    const notes = gaps.map(({ finding: { code, severity, message, evidence, hint } }) => ({
+      code,
+      severity,
+      message: [message, ...evidence].join(". "),
+      hint,
+    }));
+    return { diff: { ...diff, notes: [...diff.notes, ...notes] }, evidence };
+  };
+  return pMap(compared, note, { concurrency: 8, signal });
+}
