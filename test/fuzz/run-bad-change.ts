@@ -9,7 +9,7 @@ import type { OperationProgress } from "../../src/operations/state/operation.ts"
 import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
-import type { WorldNode } from "../support/world/world.ts";
+import { hasPart, type WorldNode } from "../support/world/world.ts";
 import { BatchLaws } from "./batch-laws.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
 import { sample, sometimes } from "./sample.ts";
@@ -133,9 +133,7 @@ function sceneOptions({ cause, size, autoRevert, pool }: BadChange) {
 
 function affects({ cause, every, lateSeconds }: Trial, { node }: WorldNode): boolean {
   if (every ?? lateSeconds) return node.role === "worker" && Number(node.name.slice(1)) % (every ?? 1) === 0;
-  return (
-    node.role === "controlplane" || ["controller", "kubelet", "network", "new-connections", "node"].includes(cause.part)
-  );
+  return hasPart(node, cause.part);
 }
 
 const isBad = (trial: Trial, one: WorldNode) =>

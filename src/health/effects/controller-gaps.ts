@@ -28,6 +28,6 @@ function stateOf({ isStopped, hasTriedConfig, failedAt }: ControllerFailure): Ga
  * Numbers are left out, because ports, times and counts differ between two attempts.
  */
 function causesOf(error: string): readonly string[] {
-  const lines = error.replace(/\d+ errors? (?:\(s\) )?occurred:/g, "").split("\n");
+  const lines = error.replace(/\d+ error(?:s|\(s\))? occurred:/g, "").split("\n");
   return lines.map((line) => line.replace(/^\s*\*? */, "").replace(/\d+/g, "#")).filter((line) => line !== "");
 }

@@ -1,6 +1,6 @@
 /** An in-memory cluster on a virtual clock: nodes, etcd, Kubernetes and the lock. */
 
-import { BrokenParts, type Defect, defectsIn, settingsOf } from "../../../simulators/defects.ts";
+import { BrokenParts, type Defect, defectsIn, type Part, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-writes.ts";
@@ -476,8 +476,7 @@ export class World {
 
   /** Restarts the components whose settings changed, and breaks or repairs what the node's defects name. */
   follow(one: WorldNode): void {
-    const applies = ({ part }: Defect) =>
-      one.node.role === "controlplane" || ["kubelet", "network", "node"].includes(part);
+    const applies = ({ part }: Defect) => hasPart(one.node, part);
     const defects = [...defectsIn(one.config), ...this.defects(one)].filter(applies);
     const hasNewEtcd = ({ node, runs, config }: WorldNode) =>
       node.role === "worker" || atLeast(runs.version, "1.14") || Buffer.from(config).includes("etcd:v3.7");
@@ -618,6 +617,10 @@ export class World {
     const isLeft = one.pods.some((pod) => pod.owner !== "DaemonSet" && !mayStay(pod));
     if (couldDrain && isLeft) this.violate("went-undrained", `${one.node.name} had pods on it`);
   }
+}
+
+export function hasPart({ role }: Node, part: Part): boolean {
+  return role === "controlplane" || ["controller", "kubelet", "network", "new-connections", "node"].includes(part);
 }
 
 export function isRunning({ components, broken }: WorldNode, component: string): boolean {
