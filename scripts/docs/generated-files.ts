@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
+import { evidenceTable } from "../../src/diff/evidence.ts";
 import { signals } from "../../src/operations/rules/signals.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
@@ -14,6 +15,7 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/commands.md": commandsPage,
   "docs/guides/dangerous-changes.md": () => fillTables("docs/guides/dangerous-changes.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
+  "docs/reference/evidence.md": () => fillTables("docs/reference/evidence.md", evidenceTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
   "docs/reference/signals.md": () => fillTables("docs/reference/signals.md", signalTables()),
   "docs/settings.schema.json": settingsJsonSchema,
@@ -42,6 +44,14 @@ function dangerTables(): Tables {
 function errorTables(): Tables {
   const rows = Object.entries(errorCodes).map(([code, texts]) => [`\`${code}\``, ...texts]);
   return { codes: [["Code", "Cause", "Fix"], ...rows.toSorted()] };
+}
+
+function evidenceTables(): Tables {
+  const rows = Object.values(evidenceTable).map(({ seen, fields }) => [
+    seen,
+    fields.map((field) => `\`${field}\``).join(", "),
+  ]);
+  return { evidence: [["Evidence", "Fields"], ...rows] };
 }
 
 function signalTables(): Tables {

@@ -1,5 +1,5 @@
 import type { ClusterReport, EtcdReport, KubernetesReport, LockReport, NodeReport } from "./cluster-report.ts";
-import type { GapReport } from "./effects/describe-gaps.ts";
+import type { MismatchReport } from "./effects/describe-mismatches.ts";
 import {
   countVotes,
   type EtcdMemberView,
@@ -24,7 +24,7 @@ export interface DescribeOptions {
   readonly targets?: ReadonlyMap<string, NodeTarget>;
   readonly findings: readonly GateFinding[];
   /** The nodes whose config isn't in effect. */
-  readonly gaps?: readonly GapReport[];
+  readonly mismatches?: readonly MismatchReport[];
   readonly checks: number;
   readonly lock?: LockReport;
   /** Nodes whose role or address is unknown. */
@@ -33,8 +33,8 @@ export interface DescribeOptions {
 
 /** Turns an observation and its findings into the report for `status`, `health` and `etcd status`. */
 export function describeCluster(observation: ClusterObservation, options: DescribeOptions): ClusterReport {
-  const { cluster, chosen, checks, lock, gaps = [], invalid = [] } = options;
-  const findings = [...options.findings, ...gaps.map(({ finding }) => finding)];
+  const { cluster, chosen, checks, lock, mismatches = [], invalid = [] } = options;
+  const findings = [...options.findings, ...mismatches.map(({ finding }) => finding)];
   const isChosen = (name: string) => chosen === undefined || chosen.has(name);
   const { endpoints, roles, daysLeft } = observation.access;
 
@@ -43,7 +43,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
     ...observation.nodes
       .filter(({ node }) => isChosen(node.name))
       .map((observed) => describeNode(observed, observation, members, options.targets?.get(observed.node.name)))
-      .map((node) => withGaps(withSkew(node, findings), gaps)),
+      .map((node) => withMismatches(withSkew(node, findings), mismatches)),
     ...invalid.filter(({ name }) => isChosen(name)).map(describeInvalid),
   ];
 
@@ -68,12 +68,14 @@ function withSkew(node: NodeReport, findings: readonly GateFinding[]): NodeRepor
 }
 
 /** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */
-function withGaps(node: NodeReport, gaps: readonly GapReport[]): NodeReport {
-  const gap = gaps.find(({ finding }) => finding.node === node.name && finding.code === "config_not_in_effect");
-  if (gap === undefined) return node;
+function withMismatches(node: NodeReport, mismatches: readonly MismatchReport[]): NodeReport {
+  const mismatch = mismatches.find(
+    ({ finding }) => finding.node === node.name && finding.code === "config_not_in_effect",
+  );
+  if (mismatch === undefined) return node;
 
   const noted = { ...node, notes: [...node.notes, "its config isn't in effect"] };
-  return gap.breaksBoot ? withState(noted, "config-refused") : noted;
+  return mismatch.breaksBoot ? withState(noted, "config-refused") : noted;
 }
 
 /** Makes a healthy node unhealthy. One that is unhealthy already keeps its state. */

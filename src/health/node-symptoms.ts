@@ -42,7 +42,7 @@ export const apiServerClosed: Symptom = {
 export const isMissingAnswer = ({ kind }: Symptom) => kind === "silent" || kind === "kubernetes-silent";
 
 /** Checks for a symptom of a node that may be healthy, but whose config isn't in effect. */
-export const isGap = (symptom: Symptom | undefined) =>
+export const isMismatch = (symptom: Symptom | undefined) =>
   ["backing-off", "controller", "effect"].includes(symptom?.kind ?? "");
 
 /** Sums up the symptoms in one text, which differs whenever one of them does. */

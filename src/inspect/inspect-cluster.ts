@@ -14,7 +14,7 @@ import { type Absence, isOff } from "../health/absent-workers.ts";
 import type { ClusterReport, LockReport } from "../health/cluster-report.ts";
 import { describeCluster } from "../health/describe-cluster.ts";
 import { toDrainPolicy } from "../health/drained-pods.ts";
-import { describeGaps } from "../health/effects/describe-gaps.ts";
+import { describeMismatches } from "../health/effects/describe-mismatches.ts";
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
 import { gateCluster } from "../health/gates/gate-cluster.ts";
 import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
@@ -83,7 +83,7 @@ export async function inspectCluster(
 
     const shown = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
-    const gaps = await describeGaps(shown, evidenceNames, { ...access, kubernetes, redactor, signal });
+    const mismatches = await describeMismatches(shown, evidenceNames, { ...access, kubernetes, redactor, signal });
 
     const absent = findAbsent(cluster, identified, observation, lock);
     const findings = [...checked, ...gateCluster(observation, absent, toDrainPolicy(cluster.operations))];
@@ -91,7 +91,7 @@ export async function inspectCluster(
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
     const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length, invalid };
-    return redactor.data(describeCluster(observation, { ...options, gaps, lock }));
+    return redactor.data(describeCluster(observation, { ...options, mismatches, lock }));
   } finally {
     access.close();
   }

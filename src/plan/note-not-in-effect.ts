@@ -1,7 +1,7 @@
 /** A node can have the repository's config, and still not run it. */
 import pMap from "p-map";
 import { evidenceNames } from "../diff/evidence.ts";
-import { describeGaps } from "../health/effects/describe-gaps.ts";
+import { describeMismatches } from "../health/effects/describe-mismatches.ts";
 import type { Abortable } from "../health/probes.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import type { Compared } from "./open-revision.ts";
@@ -20,8 +20,8 @@ export async function noteNotInEffect(
     if (diff.kind !== "changed" && diff.kind !== "unchanged") return { diff, evidence };
 
     const observed = { node: diff.node, reading: await nodes.observe(diff.node, { signal }) };
-    const gaps = await describeGaps([observed], evidenceNames, { nodes, liveNodes, redactor, signal });
-    const notes = gaps.map(({ finding: { code, severity, message, evidence, hint } }) => ({
+    const mismatches = await describeMismatches([observed], evidenceNames, { nodes, liveNodes, redactor, signal });
+    const notes = mismatches.map(({ finding: { code, severity, message, evidence, hint } }) => ({
       code,
       severity,
       message: [message, ...evidence].join(". "),

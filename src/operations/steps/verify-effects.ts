@@ -1,7 +1,7 @@
 /** A healthy node may still run its old processes, and keep only its old connections. */
-import { findGaps } from "../../health/effects/find-gaps.ts";
-import type { Gap, GapSource } from "../../health/effects/gap.ts";
-import { judgeGaps } from "../../health/effects/judge-gaps.ts";
+import { findMismatches } from "../../health/effects/find-mismatches.ts";
+import { judgeMismatches } from "../../health/effects/judge-mismatches.ts";
+import type { Mismatch, MismatchSource } from "../../health/effects/mismatch.ts";
 import { kubernetesSilent, type Symptom } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -11,33 +11,33 @@ type EffectWatch = Pick<BasicNodeContext, "node" | "ports" | "kubernetesName" | 
 
 export interface EffectSample {
   readonly symptoms: readonly Symptom[];
-  readonly gaps: readonly Gap[];
+  readonly mismatches: readonly Mismatch[];
 }
 
 export const lockedOut: Symptom = { kind: "locked-out", text: "it accepts no new connection from this runner" };
 
 /**
  * Lists what keeps a node's new config from being in effect. Empty if its change has no config.
- * @param earlier the gaps at the start of the stabilization time
+ * @param earlier the mismatches at the start of the stabilization time
  */
 export async function sampleEffects(
   context: EffectWatch,
   facts: NodeFacts,
-  earlier?: readonly Gap[],
+  earlier?: readonly Mismatch[],
 ): Promise<EffectSample> {
   const { effects } = context.before ?? {};
-  if (await isLockedOut(context)) return { symptoms: [lockedOut], gaps: [] };
-  if (effects === undefined) return { symptoms: [], gaps: [] };
+  if (await isLockedOut(context)) return { symptoms: [lockedOut], mismatches: [] };
+  if (effects === undefined) return { symptoms: [], mismatches: [] };
 
   try {
-    const gaps = await findGaps(gapSourceOf(context, facts), effects.evidence);
-    return { symptoms: judgeGaps(gaps, effects, earlier), gaps };
+    const mismatches = await findMismatches(mismatchSourceOf(context, facts), effects.evidence);
+    return { symptoms: judgeMismatches(mismatches, effects, earlier), mismatches };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const symptom: Symptom = error.code.startsWith("kubernetes_")
       ? kubernetesSilent
       : { kind: "silent", text: error.message };
-    return { symptoms: [symptom], gaps: [] };
+    return { symptoms: [symptom], mismatches: [] };
   }
 }
 
@@ -48,7 +48,10 @@ export async function isLockedOut({ node, before, ports, signal }: EffectWatch):
 }
 
 /** Leaves Kubernetes out if the node's task has begun without it. */
-export function gapSourceOf({ node, ports, kubernetesName, signal }: EffectWatch, facts: NodeFacts): GapSource {
+export function mismatchSourceOf(
+  { node, ports, kubernetesName, signal }: EffectWatch,
+  facts: NodeFacts,
+): MismatchSource {
   const kubernetes = kubernetesName === undefined ? undefined : ports.probes.kubernetes;
   return { node, facts, nodes: ports.components, liveNodes: ports.liveNodes, kubernetes, signal };
 }

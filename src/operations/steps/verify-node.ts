@@ -7,7 +7,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import {
   findSymptoms,
-  isGap,
+  isMismatch,
   isMissingAnswer,
   kubernetesSilent,
   type Symptom,
@@ -81,8 +81,8 @@ export const effectHint = "Fix or revert the change. To keep a config that isn't
 /** Creates the error for a node whose first symptom hasn't gone away. */
 export function unhealthy(node: Node, symptoms: readonly Symptom[]): UnhealthyNodeError {
   const [first] = symptoms;
-  const lead = isGap(first) ? `The config of ${node.name} isn't in effect` : `${node.name} is unhealthy`;
-  const hint = isGap(first) ? effectHint : unhealthyHint;
+  const lead = isMismatch(first) ? `The config of ${node.name} isn't in effect` : `${node.name} is unhealthy`;
+  const hint = isMismatch(first) ? effectHint : unhealthyHint;
   return new UnhealthyNodeError(`${lead}: ${first?.text}`, { code: "node_timeout", hint, node, symptoms });
 }
 
@@ -102,7 +102,7 @@ async function watchNode(context: NodeWatch, detail: Detail): Promise<readonly S
   const first = await sampleHealth(context, 1);
   if (first.kind === "unhealthy") return first.symptoms;
 
-  const { symptoms, gaps } = await sampleEffects(context, first.facts);
+  const { symptoms, mismatches } = await sampleEffects(context, first.facts);
   const seconds = watchSeconds(node, limits);
   if (symptoms.length > 0 || seconds === 0) return symptoms;
 
@@ -116,7 +116,7 @@ async function watchNode(context: NodeWatch, detail: Detail): Promise<readonly S
 
     const restarts = findRestarts(first.facts, sample.facts);
     if (restarts.length > 0) return restarts;
-    if (clock.now() >= endsAt) return (await sampleEffects(context, sample.facts, gaps)).symptoms;
+    if (clock.now() >= endsAt) return (await sampleEffects(context, sample.facts, mismatches)).symptoms;
   }
 }
 

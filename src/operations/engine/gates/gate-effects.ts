@@ -1,5 +1,5 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
-import { describeGaps } from "../../../health/effects/describe-gaps.ts";
+import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
@@ -24,6 +24,11 @@ export async function gateRefusedConfigs(
   const rebooting = new Set(tasks.filter(({ intent }) => !intent.wipes).map(({ intent }) => intent.node.name));
   const observed = observation.nodes.filter(({ node }) => rebooting.has(node.name));
 
-  const gaps = await describeGaps(observed, [], { nodes, liveNodes, redactor, signal: revision.context.signal });
-  return gaps.filter(({ breaksBoot }) => breaksBoot).map(({ finding }) => finding);
+  const mismatches = await describeMismatches(observed, [], {
+    nodes,
+    liveNodes,
+    redactor,
+    signal: revision.context.signal,
+  });
+  return mismatches.filter(({ breaksBoot }) => breaksBoot).map(({ finding }) => finding);
 }

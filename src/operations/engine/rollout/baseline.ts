@@ -3,8 +3,8 @@
 import type { Node } from "../../../cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
-import { findGaps } from "../../../health/effects/find-gaps.ts";
-import { toBaseline } from "../../../health/effects/judge-gaps.ts";
+import { findMismatches } from "../../../health/effects/find-mismatches.ts";
+import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../../health/node-symptoms.ts";
@@ -15,7 +15,7 @@ import { apiSeconds, poll, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
-import { gapSourceOf } from "../../steps/verify-effects.ts";
+import { mismatchSourceOf } from "../../steps/verify-effects.ts";
 
 /**
  * Reads how the node is now.
@@ -71,16 +71,16 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
   if (allow.includes("no-effect")) return { endpoints };
 
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
-  const source = gapSourceOf({ ...execution, node, kubernetesName }, facts);
-  const read = () => retry(() => findGaps(source, effects.evidence), execution, apiSeconds);
+  const source = mismatchSourceOf({ ...execution, node, kubernetesName }, facts);
+  const read = () => retry(() => findMismatches(source, effects.evidence), execution, apiSeconds);
   // An error from an earlier config mustn't excuse the same error when that config is sent again.
   const readCurrent = async () => {
-    const gaps = await read();
-    return gaps.some(({ state }) => state.kind === "backing-off") ? undefined : gaps;
+    const mismatches = await read();
+    return mismatches.some(({ state }) => state.kind === "backing-off") ? undefined : mismatches;
   };
 
-  const gaps = (await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
-  return { endpoints, effects: toBaseline(effects, gaps, intent.target !== undefined) };
+  const mismatches = (await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
+  return { endpoints, effects: toBaseline(effects, mismatches, intent.target !== undefined) };
 }
 
 /**

@@ -7,7 +7,7 @@ import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
-import { isGap } from "../../../health/node-symptoms.ts";
+import { isMismatch } from "../../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { requireGo } from "../../execution/await-gates.ts";
@@ -44,7 +44,7 @@ interface Revert {
   readonly previous?: Uint8Array;
   readonly log?: string;
   /** The node was healthy, but its config wasn't in effect. */
-  readonly isGap: boolean;
+  readonly isMismatch: boolean;
 }
 
 const fixHint =
@@ -81,7 +81,7 @@ export async function revertHarm(
 
   const task = way?.task ?? planned ?? rebootNode(node, execution.cluster.operations.rebootMode);
   return revertNode(
-    { task, failure: message, previous: way?.config, log, isGap: isGap(failure?.symptoms?.[0]) },
+    { task, failure: message, previous: way?.config, log, isMismatch: isMismatch(failure?.symptoms?.[0]) },
     execution,
   );
 }
@@ -95,7 +95,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   try {
     await goBack(revert, execution);
     const state = await verifyRevert(task, execution);
-    const hint = revert.isGap ? effectHint : fixHint;
+    const hint = revert.isMismatch ? effectHint : fixHint;
     return new UserError(`${failure}. ${state}. ${extent}`, { code: "canary_failed", hint, log });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

@@ -2,20 +2,20 @@
 import * as z from "zod/mini";
 import { isInPrefix } from "../../config/fields/parse-scalar.ts";
 import type { TalosResource } from "../probes.ts";
-import { type Gap, type GapSource, openGap, readResources } from "./gap.ts";
+import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
 /** Checks that the kubelet runs with its latest config, and on an address that the config allows. */
-export async function findKubeletGaps(source: GapSource): Promise<readonly Gap[]> {
-  const [[spec], running, addressGaps] = await Promise.all([
+export async function findKubeletMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
+  const [[spec], running, addressMismatches] = await Promise.all([
     readResources(source, "k8s/KubeletSpecs.kubernetes.talos.dev", z.unknown()),
     readRunning(source),
-    findAddressGaps(source),
+    findAddressMismatches(source),
   ]);
-  return [...addressGaps, ...(spec ? compareStart("the kubelet", "kubelet", spec, running) : [])];
+  return [...addressMismatches, ...(spec ? compareStart("the kubelet", "kubelet", spec, running) : [])];
 }
 
 /** Checks that each extension service with a config exists, and runs with that config. */
-export async function findExtensionGaps(source: GapSource): Promise<readonly Gap[]> {
+export async function findExtensionMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const [configs, running] = await Promise.all([
     readResources(source, "runtime/ExtensionServiceConfigs.runtime.talos.dev", z.unknown()),
     readRunning(source),
@@ -24,14 +24,17 @@ export async function findExtensionGaps(source: GapSource): Promise<readonly Gap
   return configs.flatMap((config) => {
     const id = `ext-${config.id}`;
     const state = source.facts.services.find((service) => service.id === id)?.state;
-    if (state === undefined) return [openGap("no installed extension has a service that is configured", id)];
+    if (state === undefined) return [openMismatch("no installed extension has a service that is configured", id)];
     if (state === "Running" || state === "Finished") return compareStart("an extension service", id, config, running);
-    return [{ ...openGap("an extension service doesn't run", `${id} is ${state}`), causes: [unstable(id, config)] }];
+    return [
+      { ...openMismatch("an extension service doesn't run", `${id} is ${state}`), causes: [unstable(id, config)] },
+    ];
   });
 }
 
 /** Talos creates a service's resource when the service starts, and destroys the resource when it stops. */
-const readRunning = (source: GapSource) => readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
+const readRunning = (source: MismatchSource) =>
+  readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
 
 const unstable = (id: string, { version }: TalosResource) => `${id} fails with version ${version}`;
 
@@ -40,12 +43,13 @@ function compareStart(
   id: string,
   config: TalosResource,
   running: readonly TalosResource[],
-): readonly Gap[] {
+): readonly Mismatch[] {
   const startedAt = running.find((service) => service.id === id)?.createdAt;
   if (startedAt === undefined) return [];
 
   // The first version is from the boot, during which the clock can be set back.
-  if (config.version > 1 && startedAt < config.updatedAt) return [openGap(`${title} still has its old config`, id)];
+  if (config.version > 1 && startedAt < config.updatedAt)
+    return [openMismatch(`${title} still has its old config`, id)];
 
   // A service that crashes late looks healthy between its restarts.
   const state = { kind: "past", at: startedAt } as const;
@@ -56,7 +60,7 @@ const subnets = z.nullish(z.array(z.string()));
 const filterSchema = z.object({ validSubnets: subnets, excludeSubnets: subnets });
 
 /** If no address of the node matches, Talos only warns and keeps the old one. After a boot, there is none. */
-async function findAddressGaps(source: GapSource): Promise<readonly Gap[]> {
+async function findAddressMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const [[filter], [chosen]] = await Promise.all([
     readResources(source, "k8s/NodeIPConfigs.kubernetes.talos.dev", filterSchema),
     readResources(source, "k8s/NodeIPs.kubernetes.talos.dev", z.object({ addresses: subnets })),
@@ -69,7 +73,7 @@ async function findAddressGaps(source: GapSource): Promise<readonly Gap[]> {
     rules.findLast((rule) => isInSubnet(address, rule.replace(/^!/, "")))?.startsWith("!") === false;
   if ((chosen.spec.addresses ?? []).every(isValid)) return [];
 
-  return [openGap("no address of the node is valid for the kubelet", `nodeIP ${rules.join(" ")}`)];
+  return [openMismatch("no address of the node is valid for the kubelet", `nodeIP ${rules.join(" ")}`)];
 }
 
 /** Checks whether an address is in a subnet, which may be written as a single address. */

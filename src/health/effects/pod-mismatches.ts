@@ -2,7 +2,7 @@
 import * as z from "zod/mini";
 import { staticPods } from "../../config/images/kubernetes-images.ts";
 import type { TalosResource } from "../probes.ts";
-import { type Gap, type GapSource, openGap, readResources } from "./gap.ts";
+import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
 const manifestSchema = z.object({
   metadata: z.object({
@@ -14,7 +14,7 @@ const manifestSchema = z.object({
 
 type Manifest = TalosResource<z.infer<typeof manifestSchema>>;
 
-const readManifests = (source: GapSource) =>
+const readManifests = (source: MismatchSource) =>
   readResources(source, "k8s/StaticPods.kubernetes.talos.dev", manifestSchema);
 
 const configTypes = {
@@ -24,20 +24,20 @@ const configTypes = {
 } as const;
 
 /** Checks that each manifest of the control plane was built from the latest version of its config. */
-export async function findControlPlaneGaps(source: GapSource): Promise<readonly Gap[]> {
+export async function findControlPlaneMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   if (source.node.role !== "controlplane") return [];
   const manifests = await readManifests(source);
 
-  const gaps = staticPods.map(async (name) => {
+  const mismatches = staticPods.map(async (name) => {
     const configs = await readResources(source, `controlplane/${configTypes[name]}.kubernetes.talos.dev`, z.unknown());
     // Since Talos 1.14, a second resource adds Talos' own flags, and the manifest is built from that one.
     const config = configs.find(({ id }) => id === `final-${name}`) ?? configs[0];
     const built = manifests.find(({ id }) => id === name)?.spec.metadata.annotations?.["talos.dev/config-version"];
 
     const isCurrent = config === undefined || built === undefined || Number(built) === config.version;
-    return isCurrent ? [] : [openGap(`the manifest of ${name} still has its old config`, name)];
+    return isCurrent ? [] : [openMismatch(`the manifest of ${name} still has its old config`, name)];
   });
-  return (await Promise.all(gaps)).flat();
+  return (await Promise.all(mismatches)).flat();
 }
 
 const statusSchema = z.object({
@@ -49,26 +49,29 @@ const statusSchema = z.object({
 type Status = z.infer<typeof statusSchema>;
 
 /** Checks that the kubelet runs the user's own static pods. It ignores all new manifests if one of them is invalid. */
-export async function findStaticPodGaps(source: GapSource): Promise<readonly Gap[]> {
+export async function findStaticPodMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const own = (await readManifests(source)).filter(({ id }) => !Object.hasOwn(configTypes, id));
   if (own.length === 0) return [];
 
   const statuses = await readResources(source, "k8s/StaticPodStatuses.kubernetes.talos.dev", statusSchema);
-  const gaps = own.map(async (manifest) => {
+  const mismatches = own.map(async (manifest) => {
     const problem = whyNotRunning(manifest, await findStatus(manifest, statuses, source));
     if (problem === undefined) return [];
     return [
-      { ...openGap(`a static pod ${problem}`, manifest.id), causes: [JSON.stringify([manifest.id, manifest.version])] },
+      {
+        ...openMismatch(`a static pod ${problem}`, manifest.id),
+        causes: [JSON.stringify([manifest.id, manifest.version])],
+      },
     ];
   });
-  return (await Promise.all(gaps)).flat();
+  return (await Promise.all(mismatches)).flat();
 }
 
 /** Asks Talos, or else Kubernetes. Talos has no status if it can't read the kubelet. */
 async function findStatus(
   { spec: { metadata } }: Manifest,
   statuses: readonly TalosResource<Status>[],
-  { facts, kubernetes, signal }: GapSource,
+  { facts, kubernetes, signal }: MismatchSource,
 ): Promise<Status | undefined> {
   const { namespace } = metadata;
   const name = `${metadata.name}-${facts.kubernetesName ?? facts.hostname}`;

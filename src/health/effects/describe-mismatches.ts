@@ -6,8 +6,8 @@ import { type EvidenceName, evidenceTable } from "../../diff/evidence.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
-import { findGaps } from "./find-gaps.ts";
-import type { Gap, GapSource } from "./gap.ts";
+import { findMismatches } from "./find-mismatches.ts";
+import type { Mismatch, MismatchSource } from "./mismatch.ts";
 
 /** The part of the redactor that makes a node's error safe to show. */
 export interface LogRedactor {
@@ -15,9 +15,9 @@ export interface LogRedactor {
   log(text: string, configs: { readonly live: MachineConfig; readonly desired: undefined }): string;
 }
 
-export type GapPorts = Omit<GapSource, "node" | "facts"> & { readonly redactor: LogRedactor };
+export type MismatchPorts = Omit<MismatchSource, "node" | "facts"> & { readonly redactor: LogRedactor };
 
-export interface GapReport {
+export interface MismatchReport {
   readonly finding: GateFinding;
   /** Kubernetes won't start on the node at its next boot. */
   readonly breaksBoot: boolean;
@@ -26,32 +26,32 @@ export interface GapReport {
 const maxLines = 5;
 const maxDetailLength = 400;
 
-/** Gives one warning for each node that has gaps, or whose gaps can't be read. Other gates report a silent node. */
-export async function describeGaps(
+/** Gives one warning for each node that has mismatches, or whose mismatches can't be read. Other gates report a silent node. */
+export async function describeMismatches(
   nodes: readonly ObservedNode[],
   evidence: readonly EvidenceName[],
-  ports: GapPorts,
-): Promise<readonly GapReport[]> {
+  ports: MismatchPorts,
+): Promise<readonly MismatchReport[]> {
   const describe = async ({ node, reading }: ObservedNode) =>
     reading.kind === "read" ? describeNode({ ...ports, node, facts: reading.facts }, evidence, ports.redactor) : [];
   return (await pMap(nodes, describe, { concurrency: 8, signal: ports.signal })).flat();
 }
 
 async function describeNode(
-  source: GapSource,
+  source: MismatchSource,
   evidence: readonly EvidenceName[],
   redactor: LogRedactor,
-): Promise<readonly GapReport[]> {
+): Promise<readonly MismatchReport[]> {
   const { name } = source.node;
   const warning = { severity: "warning", node: name } as const;
 
   try {
-    const gaps = (await findGaps(source, evidence)).filter(({ state }) => state.kind !== "past");
-    if (gaps.length === 0) return [];
+    const mismatches = (await findMismatches(source, evidence)).filter(({ state }) => state.kind !== "past");
+    if (mismatches.length === 0) return [];
 
-    const breaksBoot = gaps.some(stopsBoot);
+    const breaksBoot = mismatches.some(stopsBoot);
     const message = `The config of ${name} isn't in effect${breaksBoot ? ", and the node may not come back from a reboot" : ""}`;
-    const lines = await quote(gaps.slice(0, maxLines), source, redactor);
+    const lines = await quote(mismatches.slice(0, maxLines), source, redactor);
     const hint = "Fix the config in the repository, and run `sync`.";
     return [{ finding: { ...warning, code: "config_not_in_effect", message, evidence: lines, hint }, breaksBoot }];
   } catch (error) {
@@ -64,20 +64,24 @@ async function describeNode(
   }
 }
 
-function stopsBoot({ controller = "" }: Gap): boolean {
+function stopsBoot({ controller = "" }: Mismatch): boolean {
   return Object.values(evidenceTable).some(
     ({ stoppedBy, isNeededToBoot }) => isNeededToBoot && stoppedBy?.test(controller),
   );
 }
 
 /** A detail can quote the config, so it is shown only if the redactor can learn that config. */
-async function quote(gaps: readonly Gap[], { node, liveNodes, signal }: GapSource, redactor: LogRedactor) {
+async function quote(
+  mismatches: readonly Mismatch[],
+  { node, liveNodes, signal }: MismatchSource,
+  redactor: LogRedactor,
+) {
   const reading = await liveNodes.read(node, { signal });
-  if (reading.kind === "problem") return gaps.map(({ text }) => text);
+  if (reading.kind === "problem") return mismatches.map(({ text }) => text);
 
   const { config } = parseLiveConfig(node, reading.live);
   redactor.learn(config);
-  return gaps.map(({ text, detail }) => {
+  return mismatches.map(({ text, detail }) => {
     const safe = redactor.log(detail, { live: config, desired: undefined });
     return `${text}: ${safe.replace(/\s+/g, " ").trim().slice(0, maxDetailLength)}`;
   });

@@ -3,12 +3,14 @@ import * as z from "zod/mini";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type Gap, type GapSource, openGap, readResources } from "./gap.ts";
-import { isInSubnet } from "./service-gaps.ts";
+import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
+import { isInSubnet } from "./service-mismatches.ts";
 
 /** Compares the links, addresses and routes of the config with those of the kernel. */
-export async function findNetworkGaps(source: GapSource): Promise<readonly Gap[]> {
-  return (await Promise.all([findLinkGaps(source), findAddressGaps(source), findRouteGaps(source)])).flat();
+export async function findNetworkMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
+  return (
+    await Promise.all([findLinkMismatches(source), findAddressMismatches(source), findRouteMismatches(source)])
+  ).flat();
 }
 
 /** Other layers come from DHCP, the platform or Talos' defaults. */
@@ -22,7 +24,7 @@ const linkStatusSchema = z.object({
   mtu: z.number(),
 });
 
-async function findLinkGaps(source: GapSource): Promise<readonly Gap[]> {
+async function findLinkMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const specs = await readResources(source, "network/LinkSpecs.net.talos.dev", linkSpecSchema);
   const wanted = specs.map(({ spec }) => spec).filter(isConfigured);
   if (wanted.length === 0) return [];
@@ -30,14 +32,14 @@ async function findLinkGaps(source: GapSource): Promise<readonly Gap[]> {
   const links = await readResources(source, "network/LinkStatuses.net.talos.dev", linkStatusSchema);
   return wanted.flatMap(({ name, up, mtu }) => {
     const link = links.find(({ id, spec }) => [id, spec.alias, ...(spec.altNames ?? [])].includes(name))?.spec;
-    if (link === undefined) return [openGap("a configured link doesn't exist", name)];
-    if (up && !link.flags.split(",").includes("UP")) return [openGap("a link is down", name)];
-    return mtu > 0 && link.mtu !== mtu ? [openGap("a link has another MTU", `${name} has ${link.mtu}`, mtu)] : [];
+    if (link === undefined) return [openMismatch("a configured link doesn't exist", name)];
+    if (up && !link.flags.split(",").includes("UP")) return [openMismatch("a link is down", name)];
+    return mtu > 0 && link.mtu !== mtu ? [openMismatch("a link has another MTU", `${name} has ${link.mtu}`, mtu)] : [];
   });
 }
 
 /** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
-async function findAddressGaps(source: GapSource): Promise<readonly Gap[]> {
+async function findAddressMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const wanted = await readStaticAddresses(source);
   if (wanted.length === 0) return [];
 
@@ -45,12 +47,12 @@ async function findAddressGaps(source: GapSource): Promise<readonly Gap[]> {
   const withoutLength = (address: string) => address.replace(/\/.*/, "");
   return wanted
     .filter((address) => !live.some(({ spec }) => isInSubnet(withoutLength(spec.address), withoutLength(address))))
-    .map((address) => openGap("no link has a configured address", address));
+    .map((address) => openMismatch("no link has a configured address", address));
 }
 
 const linkKinds = ["Link", "DummyLink", "Bond", "Bridge", "VLAN", "VRF", "Veth", "Wireguard"];
 
-async function readStaticAddresses({ node, liveNodes, signal }: GapSource): Promise<readonly string[]> {
+async function readStaticAddresses({ node, liveNodes, signal }: MismatchSource): Promise<readonly string[]> {
   const reading = await liveNodes.read(node, { signal });
   if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "unreachable" });
   const { config } = parseLiveConfig(node, reading.live);
@@ -68,7 +70,7 @@ async function readStaticAddresses({ node, liveNodes, signal }: GapSource): Prom
 const routeFields = { family: z.string(), dst: z.string(), gateway: z.string(), table: z.coerce.string() };
 const routeSchema = z.object(routeFields);
 
-async function findRouteGaps(source: GapSource): Promise<readonly Gap[]> {
+async function findRouteMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const specSchema = z.object({ ...routeFields, layer: z.string() });
   const specs = await readResources(source, "network/RouteSpecs.net.talos.dev", specSchema);
   const wanted = specs.map(({ spec }) => spec).filter(isConfigured);
@@ -77,7 +79,7 @@ async function findRouteGaps(source: GapSource): Promise<readonly Gap[]> {
   const statuses = await readResources(source, "network/RouteStatuses.net.talos.dev", routeSchema);
   const live = new Set(statuses.map(({ spec }) => describeRoute(spec)));
   const missing = wanted.map(describeRoute).filter((route) => !live.has(route));
-  return missing.map((route) => openGap("the kernel lacks a configured route", route));
+  return missing.map((route) => openMismatch("the kernel lacks a configured route", route));
 }
 
 function describeRoute({ family, dst, gateway, table }: z.infer<typeof routeSchema>): string {

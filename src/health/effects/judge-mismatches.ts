@@ -1,8 +1,8 @@
-/** Decides which of a node's gaps count against a change. */
+/** Decides which of a node's mismatches count against a change. */
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type EvidenceName, type ExpectedEffects, evidenceTable } from "../../diff/evidence.ts";
 import type { Symptom } from "../node-symptoms.ts";
-import type { Gap } from "./gap.ts";
+import type { Mismatch } from "./mismatch.ts";
 
 /** What a change has to achieve on a node. The journal stores it. */
 export interface EffectBaseline {
@@ -20,36 +20,44 @@ const hashOf = (cause: string) => sha256(cause).slice(0, 8);
  * Records what the change is expected to do, and what was wrong before it.
  * @param upgrades the node gets another Talos with the change, which can word its errors differently
  */
-export function toBaseline(expected: ExpectedEffects, gaps: readonly Gap[], upgrades: boolean): EffectBaseline {
-  const known = gaps.flatMap(({ controller, causes, earlierCauses = [] }) =>
+export function toBaseline(
+  expected: ExpectedEffects,
+  mismatches: readonly Mismatch[],
+  upgrades: boolean,
+): EffectBaseline {
+  const known = mismatches.flatMap(({ controller, causes, earlierCauses = [] }) =>
     upgrades && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
   );
   return { evidence: expected.evidence, known: [...new Set([...expected.excused, ...known])].slice(0, maxKnown) };
 }
 
 /**
- * Lists the gaps that keep a change from being done: the new ones, and the controllers that the change depends on.
- * @param earlier the gaps at the start of the stabilization time
+ * Lists the mismatches that keep a change from being done: the new ones, and the controllers that the change depends on.
+ * @param earlier the mismatches at the start of the stabilization time
  */
-export function judgeGaps(gaps: readonly Gap[], baseline: EffectBaseline, earlier = gaps): readonly Symptom[] {
-  return gaps.filter((gap) => counts(gap, baseline, earlier)).map(toSymptom);
+export function judgeMismatches(
+  mismatches: readonly Mismatch[],
+  baseline: EffectBaseline,
+  earlier = mismatches,
+): readonly Symptom[] {
+  return mismatches.filter((mismatch) => counts(mismatch, baseline, earlier)).map(toSymptom);
 }
 
-function counts(gap: Gap, { evidence, known }: EffectBaseline, earlier: readonly Gap[]): boolean {
-  const { controller = "", causes, state } = gap;
+function counts(mismatch: Mismatch, { evidence, known }: EffectBaseline, earlier: readonly Mismatch[]): boolean {
+  const { controller = "", causes, state } = mismatch;
   if (state.kind === "backing-off") return true;
-  if (state.kind === "past" && earlier.some((other) => isSameEvent(gap, other))) return false;
+  if (state.kind === "past" && earlier.some((other) => isSameEvent(mismatch, other))) return false;
 
   const stopsChange = evidence.some((name) => evidenceTable[name].stoppedBy?.test(controller));
   const isKnown = known.includes(controller) || causes.every((cause) => known.includes(hashOf(cause)));
   return stopsChange || !isKnown;
 }
 
-function isSameEvent(one: Gap, other: Gap): boolean {
+function isSameEvent(one: Mismatch, other: Mismatch): boolean {
   return one.text === other.text && JSON.stringify(one.state) === JSON.stringify(other.state);
 }
 
-function toSymptom({ text, detail, controller, state }: Gap): Symptom {
+function toSymptom({ text, detail, controller, state }: Mismatch): Symptom {
   if (controller === undefined) return { kind: "effect", text, detail };
   return { kind: state.kind === "backing-off" ? "backing-off" : "controller", text, detail };
 }

@@ -1,12 +1,12 @@
 import type { ControllerFailure } from "../probes.ts";
-import type { Gap, GapSource, GapState } from "./gap.ts";
+import type { Mismatch, MismatchSource, MismatchState } from "./mismatch.ts";
 
 /** Finds the controllers that fail, or have failed with the active config. That needs no knowledge of any field. */
-export async function findControllerGaps({ node, nodes, signal }: GapSource): Promise<readonly Gap[]> {
-  return (await nodes.controllers(node, { signal })).map(toGap);
+export async function findControllerMismatches({ node, nodes, signal }: MismatchSource): Promise<readonly Mismatch[]> {
+  return (await nodes.controllers(node, { signal })).map(toMismatch);
 }
 
-function toGap(failure: ControllerFailure): Gap {
+function toMismatch(failure: ControllerFailure): Mismatch {
   const { controller, errors } = failure;
   const state = stateOf(failure);
   const verb = state.kind === "backing-off" ? "has yet to try the config" : "fails";
@@ -17,7 +17,7 @@ function toGap(failure: ControllerFailure): Gap {
   return { text: `Talos' ${controller} ${verb}`, detail, ...causes, controller, state };
 }
 
-function stateOf({ isStopped, hasTriedConfig, failedAt }: ControllerFailure): GapState {
+function stateOf({ isStopped, hasTriedConfig, failedAt }: ControllerFailure): MismatchState {
   if (!isStopped) return { kind: "past", at: failedAt };
   return { kind: hasTriedConfig ? "open" : "backing-off" };
 }

@@ -1,6 +1,6 @@
 /** What Talos writes to Kubernetes: the node's own Node, and the bootstrap manifests. */
 import * as z from "zod/mini";
-import { type Gap, type GapSource, openGap, readResources } from "./gap.ts";
+import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
 const entrySchema = z.object({ key: z.string(), value: z._default(z.string(), ""), effect: z.optional(z.string()) });
 const texts = z._default(z.record(z.string(), z.string()), {});
@@ -16,7 +16,7 @@ type Entry = z.infer<typeof entrySchema>;
  *
  * Talos leaves an entry alone if another manager has set it to a different value.
  */
-export async function findNodeGaps(source: GapSource): Promise<readonly Gap[]> {
+export async function findNodeMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const { facts, kubernetes, signal } = source;
   if (kubernetes === undefined || facts.kubernetesName === undefined) return [];
 
@@ -33,12 +33,12 @@ export async function findNodeGaps(source: GapSource): Promise<readonly Gap[]> {
     return compareEntries(what, { wanted: wanted.map((resource) => resource.spec), live, owned });
   };
 
-  const gaps = await Promise.all([
+  const mismatches = await Promise.all([
     compare("label", "NodeLabelSpecs", entriesOf(metadata.labels)),
     compare("annotation", "NodeAnnotationSpecs", entriesOf(metadata.annotations)),
     compare("taint", "NodeTaintSpecs", spec.taints ?? []),
   ]);
-  return gaps.flat();
+  return mismatches.flat();
 }
 
 const entriesOf = (map: Readonly<Record<string, string>>) =>
@@ -50,15 +50,15 @@ const parseOwned = (list = ""): readonly string[] => Array.from(list.matchAll(/"
 function compareEntries(
   what: string,
   { wanted, live, owned }: { wanted: readonly Entry[]; live: readonly Entry[]; owned: readonly string[] },
-): readonly Gap[] {
+): readonly Mismatch[] {
   const isLive = ({ key, value, effect }: Entry) =>
     live.some((entry) => entry.key === key && entry.value === value && entry.effect === effect);
   const missing = wanted.filter((entry) => !isLive(entry));
   const leftOver = owned.filter((key) => !wanted.some((entry) => entry.key === key));
 
   return [
-    ...missing.map((entry) => openGap(`its Kubernetes Node lacks the configured ${what}`, entry.key, entry)),
-    ...leftOver.map((key) => openGap(`its Kubernetes Node still has a removed ${what}`, key)),
+    ...missing.map((entry) => openMismatch(`its Kubernetes Node lacks the configured ${what}`, entry.key, entry)),
+    ...leftOver.map((key) => openMismatch(`its Kubernetes Node still has a removed ${what}`, key)),
   ];
 }
 
@@ -68,7 +68,7 @@ const configSchema = z.object({
 const statusSchema = z.object({ manifestsApplied: z.nullish(z.array(z.string())) });
 
 /** Checks that Talos has applied each inline and extra manifest. */
-export async function findManifestGaps(source: GapSource): Promise<readonly Gap[]> {
+export async function findManifestMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   if (source.node.role !== "controlplane") return [];
 
   const [[config], [status]] = await Promise.all([
@@ -77,5 +77,5 @@ export async function findManifestGaps(source: GapSource): Promise<readonly Gap[
   ]);
   return (config?.spec.extraManifests ?? [])
     .filter(({ name, priority }) => !status?.spec.manifestsApplied?.includes(`${priority}-${name}`))
-    .map(({ name }) => openGap("Talos hasn't applied a manifest", name));
+    .map(({ name }) => openMismatch("Talos hasn't applied a manifest", name));
 }

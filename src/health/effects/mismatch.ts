@@ -1,4 +1,4 @@
-/** A gap is a difference between a node's config and what runs on the node. */
+/** A mismatch is a difference between a node's config and what runs on the node. */
 import type * as z from "zod/mini";
 import type { Node } from "../../cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
@@ -6,7 +6,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { NodeFacts } from "../observation.ts";
 import type { Abortable, EffectProbe, KubernetesProbe, TalosResource } from "../probes.ts";
 
-export interface Gap {
+export interface Mismatch {
   /** Completes "The config isn't in effect: …". It has no text from a config. */
   readonly text: string;
   /** Names the item, or quotes Talos' error. It can contain secrets. */
@@ -16,18 +16,18 @@ export interface Gap {
   /** The causes of a controller's earlier failures with the same config. */
   readonly earlierCauses?: readonly string[];
   readonly controller?: string;
-  readonly state: GapState;
+  readonly state: MismatchState;
 }
 
-export type GapState =
+export type MismatchState =
   | { readonly kind: "open" }
   /** A controller has failed with the previous config, and has yet to try the active one. */
   | { readonly kind: "backing-off" }
   /** A failure or a start that is over. It is a problem only if it happens again. `at` is by the node's clock. */
   | { readonly kind: "past"; readonly at: number };
 
-/** The node whose gaps are read, and the ways to read them. */
-export interface GapSource extends Abortable {
+/** The node whose mismatches are read, and the ways to read them. */
+export interface MismatchSource extends Abortable {
   readonly node: Node;
   readonly facts: NodeFacts;
   readonly nodes: EffectProbe;
@@ -36,8 +36,8 @@ export interface GapSource extends Abortable {
   readonly kubernetes?: Pick<KubernetesProbe, "resources">;
 }
 
-/** @param wanted what the config asks for. With another value, the gap is a new one */
-export function openGap(text: string, detail: string, wanted: unknown = ""): Gap {
+/** @param wanted what the config asks for. With another value, the mismatch is a new one */
+export function openMismatch(text: string, detail: string, wanted: unknown = ""): Mismatch {
   return { text, detail, causes: [JSON.stringify([text, detail, wanted])], state: { kind: "open" } };
 }
 
@@ -48,7 +48,7 @@ export function openGap(text: string, detail: string, wanted: unknown = ""): Gap
  * @throws UserError `unreachable`, also for a resource in a form that we don't know
  */
 export async function readResources<Spec>(
-  { node, nodes, signal }: GapSource,
+  { node, nodes, signal }: MismatchSource,
   kind: string,
   schema: z.ZodMiniType<Spec>,
 ): Promise<readonly TalosResource<Spec>[]> {
