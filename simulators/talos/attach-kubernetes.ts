@@ -1,6 +1,7 @@
 /** Connects the simulated Talos machines to a simulated Kubernetes. */
 
 import type { Clock } from "../clock.ts";
+import { applyNode, type NodeFailure } from "../kubernetes/controllers/apply-node.ts";
 import { drainSelf } from "../kubernetes/controllers/drain-self.ts";
 import { newClusterMark } from "../kubernetes/controllers/pod-network.ts";
 import { seedCluster } from "../kubernetes/seed-cluster.ts";
@@ -9,7 +10,7 @@ import { type KubernetesOptions, startSimulatedKubernetes } from "../kubernetes/
 import { followKubelet } from "./lifecycle/kubelet-service.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import type { Etcd } from "./state/etcd.ts";
-import type { ClusterView } from "./state/machine.ts";
+import type { ClusterView, Machine } from "./state/machine.ts";
 
 export interface AttachOptions extends Pick<KubernetesOptions, "port" | "timing"> {
   /** The machines' clock. */
@@ -34,6 +35,7 @@ export async function attachKubernetes(
       const machine = view.machines.find((candidate) => candidate.nodeName === name);
       if (machine === undefined) return;
       machine.nodeReady = state.ready;
+      machine.servesApi = state.servesApi;
       machine.podsReady = state.staticPodsReady;
       machine.podStatuses = state.staticPods;
       machine.unschedulable = state.unschedulable;
@@ -53,7 +55,18 @@ export async function attachKubernetes(
     },
   };
   view.drain = (machine, done) => drainSelf(kubernetes.api, machine, { canWrite: () => kubernetes.canWrite, done });
+  view.applyNode = (machine) => {
+    const answers = machine.role === "controlplane" ? machine.servesApi : kubernetes.canWrite;
+    return answers ? applyNode(kubernetes.api, machine) : refuseConnection(machine);
+  };
   return kubernetes;
+}
+
+/** A control plane node asks its own API server, and a worker asks KubePrism. */
+function refuseConnection({ role, nodeName }: Machine): NodeFailure {
+  const port = role === "controlplane" ? 6443 : 7445;
+  const url = `https://localhost:${port}/api/v1/nodes/${nodeName}?timeout=30s`;
+  return { kind: "unavailable", message: `Get "${url}": dial tcp [::1]:${port}: connect: connection refused` };
 }
 
 /** An API server uses only its local etcd member, which must not be a learner. */

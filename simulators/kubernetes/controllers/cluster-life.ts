@@ -30,6 +30,8 @@ export interface ClusterLifeOptions {
 export interface NodeState {
   readonly ready: boolean;
   readonly unschedulable: boolean;
+  /** Whether its own API server runs. */
+  readonly servesApi: boolean;
   readonly staticPodsReady: boolean;
   readonly staticPods: readonly PodStatus[];
 }
@@ -165,6 +167,7 @@ export class ClusterLife {
     const state = {
       ready: hasSeenNode && node !== undefined && isReady(node),
       unschedulable: node?.spec.unschedulable ?? false,
+      servesApi: pods.isRunning("kube-apiserver"),
       staticPodsReady: pods.reported.areReady,
       staticPods: pods.reported.pods,
     };

@@ -4,15 +4,12 @@ import { asObject, type Json, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { nodeSchema, viewAs } from "../objects/shapes.ts";
 import type { MachineView } from "./machine-view.ts";
-import type { KubernetesComponents } from "./read-components.ts";
+import { readNodeSettings, withNodeSettings } from "./node-settings.ts";
 import { withCondition } from "./write-objects.ts";
 
-const controlPlaneRole = "node-role.kubernetes.io/control-plane";
-
-/** The Node that the kubelet registers, with the labels and taints that Talos adds. */
-export function describeNode(machine: MachineView, components: KubernetesComponents): JsonObject {
-  const taints = describeTaints(machine, components);
-  return {
+/** The Node that the kubelet registers, with the labels, annotations and taints that Talos adds. */
+export function describeNode(machine: MachineView): JsonObject {
+  const node = {
     apiVersion: "v1",
     kind: "Node",
     metadata: {
@@ -23,30 +20,14 @@ export function describeNode(machine: MachineView, components: KubernetesCompone
         "kubernetes.io/arch": "amd64",
         "kubernetes.io/hostname": machine.nodeName,
         "kubernetes.io/os": "linux",
-        ...(machine.role === "controlplane" && { [controlPlaneRole]: "" }),
-        ...components.nodeLabels,
       },
       annotations: {
         "networking.talos.dev/self-ips": machine.address,
-        "talos.dev/owned-labels": JSON.stringify(machine.role === "controlplane" ? [controlPlaneRole] : []),
         "volumes.kubernetes.io/controller-managed-attach-detach": "true",
       },
     },
-    spec: taints.length === 0 ? {} : { taints },
   };
-}
-
-function describeTaints(
-  { role }: MachineView,
-  { nodeTaints, schedulesOnControlPlanes }: KubernetesComponents,
-): readonly Json[] {
-  const own =
-    role === "controlplane" && !schedulesOnControlPlanes ? [{ key: controlPlaneRole, effect: "NoSchedule" }] : [];
-  const configured = Object.entries(nodeTaints).map(([key, text]) => {
-    const [first = "", effect] = text.split(":");
-    return effect === undefined ? { key, effect: first } : { key, value: first, effect };
-  });
-  return [...own, ...configured];
+  return withNodeSettings(node, readNodeSettings(machine));
 }
 
 export interface NodeFacts {

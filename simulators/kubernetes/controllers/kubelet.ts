@@ -35,6 +35,8 @@ interface LocalPod {
   cancel: () => void;
 }
 
+const imageOf = (machine: MachineView): string => machine.kubeletImage ?? readComponents(machine).images.kubelet;
+
 export class Kubelet {
   readonly machine: MachineView;
   readonly static: StaticPods;
@@ -57,7 +59,7 @@ export class Kubelet {
     this.machine = options.machine;
     this.#isUp = options.machine.kubeletRunning;
     this.#nodeReady = this.#isUp;
-    this.#image = readComponents(options.machine).images.kubelet;
+    this.#image = imageOf(options.machine);
     this.static = new StaticPods({ ...options, isUp: () => runsPods(this.machine) });
   }
 
@@ -76,7 +78,7 @@ export class Kubelet {
     this.#isUp = kubeletRunning;
     this.#nodeReady = false;
     this.#cancelReady();
-    if (kubeletRunning) this.#image = readComponents(this.machine).images.kubelet;
+    if (kubeletRunning) this.#image = imageOf(this.machine);
     if (kubeletRunning)
       this.#cancelReady = this.#later(this.#options.timing.nodeReadyMs, () => (this.#nodeReady = true));
     this.#options.onChange();
@@ -123,8 +125,7 @@ export class Kubelet {
     const { api } = this.#options;
     const found = api.store.get(nodeKind, { namespace: "", name: this.machine.nodeName });
     const write = { manager: "kubelet", dryRun: false, subresource: "" };
-    const registered = () =>
-      createObject(api, nodeKind, "", describeNode(this.machine, readComponents(this.machine)), write);
+    const registered = () => createObject(api, nodeKind, "", describeNode(this.machine), write);
     const current = found ?? registered();
     const node = this.machine.stage === "running" ? uncordonSelf(api, current) : current;
     const facts = {

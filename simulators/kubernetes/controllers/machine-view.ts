@@ -1,4 +1,13 @@
 import type { BrokenParts } from "../../defects.ts";
+import type { JsonObject } from "../objects/json.ts";
+import type { StaticComponent } from "./read-components.ts";
+
+/** What Talos has accepted for a static pod. It is older than the config while a controller refuses that. */
+export interface PodManifest {
+  readonly image: string;
+  readonly labels: JsonObject;
+  readonly annotations: JsonObject;
+}
 
 /** What Kubernetes sees of a machine. */
 export interface MachineView {
@@ -20,8 +29,10 @@ export interface MachineView {
   readonly profile: { readonly kubernetes: string };
   readonly activeConfig: Uint8Array | undefined;
   readonly broken?: BrokenParts;
-  /** Version of the Talos resource behind a static pod's manifest, if the machine has resources. */
-  manifestVersion?(pod: string): number | undefined;
+  /** The image that the kubelet starts with. Default: the one in the config. */
+  readonly kubeletImage?: string | undefined;
+  /** Returns undefined if Talos has no manifest for the pod. Default: a manifest with the config's image. */
+  manifestOf?(pod: StaticComponent): PodManifest | undefined;
   /** Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
 }

@@ -1,6 +1,7 @@
-/** Reads Kubernetes images, arguments, labels and taints from a machine config. */
-import { parseAllDocuments } from "yaml";
+/** Reads Kubernetes images and arguments from a machine config. */
 import { z } from "zod";
+import { viewConfig } from "../../config-view.ts";
+import { asObject, type Json } from "../objects/json.ts";
 import type { MachineView } from "./machine-view.ts";
 
 export const staticComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
@@ -13,10 +14,6 @@ export interface KubernetesComponents {
   readonly cniDisabled: boolean;
   readonly proxyDisabled: boolean;
   readonly schedulerDisabled: boolean;
-  readonly schedulesOnControlPlanes: boolean;
-  readonly nodeLabels: Readonly<Record<string, string>>;
-  /** Key → `value:Effect` */
-  readonly nodeTaints: Readonly<Record<string, string>>;
 }
 
 /** Go decodes unquoted numbers and booleans into strings. */
@@ -31,8 +28,6 @@ const legacySchema = z.looseObject({
       controlPlane: z
         .looseObject({ scheduler: z.looseObject({ disabled: z.boolean().nullish() }).nullish() })
         .nullish(),
-      nodeLabels: z.record(z.string(), z.string()).nullish(),
-      nodeTaints: z.record(z.string(), z.string()).nullish(),
     })
     .nullish(),
   cluster: z
@@ -42,7 +37,6 @@ const legacySchema = z.looseObject({
       controllerManager: image,
       scheduler: image,
       proxy: z.looseObject({ image: z.string().optional(), disabled: z.boolean().optional() }).nullish(),
-      allowSchedulingOnControlPlanes: z.boolean().nullish(),
     })
     .nullish(),
 });
@@ -63,7 +57,8 @@ export function readComponents({ activeConfig = noConfig, profile }: MachineView
 const noConfig = new Uint8Array();
 
 function parseComponents(config: Uint8Array, profile: MachineView["profile"]): KubernetesComponents {
-  const documents = parseAllDocuments(Buffer.from(config).toString()).map((document): unknown => document.toJS());
+  const view = viewConfig(config);
+  const { documents } = view;
   const legacy = documents
     .map((document) => legacySchema.safeParse(document).data)
     .find((document) => document?.machine ?? document?.cluster);
@@ -87,19 +82,19 @@ function parseComponents(config: Uint8Array, profile: MachineView["profile"]): K
       "kube-apiserver": argumentsOf(cluster?.apiServer?.extraArgs),
       "kube-controller-manager": argumentsOf(cluster?.controllerManager?.extraArgs),
       "kube-scheduler": argumentsOf(cluster?.scheduler?.extraArgs),
-      kubelet: argumentsOf(machine?.kubelet?.extraArgs),
+      kubelet: argumentsOf(view.section("KubeletConfig", "machine.kubelet")["extraArgs"]),
     },
     cniDisabled: cluster?.network?.cni?.name === "none",
     proxyDisabled: cluster?.proxy?.disabled ?? false,
     schedulerDisabled: machine?.controlPlane?.scheduler?.disabled ?? false,
-    schedulesOnControlPlanes: cluster?.allowSchedulingOnControlPlanes ?? false,
-    nodeLabels: machine?.nodeLabels ?? {},
-    nodeTaints: machine?.nodeTaints ?? {},
   };
 }
 
-function argumentsOf(given: z.infer<typeof extraArguments>): readonly string[] {
-  return Object.entries(given ?? {}).flatMap(([name, values]) => [values].flat().map((value) => `--${name}=${value}`));
+/** Turns `extraArgs` into flags. */
+export function argumentsOf(given: Json | undefined): readonly string[] {
+  return Object.entries(asObject(given)).flatMap(([name, values]) =>
+    [values].flat().map((value) => `--${name}=${value}`),
+  );
 }
 
 /** Since Talos 1.14 a component may have a document of its own, which wins. */

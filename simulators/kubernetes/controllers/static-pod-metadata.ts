@@ -1,7 +1,14 @@
 import type { StaticComponent } from "./read-components.ts";
 
+export interface ManifestVersions {
+  /** Of the resource that the manifest is built from. */
+  readonly version: number;
+  /** The versions of the API server's config files, joined: `1112`. */
+  readonly fileVersion: string;
+}
+
 /** The labels and annotations that Talos 1.13 writes into a static pod's manifest. */
-export function staticPodMetadata(name: StaticComponent, image: string, configVersion: number) {
+export function staticPodMetadata(name: StaticComponent, image: string, { version, fileVersion }: ManifestVersions) {
   return {
     labels: {
       "app.kubernetes.io/component": "control-plane",
@@ -13,8 +20,8 @@ export function staticPodMetadata(name: StaticComponent, image: string, configVe
       tier: "control-plane",
     },
     annotations: {
-      ...(name === "kube-apiserver" && { "talos.dev/config-file-version": "1" }),
-      "talos.dev/config-version": String(configVersion),
+      ...(name === "kube-apiserver" && { "talos.dev/config-file-version": fileVersion }),
+      "talos.dev/config-version": String(version),
       "talos.dev/secrets-version": "1",
     },
   };

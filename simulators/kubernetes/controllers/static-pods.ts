@@ -1,14 +1,13 @@
 /** Runs a control plane node's static pods. It restarts them when their settings change and recreates deleted mirror pods. */
 
 import { createHash } from "node:crypto";
-import { settingsOf } from "../../defects.ts";
 import { type ApiState, nowText } from "../api/api-state.ts";
 import { createObject } from "../api/create-object.ts";
 import { nodeKind, podKind } from "../objects/built-in-kinds.ts";
-import type { JsonObject } from "../objects/json.ts";
+import { equalJson, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { podStatus } from "./describe-pod.ts";
-import type { MachineView } from "./machine-view.ts";
+import type { MachineView, PodManifest } from "./machine-view.ts";
 import { readComponents, type StaticComponent, staticComponents } from "./read-components.ts";
 import { staticPodMetadata } from "./static-pod-metadata.ts";
 import type { KubernetesTiming } from "./timing.ts";
@@ -34,10 +33,7 @@ interface PodReport {
 }
 
 interface StaticPod {
-  readonly settings: string;
-  readonly image: string;
-  /** The manifest's `talos.dev/config-version`. */
-  readonly version: number;
+  readonly manifest: PodManifest;
   readonly restarts: number;
   /** Its manifest has changed, even if it has changed back since. */
   isOutdated?: boolean;
@@ -55,28 +51,22 @@ export class StaticPods {
   constructor(options: StaticPodsOptions) {
     this.#options = options;
     if (!this.#applies) return;
-    const { images } = readComponents(options.machine);
     for (const name of staticComponents) {
-      this.#pods.set(name, {
-        image: images[name],
-        settings: settingsOf(options.machine.activeConfig, name),
-        version: this.#manifestVersion(name) ?? 1,
-        restarts: 0,
-        ready: options.isUp(),
-        cancel: () => undefined,
-      });
+      const manifest = this.#manifestOf(name);
+      if (manifest !== undefined)
+        this.#pods.set(name, { manifest, restarts: 0, ready: options.isUp(), cancel: () => undefined });
     }
     this.reported = this.#report();
   }
 
   /** The image of the running or starting pod. */
   imageOf(name: StaticComponent): string | undefined {
-    return this.#pods.get(name)?.image;
+    return this.#pods.get(name)?.manifest.image;
   }
 
   /** As in Talos, only pods that exist count. */
   get areReady(): boolean {
-    return this.#pods.size > 0 && this.#existing().every(([name]) => this.isRunning(name));
+    return this.#applies && this.#options.isUp() && this.#existing().every(([name]) => this.isRunning(name));
   }
 
   isRunning(name: StaticComponent): boolean {
@@ -88,15 +78,14 @@ export class StaticPods {
     if (!this.#applies) return;
     if (!this.#options.isUp()) this.#stopAll();
     else {
-      const { images } = readComponents(this.#options.machine);
-      for (const name of staticComponents) this.#followOne(name, images[name]);
+      for (const name of staticComponents) this.#followOne(name);
       this.#reportLater();
     }
   }
 
   /** Writes the mirror pods. */
   sync(): void {
-    for (const [name, pod] of this.#pods) this.#mirror(name, pod);
+    if (this.#applies) for (const name of staticComponents) this.#mirror(name, this.#pods.get(name));
   }
 
   stop(): void {
@@ -125,21 +114,23 @@ export class StaticPods {
     });
   }
 
-  #followOne(name: StaticComponent, image: string): void {
+  #followOne(name: StaticComponent): void {
+    const manifest = this.#manifestOf(name);
+    if (manifest === undefined) {
+      this.#pods.delete(name);
+      return;
+    }
+
     const current = this.#pods.get(name);
     const waits = current !== undefined && !current.ready && current.cancel === stopped;
-    const settings = settingsOf(this.#options.machine.activeConfig, name);
-    const isNew = current?.image !== image || current.settings !== settings;
+    const isNew = !equalJson({ ...current?.manifest }, { ...manifest });
     if (current !== undefined && isNew) current.isOutdated = true;
     if (current !== undefined && !current.isOutdated && !waits) return;
     // Only a running kubelet picks up a new manifest.
     if (current !== undefined && !this.#options.machine.kubeletRunning) return;
     current?.cancel();
-    const version = this.#manifestVersion(name) ?? (current?.version ?? 0) + (isNew ? 1 : 0);
     const pod: StaticPod = {
-      image,
-      settings,
-      version,
+      manifest,
       restarts: isNew ? 0 : (current?.restarts ?? 0) + 1,
       ready: false,
       cancel: () => undefined,
@@ -152,8 +143,12 @@ export class StaticPods {
     this.#options.onChange();
   }
 
-  #manifestVersion(name: StaticComponent): number | undefined {
-    return this.#options.machine.manifestVersion?.(name);
+  #manifestOf(name: StaticComponent): PodManifest | undefined {
+    const { machine } = this.#options;
+    if (machine.manifestOf !== undefined) return machine.manifestOf(name);
+
+    const image = readComponents(machine).images[name];
+    return { image, ...staticPodMetadata(name, image, { version: 1, fileVersion: "1111" }) };
   }
 
   #stopAll(): void {
@@ -167,16 +162,16 @@ export class StaticPods {
     this.reported = this.#report();
   }
 
-  #mirror(name: StaticComponent, pod: StaticPod): void {
+  #mirror(name: StaticComponent, pod: StaticPod | undefined): void {
     const { api, machine } = this.#options;
     const place = { namespace: "kube-system", name: `${name}-${machine.nodeName}` };
-    const hash = createHash("md5").update(`${pod.image} ${pod.version}`).digest("hex");
     const found = api.store.get(podKind, place);
-    if (machine.broken?.isAbsent(name)) {
+    if (pod === undefined || machine.broken?.isAbsent(name)) {
       if (found !== undefined) api.store.remove(podKind, place);
       return;
     }
 
+    const hash = createHash("md5").update(JSON.stringify(pod.manifest)).digest("hex");
     const isOld = found?.metadata.annotations?.["kubernetes.io/config.hash"] !== hash;
     if (found !== undefined && (isOld || found.metadata.deletionTimestamp !== undefined))
       api.store.remove(podKind, place);
@@ -212,11 +207,10 @@ const stopped = () => undefined;
 
 function describeMirror(
   name: StaticComponent,
-  { image, version }: StaticPod,
+  { manifest: { image, labels, annotations } }: StaticPod,
   { hash, node, seen }: { readonly hash: string; readonly node: KubeObject; readonly seen: string },
 ): JsonObject {
   const nodeName = node.metadata.name;
-  const { labels, annotations } = staticPodMetadata(name, image, version);
   return {
     apiVersion: "v1",
     kind: "Pod",

@@ -178,24 +178,44 @@ function verifyUpgrade(machine: Machine): string | undefined {
 }
 
 function startPhase(machine: Machine): Phase {
-  const checked = () => lateServices(machine).filter((id) => id !== "etcd");
   const needsEtcd = machine.role === "controlplane";
   return phase("startEverything", {
     name: "startAllServices",
     ms: machine.timing.startMs,
     begin: () => {
       if (!isAtLeast(machine.profile, "1.13")) startApi(machine);
-      for (const id of checked()) machine.setService(id, "Starting");
+      const waiting = machine.kubeletSpec === undefined ? ["etcd", "kubelet"] : ["etcd"];
+      const checked = lateServices(machine).filter((id) => !waiting.includes(id));
+      for (const id of checked) machine.setService(id, "Starting");
       if (needsEtcd) machine.setService("etcd", "Preparing");
+      if (waiting.includes("kubelet")) startKubeletLater(machine);
       // The image is pulled before the process starts.
       machine.later(machine.timing.startMs / 2, () => {
         machine.etcdEnabled = needsEtcd;
-        for (const id of checked()) machine.setService(id, "Running", true);
+        for (const id of checked) machine.setService(id, "Running", true);
         machine.changed();
       });
       machine.changed();
     },
-    until: () => !needsEtcd || machine.services.some(({ id, healthy }) => id === "etcd" && healthy === true),
+    until: () =>
+      machine.kubeletRunning &&
+      (!needsEtcd || machine.services.some(({ id, healthy }) => id === "etcd" && healthy === true)),
+  });
+}
+
+/** The kubelet waits for its KubeletSpec. It never gets one while a controller refuses its settings. */
+function startKubeletLater(machine: Machine): void {
+  machine.setService("kubelet", "Initialized");
+  const stop = machine.onChange(() => {
+    const isBooting = machine.power === "on" && machine.stage === "booting";
+    if (isBooting && machine.kubeletSpec === undefined) return;
+
+    stop();
+    if (!isBooting) return;
+    machine.later(machine.timing.startMs / 2, () => {
+      machine.setService("kubelet", "Running", true);
+      machine.changed();
+    });
   });
 }
 

@@ -1,15 +1,14 @@
-import { settingsOf } from "../../defects.ts";
 import type { Machine } from "../state/machine.ts";
 
 const stopMs = 1000;
 const startMs = 3000;
 const healthyMs = 1000;
 
-/** Restarts the kubelet when its settings change, and keeps it down while it is broken. */
+/** Restarts the kubelet when its KubeletSpec changes, and keeps it down while it is broken. */
 export function followKubelet(machine: Machine): () => void {
-  let running = machine.kubeletRunning ? settingsOf(machine.activeConfig, "kubelet") : undefined;
+  let running = machine.kubeletRunning ? machine.kubeletSpec : undefined;
   return machine.onChange(() => {
-    const wanted = settingsOf(machine.activeConfig, "kubelet");
+    const wanted = machine.kubeletSpec;
     running = machine.kubeletRunning ? (running ?? wanted) : undefined;
     if (machine.stage !== "running") return;
 

@@ -18,6 +18,7 @@ export const clusterDescribers = {
     ...describeConfig(machine, "v1alpha1", machine.activeConfig).map((one) => ({
       ...one,
       version: machine.configVersion,
+      ...machine.configTimes,
     })),
     ...(machine.storedConfigSinceBoot ? describeConfig(machine, "persistent", machine.persistentConfig) : []),
   ]),

@@ -3,7 +3,6 @@
 import { basename } from "node:path";
 import type { Machine } from "../state/machine.ts";
 import { type BlockDevice, systemDisk } from "../state/machine-description.ts";
-import { partitionsOf, partsOfEphemeral } from "../state/partitions.ts";
 import { describeResource } from "./describe-resource.ts";
 
 /** Talos mounts its root file system from this. */
@@ -35,14 +34,6 @@ export const diskDescribers = {
         }),
       ),
     ),
-  "VolumeStatuses.block.talos.dev": ({ activeConfig }: Machine) => {
-    const partitions = partitionsOf(activeConfig);
-    return [...new Set([...partitions, ...partsOfEphemeral])].map((label, index) => {
-      const partition = { type: "partition", location: `${systemDisk}p${index + 2}` };
-      const spec = partitions.includes(label) ? partition : { type: "directory" };
-      return describeResource("VolumeStatuses.block.talos.dev", label, spec);
-    });
-  },
 } as const;
 
 function describeDisk({ device, bytes, readOnly = false, model, serial, isVirtio }: BlockDevice) {

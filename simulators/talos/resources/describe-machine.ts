@@ -4,6 +4,7 @@ import type { Machine } from "../state/machine.ts";
 import { clusterDescribers } from "./describe-cluster.ts";
 import { diskDescribers } from "./describe-disks.ts";
 import { kubernetesDescribers } from "./describe-kubernetes.ts";
+import { describeOutputs } from "./describe-outputs.ts";
 import { describeResourceTypes } from "./describe-resource-types.ts";
 import { systemDescribers } from "./describe-system.ts";
 import type { ResourceDescription } from "./resource-store.ts";
@@ -12,9 +13,8 @@ export type Describer = (machine: Machine) => readonly ResourceDescription[];
 
 /** Empty for types that aren't simulated. The caller checks whether the version has the type. */
 export function describeMachine(machine: Machine, type: string): readonly ResourceDescription[] {
-  const describe = describers.get(type);
-  if (describe !== undefined) return describe(machine);
-  return describeResourceTypes(machine.profile).filter((description) => description.type === type);
+  if (type.endsWith(".meta.cosi.dev")) return describeResourceTypes(machine.profile).filter((one) => one.type === type);
+  return [...(describers.get(type)?.(machine) ?? []), ...describeOutputs(machine, type)];
 }
 
 const describers: ReadonlyMap<string, Describer> = new Map([

@@ -30,17 +30,19 @@ export const systemDescribers = {
     Array.from(meta, ([tag, value]) =>
       describeResource("MetaKeys.runtime.talos.dev", `0x${tag.toString(16).padStart(2, "0")}`, { value }),
     ),
-  // A service that isn't running has no resource.
+  // A service that isn't running has no resource, so each start creates a new one.
   "Services.v1alpha1.talos.dev": ({ services }: Machine) =>
     services
       .filter(({ state }) => state === "Running")
-      .map(({ id, healthy }) =>
-        describeResource("Services.v1alpha1.talos.dev", id, {
+      .map(({ id, healthy, startedAt, since }) => ({
+        ...describeResource("Services.v1alpha1.talos.dev", id, {
           running: true,
           healthy: healthy ?? false,
           unknown: healthy === undefined,
         }),
-      ),
+        created: startedAt,
+        updated: since > startedAt ? since : startedAt,
+      })),
   "Versions.runtime.talos.dev": ({ version }: Machine) => [
     describeResource("Versions.runtime.talos.dev", "version", { name: "Talos", version }),
   ],

@@ -4,6 +4,7 @@ import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { stringify } from "yaml";
 
 export type SpecValue =
+  | null
   | string
   | number
   | boolean
@@ -109,7 +110,8 @@ function writeStruct(writer: BinaryWriter, map: SpecData): void {
 }
 
 function writeStructValue(writer: BinaryWriter, value: SpecValue): void {
-  if (typeof value === "number") writer.tag(2, WireType.Bit64).double(value);
+  if (value === null) writer.tag(1, WireType.Varint).int32(0);
+  else if (typeof value === "number") writer.tag(2, WireType.Bit64).double(value);
   else if (typeof value === "string") writer.tag(3, WireType.LengthDelimited).string(value);
   else if (typeof value === "boolean") writer.tag(4, WireType.Varint).bool(value);
   else if (Array.isArray(value)) {
@@ -120,7 +122,7 @@ function writeStructValue(writer: BinaryWriter, value: SpecValue): void {
 }
 
 function asMap(value: SpecValue): SpecData {
-  return typeof value === "object" && !Array.isArray(value) ? (value as SpecData) : {};
+  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as SpecData) : {};
 }
 
 function addressBytes(address: string): Uint8Array {

@@ -11,8 +11,9 @@ export interface ResourceDescription {
   readonly yamlSpec: string;
   /** Default: one more than when it was last read. */
   readonly version?: number;
-  /** The part of the config that it is built from. If it is set, only its changes raise the version. */
-  readonly source?: string;
+  /** Default: when the change is first read. */
+  readonly created?: Date;
+  readonly updated?: Date;
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
@@ -90,9 +91,8 @@ export class ResourceStore {
     const old = stored.get(key(description));
     if (old !== undefined && isSame(old, description)) return;
     const now = this.#clock.now();
-    const hasSameSource = description.source !== undefined && description.source === old?.source;
-    const version = description.version ?? (old?.version ?? 0) + (hasSameSource ? 0 : 1);
-    const resource = { ...description, version, created: old?.created ?? now, updated: now };
+    const { version = (old?.version ?? 0) + 1, created = old?.created ?? now, updated = now } = description;
+    const resource = { ...description, version, created, updated };
     stored.set(key(description), resource);
     this.#tell(old === undefined ? { kind: "created", resource } : { kind: "updated", resource, old });
   }
@@ -104,6 +104,7 @@ export class ResourceStore {
 
 const key = ({ namespace, id }: Pick<ResourceDescription, "namespace" | "id">): string => `${namespace} ${id}`;
 
-function isSame(a: ResourceDescription, b: ResourceDescription): boolean {
-  return a.source === b.source && a.yamlSpec === b.yamlSpec && Buffer.from(a.protoSpec).equals(b.protoSpec);
+function isSame(old: StoredResource, { updated = old.updated, yamlSpec, protoSpec }: ResourceDescription): boolean {
+  const isSameSpec = old.yamlSpec === yamlSpec && Buffer.from(old.protoSpec).equals(protoSpec);
+  return isSameSpec && old.updated.getTime() === updated.getTime();
 }

@@ -50,7 +50,6 @@ export const filledTypes = {
     owner: "k8s.ControlPlaneAPIServerController",
     shape: {
       image: [1, "string"],
-      controlPlaneEndpoint: [3, "string"],
       etcdServers: [4, "string"],
       localPort: [5, "int"],
     },
@@ -66,7 +65,7 @@ export const filledTypes = {
       scope: [4, { enum: { global: 0 } }],
       flags: [5, { enum: { permanent: 128 } }],
       announceWithARP: [6, "bool"],
-      layer: [7, { enum: { operator: 3 } }],
+      layer: [7, { enum: { operator: 3, configuration: 4 } }],
     },
   },
   "BootIDs.runtime.talos.dev": {
@@ -308,8 +307,13 @@ export const filledTypes = {
   "VolumeStatuses.block.talos.dev": {
     namespace: "runtime",
     owner: "block.VolumeManagerController",
-    shape: { type: [16, { enum: { partition: 0, directory: 3 } }], location: [2, "string"] },
-    columns: { Type: "{.type}", Location: "{.location}" },
+    shape: {
+      phase: [1, { enum: { failed: 1, ready: 6 } }],
+      type: [16, { enum: { partition: 0, directory: 3 } }],
+      location: [2, "string"],
+      errorMessage: [3, "string"],
+    },
+    columns: { Type: "{.type}", Phase: "{.phase}", Location: "{.location}" },
   },
   "SystemDisks.block.talos.dev": {
     namespace: "runtime",

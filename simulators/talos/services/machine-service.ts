@@ -81,7 +81,8 @@ export function createMachineService(
       messages: [{ containers: namespace === "k8s.io" ? listContainers(machine) : [] }],
     }),
     logs: async function* (request) {
-      yield data(`${readLog(machine, request).join("\n")}\n`);
+      const lines = readLog(machine, request).slice(request.tailLines > 0 ? -request.tailLines : 0);
+      yield data(`${lines.join("\n")}\n`);
     },
   };
 }
@@ -202,6 +203,8 @@ function readLog(machine: Machine, { namespace, id }: LogsRequest): readonly str
     if (machine.cluster.programs !== undefined) return machine.cluster.programs.readLog(machine, pod.name);
     return broken.has(pod.name) ? crashLog(activeConfig, pod.name) : [`Starting ${pod.name}`];
   }
+
+  if (id === "controller-runtime") return machine.controllers.log;
 
   const service = machine.services.find((one) => one.id === id);
   if (service === undefined) throw new ConnectError(`log "${id}" was not registered`, Code.Unknown);

@@ -24,7 +24,10 @@ export function publishStatus(events: EventLog, { stage, ready, unmet }: Status)
   });
 }
 
-export function publishService(events: EventLog, { id, state, healthy, message }: Omit<ServiceState, "since">): void {
+export function publishService(
+  events: EventLog,
+  { id, state, healthy, message }: Omit<ServiceState, "since" | "startedAt">,
+): void {
   events.publish(ServiceStateEventSchema, {
     service: id,
     action: ServiceAction[state.toUpperCase() as Uppercase<ServicePhase>],

@@ -3,8 +3,17 @@
 import { randomUUID } from "node:crypto";
 import type { Authority } from "../../certificates/authority.ts";
 import type { Clock } from "../../clock.ts";
+import { objectsIn, valueAt } from "../../config-view.ts";
 import { BrokenParts, type Defect, defectsIn } from "../../defects.ts";
+import type { NodeFailure } from "../../kubernetes/controllers/apply-node.ts";
+import type { PodManifest } from "../../kubernetes/controllers/machine-view.ts";
 import type { PodStatus } from "../../kubernetes/controllers/static-pods.ts";
+import { asObject, asText } from "../../kubernetes/objects/json.ts";
+import { staticPods } from "../controllers/control-plane-controllers.ts";
+import { ControllerRuntime } from "../controllers/controller-runtime.ts";
+import { controllers } from "../controllers/index.ts";
+import { kubeletSpecs } from "../controllers/kubelet-controllers.ts";
+import type { WrittenOutput } from "../controllers/outputs.ts";
 import { Sequencer } from "../lifecycle/sequencer.ts";
 import { stageAtPhase, stageAtStart } from "../lifecycle/stages.ts";
 import type { Timing } from "../lifecycle/timing.ts";
@@ -54,6 +63,8 @@ export interface ClusterView {
   refresh(): void;
   /** Set by the Kubernetes simulator. Calls back when the node's own drain is done, with a reason if it failed. */
   drain?: (machine: Machine, done: (failure?: string) => void) => void;
+  /** Set by the Kubernetes simulator. Writes the labels, annotations and taints of the machine's Node. */
+  applyNode?: (machine: Machine) => NodeFailure | undefined;
 }
 
 /** What Talos asks of a real etcd and of real kubelets. */
@@ -101,6 +112,8 @@ export class Machine {
   readonly #surroundings: MachineContext;
   readonly #listeners = new Set<(machine: Machine) => void>();
   readonly #timers = new Set<() => void>();
+  /** Each boot has its own. */
+  controllers: ControllerRuntime;
   power: Power = "on";
   /** Whether apid is running. */
   apiUp = true;
@@ -124,6 +137,10 @@ export class Machine {
   /** What the machine sees of its Node: Ready, cordoned. */
   nodeReady: boolean;
   unschedulable = false;
+  /** Whether its own API server runs. */
+  servesApi = false;
+  /** The address that it has in the network of its first config, which `address` may not be in. */
+  leasedAddress: string | undefined;
   /** The virtual IPs that this machine holds. */
   virtualAddresses: readonly string[] = [];
   bootId: string = randomUUID();
@@ -141,11 +158,15 @@ export class Machine {
   storedConfigSinceBoot = false;
   /** Version of the active MachineConfig. It counts changes that nobody has read, too. */
   configVersion = 1;
+  /** When the active MachineConfig was created and last updated. */
+  configTimes: { readonly created: Date; readonly updated: Date };
   /** The boot medium, used while nothing is installed. */
   medium: BootEntry | undefined;
   #active: Uint8Array | undefined;
   #cancelRevert: (() => void) | undefined;
   #toldStatus = "";
+  #lastStampMs: number;
+  #isSettingUp = true;
 
   constructor(description: MachineDescription, surroundings: MachineContext) {
     const { clock } = surroundings;
@@ -178,12 +199,17 @@ export class Machine {
     this.nodeReady = configured;
     // A day of uptime before the simulation began.
     this.bootTime = new Date(clock.now().getTime() - 86_400_000);
-    this.services = createServices(this, this.bootTime);
+    this.#lastStampMs = this.bootTime.getTime();
+    this.configTimes = { created: this.bootTime, updated: this.bootTime };
+    this.services = createServices(this, new Date(this.bootTime.getTime() + this.timing.startMs));
     this.events = new EventLog(clock);
     this.resources = new ResourceStore(clock, (type) => surroundings.describe(this, type));
     this.imageStore = new ImageStore(clock);
     this.faults = new MachineFaults(() => this.changed());
     this.sequencer = this.#createSequencer();
+    this.controllers = new ControllerRuntime(this, controllers);
+    this.controllers.follow();
+    this.#isSettingUp = false;
     this.#toldStatus = this.#status();
   }
 
@@ -244,10 +270,32 @@ export class Machine {
     return this.power === "on" && this.services.some(({ id, state }) => id === "kubelet" && state === "Running");
   }
 
-  /** Version of the resource behind a static pod's manifest. The pod has it as an annotation. */
-  manifestVersion(pod: string): number | undefined {
-    const source = this.resources.list("controlplane", staticPodSources.get(pod) ?? "");
-    return (source.find(({ id }) => id === `final-${pod}`) ?? source.find(({ id }) => id === pod))?.version;
+  /** What the kubelet starts with. Undefined until a controller has accepted its settings in this boot. */
+  get kubeletSpec(): WrittenOutput | undefined {
+    return this.controllers.outputs.get(kubeletSpecs, "kubelet");
+  }
+
+  get kubeletImage(): string | undefined {
+    return this.kubeletSpec && asText(this.kubeletSpec.spec["image"]);
+  }
+
+  manifestOf(pod: string): PodManifest | undefined {
+    const manifest = this.controllers.outputs.get(staticPods, pod)?.spec;
+    if (manifest === undefined) return undefined;
+
+    const { labels, annotations } = asObject(manifest["metadata"]);
+    const image = asText(objectsIn(valueAt(manifest, "spec.containers"))[0]?.["image"]);
+    return { image, labels: asObject(labels), annotations: asObject(annotations) };
+  }
+
+  /**
+   * Returns the time for a resource or a log line. Each is later than the last, so that an effect always follows its
+   * cause, even if the clock stands still or a timer runs late.
+   */
+  stamp(): Date {
+    const now = this.#isSettingUp ? this.bootTime : this.clock.now();
+    this.#lastStampMs = Math.max(now.getTime(), this.#lastStampMs + 1);
+    return new Date(this.#lastStampMs);
   }
 
   /** Calls `listener` when the stage, power, services or config change. Returns a function that unsubscribes. */
@@ -259,6 +307,7 @@ export class Machine {
   /** Call this after every change, to notify watchers and listeners. */
   changed(): void {
     this.broken.follow(this.#defects());
+    this.controllers.follow();
     const status = this.#status();
     if (status !== this.#toldStatus && this.power === "on") publishStatus(this.events, this);
     this.#toldStatus = status;
@@ -288,7 +337,8 @@ export class Machine {
   setService(id: string, state: ServicePhase | undefined, healthy?: boolean, problem = ""): void {
     const others = this.services.filter((service) => service.id !== id);
     const message = healthy === true ? "Health check successful" : problem;
-    const service = state && { id, state, healthy, message, since: this.clock.now() };
+    const startedAt = this.services.find((old) => old.id === id && old.state === state)?.startedAt ?? this.stamp();
+    const service = state && { id, state, healthy, message, since: this.clock.now(), startedAt };
     this.services = service === undefined ? others : [...others, service].toSorted((a, b) => (a.id < b.id ? -1 : 1));
     if (state === undefined) return;
     publishService(this.events, { id, state, healthy, message });
@@ -335,7 +385,7 @@ export class Machine {
 
   /** Undefined brings back maintenance mode. */
   activate(config: Uint8Array | undefined): void {
-    if (config !== this.#active) this.configVersion = this.#active === undefined ? 1 : this.configVersion + 1;
+    if (config !== this.#active) this.#countConfig();
     this.#active = config;
     this.changed();
   }
@@ -366,6 +416,7 @@ export class Machine {
     this.podsReady = false;
     this.podStatuses = undefined;
     this.nodeReady = false;
+    this.servesApi = false;
     this.installing = false;
     this.etcdEnabled = false;
     this.etcdProcess = {};
@@ -386,8 +437,15 @@ export class Machine {
     this.imageStore.forget(["inmem"]);
     this.events.clear();
     this.resources.clear();
+    this.controllers = new ControllerRuntime(this, controllers);
     this.#toldStatus = "";
     this.stage = "booting";
+  }
+
+  #countConfig(): void {
+    const updated = this.stamp();
+    this.configVersion = this.inMaintenance ? 1 : this.configVersion + 1;
+    this.configTimes = { created: this.inMaintenance ? updated : this.configTimes.created, updated };
   }
 
   #defects(): readonly Defect[] {
@@ -415,9 +473,3 @@ export class Machine {
     return JSON.stringify([this.stage, this.unmet]);
   }
 }
-
-const staticPodSources: ReadonlyMap<string, string> = new Map([
-  ["kube-apiserver", "APIServerConfigs.kubernetes.talos.dev"],
-  ["kube-controller-manager", "ControllerManagerConfigs.kubernetes.talos.dev"],
-  ["kube-scheduler", "SchedulerConfigs.kubernetes.talos.dev"],
-]);

@@ -18,6 +18,8 @@ export interface ServiceState {
   readonly healthy: boolean | undefined;
   readonly message: string;
   readonly since: Date;
+  /** When it entered its state. A health check doesn't change this. */
+  readonly startedAt: Date;
 }
 
 export interface ServiceHost {
@@ -48,6 +50,7 @@ export function runningService(id: string, since: Date): ServiceState {
     healthy: checked ? true : undefined,
     message: checked ? "Health check successful" : "",
     since,
+    startedAt: since,
   };
 }
 

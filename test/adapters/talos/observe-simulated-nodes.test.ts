@@ -63,7 +63,7 @@ describe.each(versions)("a node of Talos %s", (version) => {
         name,
         state: "ready",
         restarts: 0,
-        manifestVersion: name === "kube-apiserver" ? "1/1/1" : "1//1",
+        manifestVersion: name === "kube-apiserver" ? "1/1111/1" : "1//1",
       })),
       services: expect.arrayContaining([
         { id: "etcd", state: "Running", healthy: true },

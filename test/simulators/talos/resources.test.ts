@@ -51,7 +51,7 @@ describe("a node's resources", () => {
     expect(pods.get("kube-apiserver")).toMatchObject({
       metadata: {
         labels: { component: "kube-apiserver", "app.kubernetes.io/version": expect.stringMatching(/^1\.\d+\.\d+$/) },
-        annotations: { "talos.dev/config-version": expect.any(String), "talos.dev/config-file-version": "1" },
+        annotations: { "talos.dev/config-version": expect.any(String), "talos.dev/config-file-version": "1111" },
       },
     });
   });

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import type { Authority } from "../../../../simulators/certificates/authority.ts";
 import { describeNode } from "../../../../simulators/kubernetes/controllers/describe-node.ts";
 import { readComponents, type StaticComponent } from "../../../../simulators/kubernetes/controllers/read-components.ts";
-import { staticPodMetadata } from "../../../../simulators/kubernetes/controllers/static-pod-metadata.ts";
 import { asObject } from "../../../../simulators/kubernetes/objects/json.ts";
 import type { Machine } from "../../../../simulators/talos/state/machine.ts";
 import { writeKubeconfig } from "../start-control-plane.ts";
@@ -78,7 +77,7 @@ function configureKubelet(machine: Machine): object {
     kind: "KubeletConfiguration",
     containerRuntimeEndpoint: "unix:///run/containerd/containerd.sock",
     staticPodPath: "/etc/kubernetes/manifests",
-    registerWithTaints: asObject(describeNode(machine, readComponents(machine))["spec"])["taints"],
+    registerWithTaints: asObject(describeNode(machine)["spec"])["taints"],
     authentication: { x509: { clientCAFile: `${secrets}/ca.crt` } },
     // The machines share one network.
     address: machine.address,
@@ -101,6 +100,7 @@ function configureKubelet(machine: Machine): object {
 /** Describes a static pod with the image and the extra arguments of the active config. It runs the host's program. */
 export function describeStaticPod(machine: Machine, name: StaticComponent, surroundings: Surroundings): object {
   const { images, arguments: extra } = readComponents(machine);
+  const { labels, annotations } = machine.manifestOf(name) ?? {};
   const program = `/usr/local/bin/${name}`;
   const flags = Object.entries(listFlags(machine, surroundings)[name]).map(([flag, value]) => `--${flag}=${value}`);
 
@@ -110,7 +110,8 @@ export function describeStaticPod(machine: Machine, name: StaticComponent, surro
     metadata: {
       name,
       namespace: "kube-system",
-      ...staticPodMetadata(name, images[name], machine.manifestVersion(name) ?? 1),
+      labels,
+      annotations,
     },
     spec: {
       hostNetwork: true,

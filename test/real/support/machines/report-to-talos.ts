@@ -5,7 +5,7 @@ import { setTimeout } from "node:timers/promises";
 import { z } from "zod";
 import type { Authority } from "../../../../simulators/certificates/authority.ts";
 import { describeNode } from "../../../../simulators/kubernetes/controllers/describe-node.ts";
-import { readComponents, staticComponents } from "../../../../simulators/kubernetes/controllers/read-components.ts";
+import { staticComponents } from "../../../../simulators/kubernetes/controllers/read-components.ts";
 import { asObject } from "../../../../simulators/kubernetes/objects/json.ts";
 import { kubePrism } from "./node-files.ts";
 import type { RealNode } from "./real-node.ts";
@@ -59,7 +59,7 @@ async function reportNode(node: RealNode, callApi: CallApi): Promise<void> {
   machine.unschedulable = spec.unschedulable;
   machine.changed();
 
-  const labels = asObject(asObject(describeNode(machine, readComponents(machine))["metadata"])["labels"]);
+  const labels = asObject(asObject(describeNode(machine)["metadata"])["labels"]);
   const lacksLabel = Object.keys(labels).some((key) => metadata.labels[key] === undefined);
   if (lacksLabel) await callApi("PATCH", path, { metadata: { labels } });
 }

@@ -1,0 +1,27 @@
+import { isMissing } from "../../config-view.ts";
+import type { JsonObject } from "../../kubernetes/objects/json.ts";
+import { systemDisk } from "../state/machine-description.ts";
+import { partitionsOf, partsOfEphemeral } from "../state/partitions.ts";
+import type { Controller } from "./controller.ts";
+
+/** A volume without a disk fails in its status. The controller doesn't. */
+export const volumeController: Controller = {
+  name: "block.VolumeManagerController",
+  run: ({ machine, config, replace }) => {
+    const partitions = partitionsOf(machine.activeConfig);
+    const userVolumes = new Map(config.ofKind("UserVolumeConfig").map((volume) => [`u-${volume["name"]}`, volume]));
+
+    const labels = new Set([...partitions, ...partsOfEphemeral, ...userVolumes.keys()]);
+    const statuses = [...labels].map((id) => ({ id, spec: describe(partitions.indexOf(id), userVolumes.get(id)) }));
+    replace("VolumeStatuses.block.talos.dev", statuses);
+  },
+};
+
+function describe(partitionIndex: number, volume: JsonObject | undefined): JsonObject {
+  if (partitionIndex === -1) return { phase: "ready", type: "directory" };
+  if (isMissing(volume?.["provisioning"])) {
+    const errorMessage = "no disks matched selector for volume";
+    return { phase: "failed", preFailPhase: "waiting", type: "partition", errorMessage };
+  }
+  return { phase: "ready", type: "partition", location: `${systemDisk}p${partitionIndex + 2}` };
+}
