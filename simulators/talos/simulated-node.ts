@@ -6,6 +6,7 @@ import type { Backend } from "./server/backend.ts";
 import type { Listener } from "./server/bind-listeners.ts";
 import { cutAfter } from "./server/cut-after.ts";
 import type { Fault } from "./server/faults.ts";
+import { Firewall } from "./server/firewall.ts";
 import { maintenanceTls, serverTls } from "./server/node-certificates.ts";
 import { type IncomingCall, NodeServer, type TlsMaterial } from "./server/node-server.ts";
 import { type RoutingNode, routeCall } from "./server/route-call.ts";
@@ -34,6 +35,8 @@ interface Intervention {
 export interface NodeNeighbours {
   /** Connects to another node by address or name. */
   backend(from: SimulatedNode, target: string): Backend;
+  /** The address that a connection from this host has in the cluster's network. */
+  addressOf(host: string): string;
 }
 
 export interface SimulatedNodeOptions {
@@ -53,6 +56,7 @@ export class SimulatedNode {
   readonly #interventions: Intervention[] = [];
   readonly #callListeners = new Set<(call: RecordedCall) => void>();
   readonly #options: SimulatedNodeOptions;
+  readonly #firewall = new Firewall(() => this.config);
   readonly #server: NodeServer;
   readonly #services: NodeServices;
   readonly #router: RoutingNode;
@@ -72,6 +76,8 @@ export class SimulatedNode {
       listener: options.listener,
       tls: () => this.#tls(),
       isUnary: (method) => this.#services.isStreaming(method) === false,
+      filter: ({ remoteAddress = "" }, connection, deliver) =>
+        this.#firewall.pass({ source: options.neighbours.addressOf(remoteAddress), connection }, deliver),
       // Ignore callers that disconnect mid-call.
       onCall: (call) => void this.#answer(call).catch(() => call.response.stream.destroy()),
     });
@@ -192,6 +198,7 @@ export class SimulatedNode {
 
   /** Opens and closes the port with apid. The first config also replaces the certificates. */
   #follow(): void {
+    this.#firewall.follow();
     const { inMaintenance, broken } = this.machine;
     const apiUp = this.machine.apiUp && !broken.has("network");
     const isOtherMode = inMaintenance !== this.#wasMaintenance;

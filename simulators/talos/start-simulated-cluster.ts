@@ -153,10 +153,13 @@ export async function startSimulatedTalos(options: Omit<ClusterOptions, "kuberne
   const view = createMachines(places, options, life);
   const { machines, images, writes } = view;
   const invariants = watchInvariants(view, () => life.now());
+  const addresses = new Map(places.map(({ listener, address }) => [listener.host, address]));
+  // Clients connect from 127.0.0.1, and so do the nodes on a system that has no other loopback address.
+  const addressOf = (host: string) => (host === "127.0.0.1" ? host : (addresses.get(host) ?? host));
   const nodes: readonly SimulatedNode[] = machines.map((machine, index) => {
     const backend = (from: SimulatedNode, target: string) => connections.connect(nodes, from, target);
     const { listener, rbac = true } = placeOf(places, index);
-    return new SimulatedNode({ listener, machine, authority, clock, rbac, neighbours: { backend } });
+    return new SimulatedNode({ listener, machine, authority, clock, rbac, neighbours: { backend, addressOf } });
   });
   const endpoints = nodes.filter((node) => node.role === "controlplane").map((node) => node.endpoint);
   const createTalosconfig = (config: TalosconfigOptions) => writeTalosconfig(name, authority, { endpoints, ...config });

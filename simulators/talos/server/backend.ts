@@ -9,6 +9,8 @@ import { createBackOff } from "./back-off.ts";
 export interface BackendOptions {
   readonly host: string;
   readonly port: number;
+  /** The forwarding node's own host, by which the target's firewall knows it. */
+  readonly localAddress: string;
   /** How the target is named in errors. */
   readonly target: string;
   readonly authority: string;
@@ -74,7 +76,10 @@ export function createUnknownBackend(target: string): Backend {
 
 function dial(options: BackendOptions, onClose: () => void): Promise<ClientHttp2Session> {
   return new Promise((resolve, reject) => {
+    // Node passes these on to the socket, although its types lack them.
+    const socketOptions = { localAddress: options.localAddress };
     const session = connect(`https://${options.host}:${options.port}`, {
+      ...socketOptions,
       ca: options.authority,
       cert: options.client.certificate,
       key: options.client.key,

@@ -13,6 +13,7 @@ import { createServer as createTlsServer, type Server, type TLSSocket } from "no
 import { type Listener, reopen } from "./bind-listeners.ts";
 import { drain } from "./drain.ts";
 import type { Fault } from "./faults.ts";
+import type { Packet } from "./firewall.ts";
 import { sendInBursts } from "./send-in-bursts.ts";
 
 export interface TlsMaterial {
@@ -33,6 +34,8 @@ export interface NodeServerOptions {
   readonly listener: Listener;
   readonly tls: () => TlsMaterial;
   readonly isUnary: (method: string) => boolean;
+  /** Calls `deliver` once the firewall accepts a packet of the socket. */
+  readonly filter: (socket: Socket, connection: Packet["connection"], deliver: () => void) => void;
   readonly onCall: (call: IncomingCall) => void;
 }
 
@@ -97,8 +100,11 @@ export class NodeServer {
     trackUntilClosed(socket, this.#sockets);
     socket.on("error", () => undefined);
     if (this.#fault?.kind === "hang") return;
-    this.#tls ??= this.#createTls();
-    this.#tls.emit("connection", socket);
+    this.#options.filter(socket, "new", () => {
+      if (socket.destroyed) return;
+      this.#tls ??= this.#createTls();
+      this.#tls.emit("connection", socket);
+    });
   }
 
   #dropConnections(): void {
@@ -131,7 +137,10 @@ export class NodeServer {
       if (this.#options.isUnary(request.url)) trackUntilClosed(response.stream, this.#unaryCalls);
       this.#options.onCall({ request, response, roles });
     });
-    server.emit("connection", sendInBursts(socket));
+    server.emit(
+      "connection",
+      sendInBursts(socket, (deliver) => this.#options.filter(socket, "established", deliver)),
+    );
   }
 }
 

@@ -7,9 +7,9 @@ const responseTurns = 5;
 
 /**
  * apid sends the headers, message and trailers of a response in one TLS record. Node sends them one by one, which
- * hides bugs in clients. This wrapper collects the writes and sends them together.
+ * hides bugs in clients. This wrapper collects the writes and sends them together. `receive` may hold back what arrives.
  */
-export function sendInBursts(socket: Socket): Duplex {
+export function sendInBursts(socket: Socket, receive: (deliver: () => void) => void): Duplex {
   const connection = new Duplex({
     read: () => socket.resume(),
     write(chunk, _encoding, done) {
@@ -27,7 +27,7 @@ export function sendInBursts(socket: Socket): Duplex {
     },
   });
   socket.setNoDelay();
-  socket.on("data", (chunk) => connection.push(chunk) || socket.pause());
+  socket.on("data", (chunk) => receive(() => connection.push(chunk) || socket.pause()));
   socket.on("error", () => undefined);
   socket.once("close", () => connection.destroy());
   return connection;
