@@ -1,7 +1,7 @@
 /** The journal as it is stored in the cluster. It has all that `continue` needs. */
 
 import type { OperationSettings } from "../../cluster/cluster.ts";
-import type { EffectBaseline } from "../../health/effects/judge-gaps.ts";
+import type { EffectBaseline } from "../../health/effects/judge-mismatches.ts";
 import type { NodeState, OperationState, StepName } from "./operation.ts";
 
 export interface OperationRecord {

@@ -136,7 +136,8 @@ export function openPorts(world: World, process: Process): WorldPorts {
           return reading;
         }),
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
-      resources: (query) => read(() => world.resources(query)),
+      // The world has no labels from a config, so there is no Node to compare them with.
+      resources: (query) => read(() => (query.kind === "Node" && query.name ? [] : world.resources(query))),
       ...objectProbe(world, read),
     },
     liveNodes: { read: (node) => read(() => readLive(world, node, process)) },
