@@ -1,0 +1,55 @@
+import { expect, test } from "vitest";
+import type { Field } from "../../src/config/fields/field.ts";
+import { documentFields, findField } from "../../src/config/fields/find-field.ts";
+import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { compareConfigs } from "../../src/diff/compare-configs.ts";
+import { evidenceTable, expectEffects } from "../../src/diff/evidence.ts";
+
+const listed = Object.values(evidenceTable).flatMap(({ fields }) => fields);
+
+function unlisted(field: Field, path: string): readonly string[] {
+  if (listed.includes(path)) return [];
+  if (field.kind !== "object") return [path];
+  return [...field.fields].flatMap(([key, child]) => unlisted(child, path === "" ? key : `${path}.${key}`));
+}
+
+test("evidenceTable has every field of every document", () => {
+  expect([...documentFields].flatMap(([kind, field]) => unlisted(field, kind === "v1alpha1" ? "" : kind))).toEqual([]);
+});
+
+test("evidenceTable has only fields that exist", () => {
+  const exists = (field: string) => {
+    const [first = "", ...rest] = field.split(".");
+    return (documentFields.has(first) ? findField(first, rest) : findField(undefined, [first, ...rest])) !== undefined;
+  };
+
+  expect(listed.filter((field) => !exists(field))).toEqual([]);
+});
+
+const parse = (text: string) => parseMachineConfig(`version: v1alpha1\n${text}\n`, { file: "config.yaml" });
+
+test.each([
+  { change: "machine: { kubelet: { extraConfig: { maxPods: 200 } } }", evidence: ["kubelet"], unverified: [] },
+  { change: "machine: { time: { servers: [a] } }", evidence: [], unverified: ["machine.time"] },
+  {
+    change: "machine: { network: { interfaces: [{ interface: eth0, mtu: 9000, dhcp: true }] } }",
+    evidence: ["network"],
+    unverified: ["machine.network.interfaces.*.dhcp"],
+  },
+  { change: "cluster: { proxy: { mode: ipvs } }", evidence: [], unverified: [] },
+  { change: "machine: { kernel: { modules: [{ name: a }] } }", evidence: ["kernel-modules"], unverified: [] },
+  {
+    change: "machine: { kernel: { modules: [{ name: a }] } }",
+    platform: "container",
+    evidence: [],
+    unverified: ["machine.kernel"],
+  },
+  { change: "machine: { future: true }", evidence: [], unverified: ["fields of a newer Talos"] },
+])("expectEffects() finds $evidence for $change", ({ change, platform = "metal", evidence, unverified }) => {
+  const documents = compareConfigs(parse(change), parse(""));
+
+  expect(expectEffects(documents, { version: "v1.13.9", platform, awaitsImage: false })).toMatchObject({
+    evidence,
+    unverified,
+  });
+});
