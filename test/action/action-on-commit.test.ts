@@ -69,6 +69,24 @@ describe.concurrent("action on schedule", () => {
     expectNoSecrets(scene, clean);
   });
 
+  it("opens the issue for a node that has the repository's config, but doesn't run it", async () => {
+    const scene = await start();
+    const sysctl = (text: string) => text.replace(/^( +)sysctls:\n( +)/m, '$&net.no_such: "1"\n$2');
+    const base = "talos/machineconfig.yaml.j2";
+    const files = scene.repository.objects.files(scene.repository.branches.get("main") ?? "");
+    scene.world.push(scene.repository, "main", { [base]: sysctl(files[base]?.content.toString() ?? "") });
+    for (const one of scene.cluster.nodes) one.setConfig(sysctl(Buffer.from(one.config ?? []).toString()));
+
+    const permissions = { contents: "read", issues: "write" } as const;
+    const run = await scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
+
+    const [issue] = scene.repository.issues.values();
+    expect(run.outputs["changed"]).toBe("false");
+    expect(issue?.body).toContain("not in effect on 3 nodes");
+    expect(issue?.body).toContain("KernelParamSpecController");
+    expectNoSecrets(scene, run);
+  });
+
   it("neither opens nor closes the issue while a node cannot be read", async () => {
     const scene = await start();
     await scene.cluster.node("talos-m03").stop();

@@ -40,13 +40,18 @@ export function judgeMismatches(
   baseline: EffectBaseline,
   earlier = mismatches,
 ): readonly Symptom[] {
-  return mismatches.filter((mismatch) => counts(mismatch, baseline, earlier)).map(toSymptom);
+  const isOver = (one: Mismatch) => one.state.kind === "past" && earlier.some((other) => isSameEvent(one, other));
+  const blamed = mismatches.filter((mismatch) => isBlamed(mismatch, baseline));
+  const open = blamed.filter((mismatch) => !isOver(mismatch));
+  if (open.length === 0) return [];
+
+  // A controller that is in the middle of a retry may still be the cause.
+  const retrying = blamed.filter((mismatch) => isOver(mismatch) && mismatch.controller !== undefined);
+  return [...open, ...retrying].map(toSymptom);
 }
 
-function counts(mismatch: Mismatch, { evidence, known }: EffectBaseline, earlier: readonly Mismatch[]): boolean {
-  const { controller = "", causes, state } = mismatch;
+function isBlamed({ controller = "", causes, state }: Mismatch, { evidence, known }: EffectBaseline): boolean {
   if (state.kind === "backing-off") return true;
-  if (state.kind === "past" && earlier.some((other) => isSameEvent(mismatch, other))) return false;
 
   const stopsChange = evidence.some((name) => evidenceTable[name].stoppedBy?.test(controller));
   const isKnown = known.includes(controller) || causes.every((cause) => known.includes(hashOf(cause)));

@@ -1,0 +1,113 @@
+/** Configs that another tool has applied. The operations on such configs are in the suite of `test:talos`. */
+import { expect, it, onTestFinished } from "vitest";
+import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
+import { evidenceNames } from "../../src/diff/evidence.ts";
+import { describeMismatches } from "../../src/health/effects/describe-mismatches.ts";
+import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { start } from "../support/cli-scene.ts";
+import { openOperator } from "../support/open-operator.ts";
+import { startFreeCluster } from "../support/start-cluster.ts";
+import { placeOf, signals } from "../support/upgrade-scene.ts";
+
+const config = minimalConfig("controlplane");
+const inMachine = (line: string) => config.replace("cluster:", `    ${line}\ncluster:`);
+const inCluster = (line: string) => `${config}    ${line}\n`;
+const withDocument = (kind: string, lines: string) => `${config}---\napiVersion: v1alpha1\nkind: ${kind}\n${lines}\n`;
+const pod = (spec: string) => inMachine(`pods: [{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: ${spec} }]`);
+const volume = (model: string) =>
+  withDocument(
+    "UserVolumeConfig",
+    `name: a\nprovisioning: { diskSelector: { match: 'disk.model != "${model}"' }, minSize: 1GiB }`,
+  );
+const link = (which: string) =>
+  inMachine(
+    `network: { interfaces: [{ ${which}, mtu: 9000, addresses: [10.9.0.1/24], routes: [{ network: 0.0.0.0/0, gateway: 10.9.0.2 }] }] }`,
+  );
+
+it.each([
+  {
+    good: inMachine("kubelet: { extraConfig: { maxPods: 200 } }"),
+    bad: inMachine("kubelet: { extraConfig: { maxPod: 200 } }"),
+    says: 'unknown field "maxPod"',
+  },
+  {
+    good: inMachine("kubelet: { nodeIP: { validSubnets: [0.0.0.0/0] } }"),
+    bad: inMachine("kubelet: { nodeIP: { validSubnets: [203.0.113.0/24] } }"),
+    says: "no address of the node is valid for the kubelet",
+  },
+  {
+    good: inCluster("apiServer: { extraArgs: { v: '1' } }"),
+    bad: inCluster("apiServer: { extraArgs: { tls-cert-file: /a } }"),
+    says: "the manifest of kube-apiserver still has its old config",
+  },
+  { good: pod("{ containers: [{ name: a, image: a }] }"), bad: pod("{}"), says: "a static pod" },
+  { good: link("interface: eth0"), bad: link("interface: no-such0"), says: "a configured link doesn't exist" },
+  { good: link("interface: eth0"), bad: link("interface: no-such0"), says: "the kernel lacks a configured route" },
+  {
+    good: link("deviceSelector: { driver: igb }"),
+    bad: link("deviceSelector: { driver: no-such }"),
+    says: "no link has a configured address",
+  },
+  { good: volume("a"), bad: volume("no-such").replace("name: a", "name: b"), says: "a volume isn't ready" },
+  {
+    good: inMachine("sysctls: { vm.swappiness: '1' }"),
+    bad: inMachine("sysctls: { vm.no_such: '1' }"),
+    says: "the kernel lacks a configured parameter",
+  },
+  {
+    good: inMachine("kernel: { modules: [{ name: nbd }] }"),
+    bad: inMachine("kernel: { modules: [{ name: no-such }] }"),
+    says: "runtime.KernelModuleSpecController fails",
+  },
+  {
+    good: withDocument("ExtensionServiceConfig", "name: nut-client\nenvironment: [A=b]"),
+    bad: withDocument("ExtensionServiceConfig", "name: nut-clint\nenvironment: [A=b]"),
+    says: "no installed extension has a service",
+  },
+  {
+    good: inCluster("extraManifests: [https://example.test/a.yaml]"),
+    bad: inCluster("extraManifests: [https://example.test/no-such.yaml]"),
+    says: "Talos hasn't applied a manifest",
+  },
+  {
+    good: inMachine("nodeLabels: { zone: a }"),
+    bad: inMachine("nodeLabels: { kubernetes.io/os: plan9 }"),
+    says: "its Kubernetes Node lacks the configured label",
+  },
+])("describeMismatches() says “$says” only of the bad config", async ({ good, bad, says }) => {
+  const extensions = [{ name: "nut-client", version: "1" }];
+  const cluster = await startFreeCluster({ nodes: [{ name: "m1", role: "controlplane", config, extensions }] });
+  const operator = await openOperator(await placeOf(cluster), "laptop");
+  onTestFinished(operator.close);
+
+  const { access } = operator.ports;
+  const node = cluster.node("m1");
+  const describe = async () => {
+    const observed = { node, reading: await access.nodes.observe(node, signals) };
+    const reports = await describeMismatches([observed], evidenceNames, {
+      ...access,
+      ...signals,
+      redactor: createRedactor(),
+    });
+    return reports.flatMap(({ finding }) => finding.evidence).join("\n");
+  };
+
+  node.setConfig(good);
+  await expect.poll(describe, { timeout: 60_000 }).toBe("");
+
+  node.setConfig(bad);
+  await expect.poll(describe, { timeout: 60_000 }).toContain(says);
+});
+
+it("status and health name a node whose kubelet config Talos refuses", async () => {
+  const { cluster, run } = await start();
+  const node = cluster.node("k8s-2");
+  const live = Buffer.from(node.config ?? []).toString();
+  node.setConfig(live.replace(/^( +)extraConfig:\n( +)/m, "$&maxPod: 200\n$2"));
+
+  await expect.poll(async () => (await run("health")).stdout, { timeout: 60_000 }).toContain('unknown field "maxPod"');
+  const { stdout, code } = await run("status");
+
+  expect(stdout).toMatch(/k8s-2.*config refused/);
+  expect(code).toBe(2);
+});
