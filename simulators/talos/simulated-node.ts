@@ -34,6 +34,8 @@ interface Intervention {
 export interface NodeNeighbours {
   /** Connects to another node by address or name. */
   backend(from: SimulatedNode, target: string): Backend;
+  /** Leaves the other nodes' connections to a node half open. */
+  goSilent(to: SimulatedNode, isBack: Promise<void>): void;
 }
 
 export interface SimulatedNodeOptions {
@@ -150,6 +152,13 @@ export class SimulatedNode {
     reboot(this.machine, mode, { takeover: true });
     await this.until((machine) => !machine.apiUp);
     await this.settled();
+  }
+
+  /** Switches the machine off without a shutdown. The nodes that forward calls to it don't notice. */
+  cutPower(): void {
+    this.machine.goDown("off");
+    const isBack = this.until(({ power }) => power === "on");
+    this.#options.neighbours.goSilent(this, isBack);
   }
 
   powerOn(): void {

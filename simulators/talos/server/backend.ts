@@ -23,6 +23,13 @@ export interface BackendOptions {
 export interface Backend {
   /** Opens a stream once connected. Rejects with Unavailable. */
   request(headers: OutgoingHttpHeaders): Promise<ClientHttp2Stream>;
+  /**
+   * Loses the connection without noticing, because the target has lost power. Its calls stay open until another call
+   * uses the connection, and the target is back to reset it.
+   */
+  goSilent(targetIsBack: Promise<void>): void;
+  /** Set while the connection is silent. Resolves with the error of its calls when the loss is noticed. */
+  silence(): Promise<ConnectError> | undefined;
   close(): void;
 }
 
@@ -48,12 +55,28 @@ export function createBackend(options: BackendOptions): Backend {
     );
     return current;
   };
+  const close = () => {
+    current?.then((open) => open.destroy()).catch(() => undefined);
+    forget();
+  };
+
+  let silence: (PromiseWithResolvers<ConnectError> & { readonly targetIsBack: Promise<void> }) | undefined;
   return {
-    request: async (headers) => (await session()).request(headers),
-    close: () => {
-      current?.then((open) => open.destroy()).catch(() => undefined);
-      forget();
+    request: async (headers) => {
+      if (silence === undefined) return (await session()).request(headers);
+
+      await silence.targetIsBack;
+      const reset = new ConnectError("error reading from server: connection reset by peer", Code.Unavailable);
+      silence?.resolve(reset);
+      silence = undefined;
+      throw reset;
     },
+    goSilent: (targetIsBack) => {
+      if (current !== undefined) silence = { ...Promise.withResolvers(), targetIsBack };
+      close();
+    },
+    silence: () => silence?.promise,
+    close,
   };
 }
 
@@ -68,6 +91,8 @@ export function createUnknownBackend(target: string): Backend {
           ? unavailable(unreachable, new Error("connect: no route to host"))
           : new ConnectError(message, Code.Unavailable),
       ),
+    goSilent: () => undefined,
+    silence: () => undefined,
     close: () => undefined,
   };
 }

@@ -46,7 +46,7 @@ export async function forwardToOne(call: ForwardedCall, { backend }: Target): Pr
     upstream.pause();
     response.once("drain", () => upstream.resume());
   });
-  const outcome = await finish(upstream);
+  const outcome = await finish(upstream, backend);
   if (response.stream.writableEnded || response.stream.destroyed) return;
   if (outcome instanceof ConnectError) return endWithError(response, outcome);
   response.addTrailers(outcome);
@@ -96,7 +96,7 @@ async function relay(
   });
   upstream.on("data", createFrameReader(onMessage));
   upstream.end(body);
-  const outcome = await finish(upstream);
+  const outcome = await finish(upstream, backend);
   return outcome instanceof ConnectError ? outcome : errorFromTrailers({ ...headers, ...outcome });
 }
 
@@ -125,8 +125,8 @@ function forwardedHeaders({ request, roles }: ForwardedCall): OutgoingHttpHeader
 }
 
 /** Waits for the trailers, or for the error that interrupted the stream. */
-function finish(upstream: ClientHttp2Stream): Promise<OutgoingHttpHeaders | ConnectError> {
-  return new Promise((resolve) => {
+async function finish(upstream: ClientHttp2Stream, backend: Backend): Promise<OutgoingHttpHeaders | ConnectError> {
+  const outcome = await new Promise<OutgoingHttpHeaders | ConnectError>((resolve) => {
     let trailers: OutgoingHttpHeaders = {};
     let ended = false;
     upstream.on("trailers", (received) => {
@@ -144,6 +144,7 @@ function finish(upstream: ClientHttp2Stream): Promise<OutgoingHttpHeaders | Conn
       ),
     );
   });
+  return backend.silence() ?? outcome;
 }
 
 async function readAll(request: Http2ServerRequest): Promise<Buffer> {

@@ -11,6 +11,8 @@ export interface Peer {
 
 const connectTimeoutMs = 20_000;
 
+const keyOf = (from: Peer, to: Peer) => JSON.stringify([from.name, to.name]);
+
 /** Caches the connections from control plane nodes to other nodes. */
 export function createConnections(authority: Authority, clocks: BackendOptions["clocks"], maxBackOffMs: number) {
   const backends = new Map<string, Backend>();
@@ -19,13 +21,18 @@ export function createConnections(authority: Authority, clocks: BackendOptions["
     connect: (nodes: readonly Peer[], from: Peer, target: string): Backend => {
       const to = nodes.find((node) => [node.address, node.host, node.name].includes(target));
       if (to === undefined) return createUnknownBackend(target);
+      const key = keyOf(from, to);
+      const known = backends.get(key);
+      if (known?.silence()) return known;
       // A closed port on loopback refuses connections, but a machine that is off doesn't answer at all.
       if (to.machine.power === "off") return createUnknownBackend(to.address);
-      const key = JSON.stringify([from.name, to.name]);
       const trusted = { authority: authority.certificate, client, clocks, connectTimeoutMs, maxBackOffMs };
-      const backend = backends.get(key) ?? createBackend({ ...trusted, host: to.host, port: to.port, target });
+      const backend = known ?? createBackend({ ...trusted, host: to.host, port: to.port, target });
       backends.set(key, backend);
       return backend;
+    },
+    goSilent: (nodes: readonly Peer[], to: Peer, isBack: Promise<void>) => {
+      for (const from of nodes) backends.get(keyOf(from, to))?.goSilent(isBack);
     },
     close: () => {
       for (const backend of backends.values()) backend.close();
