@@ -50,7 +50,8 @@ function checkField(value: ConfigValue, isActive: boolean): void {
   if (field.kind === "string-or-list" && shape === "list") requireVersion(value, "1.13", "as a list");
 }
 
-const shapes = {
+/** How findings name the three shapes of YAML. */
+export const shapes = {
   map: { name: "a map", hint: "Indent its keys below it, one per line." },
   list: { name: "a list", hint: "Start each item with a dash, on its own line." },
   scalar: { name: "a single value", hint: "Write it on one line, or as a block after |." },
@@ -80,18 +81,25 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
   for (const [key, field] of fields) if (field.required) value.at(key).require();
 }
 
-/**
- * Reports an unknown name. It is only a warning if the Talos version is newer than the table, and may know it.
- * In a patch release, a name that resembles a known one is far more likely a typing error.
- */
+/** Reports an unknown name. It is only a warning if the Talos version may know it. */
 export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Advice): void {
   const { nearest, hint = nearest && `Did you mean ${nearest}?` } = advice;
+  const limit = limitOfTable(value, nearest);
+
+  if (limit === undefined) value.error(code, problem, hint);
+  else value.warn(code, `${problem} ${limit}`, hint);
+}
+
+/**
+ * Says where the table ends, if the Talos version is newer and may know a name: `before Talos 1.15`.
+ * In a patch release, a name that resembles a known one is far more likely a typing error.
+ */
+export function limitOfTable(value: ConfigValue, nearest: string | undefined): string | undefined {
+  if (value.since(firstUnknownVersion)) return `before Talos ${firstUnknownVersion}`;
+
   const { minor = 0, patch = 0 } = parseTalosVersion(value.validation.talosVersion ?? "") ?? {};
   const known = talosPatches[minor] ?? patch;
-
-  if (value.since(firstUnknownVersion)) value.warn(code, `${problem} before Talos ${firstUnknownVersion}`, hint);
-  else if (patch > known && nearest === undefined) value.warn(code, `${problem} up to Talos 1.${minor}.${known}`, hint);
-  else value.error(code, problem, hint);
+  return patch > known && nearest === undefined ? `up to Talos 1.${minor}.${known}` : undefined;
 }
 
 interface Advice {
@@ -111,7 +119,7 @@ export function requireVersion(value: ConfigValue, version: string | undefined, 
 }
 
 /** A suggestion searches the whole table, and a pull request can contain any number of unknown keys. */
-const maxSuggestions = 100;
+export const maxSuggestions = 100;
 
 function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMap<string, Field>): Advice {
   if (validation.notes.length >= maxSuggestions) return {};

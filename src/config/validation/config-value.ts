@@ -7,7 +7,7 @@ import { findReferences } from "../secrets/find-references.ts";
 import { type ConfigNode, type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
 import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
-import { finding, type RefusalCode } from "./finding.ts";
+import { type controllerCode, finding, type RefusalCode } from "./finding.ts";
 
 /** What all values of one config share. */
 export interface Validation {
@@ -152,7 +152,7 @@ export class ConfigValue {
   }
 
   /** Reports an error. `problem` continues a sentence that starts with the value's name. */
-  error(code: RefusalCode, problem: string, hint?: string): void {
+  error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
     if (this.validation.ignores?.(this)) return;
     this.validation.notes.push(finding("error", code, `${this.name} ${problem}`, { written: this, hint }));
   }

@@ -19,6 +19,9 @@ const refusalCodes = [
 /** A reason why `talosctl validate` refuses a config. */
 export type RefusalCode = (typeof refusalCodes)[number];
 
+/** The code for a value that passes `talosctl validate`, and that one of Talos' controllers refuses afterwards. */
+export const controllerCode = "controller_refuses";
+
 /** Checks whether a note is an error that `talosctl validate` would report too. */
 export function isRefusedByTalos(note: Pick<Note, "code" | "severity">): boolean {
   return note.severity === "error" && refusalCodes.some((code) => code === note.code);

@@ -8,6 +8,7 @@ import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
 import { knownSchemes } from "../secrets/find-references.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
+import { checkComponents } from "./check-components.ts";
 import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
 import { ConfigValue, type Format, type Validation } from "./config-value.ts";
 import { finding } from "./finding.ts";
@@ -54,6 +55,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   }
   for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
   checkAcrossDocuments(documents);
+  checkComponents(documents);
 
   if (validation.expressions.size > 0) {
     const { checkExpressions } = await import("./expression-rules.ts");

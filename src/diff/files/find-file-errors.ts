@@ -4,12 +4,20 @@ import { parsePatch } from "../../config/merge/parse-patch.ts";
 import type { ConfigDocument } from "../../config/tree/machine-config.ts";
 import { parseDocuments, parseYaml } from "../../config/tree/parse-yaml.ts";
 import type { ConfigValue } from "../../config/validation/config-value.ts";
+import { controllerCode } from "../../config/validation/finding.ts";
 import { validateConfig } from "../../config/validation/validate-config.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { unconditionalYaml } from "./mask-template.ts";
 
 /** A patch is only a part of a config, so missing and conflicting values say nothing. */
-const certainCodes = ["document_kind_unknown", "key_unknown", "type_wrong", "value_invalid", "file_breaks_boot"];
+const certainCodes = [
+  "document_kind_unknown",
+  "key_unknown",
+  "type_wrong",
+  "value_invalid",
+  "file_breaks_boot",
+  controllerCode,
+];
 
 /** With this version, an unknown name is only a warning unless it resembles a known one: a newer Talos may have it. */
 const laterRelease = `v1.${Object.keys(talosPatches).at(-1)}.999`;

@@ -1,0 +1,54 @@
+/**
+ * Talos updates a worker's Node with the kubelet's credentials, in one request. So one label or taint that a kubelet
+ * may not set blocks all others: https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction
+ */
+import type { ConfigValue } from "./config-value.ts";
+
+const code = "worker_restricted";
+const consequence = "If the Node lacks it, Talos can't set any of its labels, annotations or taints";
+
+/** Warns of the labels and taints that a worker can't give itself. An admin may have set them already. */
+export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
+  const find = (rootPattern: string, kind: string, pattern: string) =>
+    documents.flatMap((document) => {
+      if (document.kind === "v1alpha1") return document.all(`machine.${rootPattern}`);
+      return document.kind === kind ? document.all(pattern) : [];
+    });
+  if (find("kubelet.skipNodeRegistration", "KubeNodeConfig", "skipNodeRegistration").some(({ flag }) => flag)) return;
+
+  for (const label of find("nodeLabels", "KubeNodeConfig", "labels").flatMap(({ children }) => children)) {
+    if (mayKubeletSet(label.key)) continue;
+    const hint = "Remove it, and set it with `kubectl label node`. Or use a name outside kubernetes.io and k8s.io.";
+    label.warn(code, `is a label that a worker may not set. ${consequence}`, hint);
+  }
+
+  const [flag] = find("kubelet.extraArgs.register-with-taints", "KubeletConfig", "extraArgs.register-with-taints");
+  const registered = find("kubelet.extraConfig.registerWithTaints", "KubeletConfig", "config.registerWithTaints");
+  for (const taint of find("nodeTaints.*", "KubeNodeConfig", "taints.*")) {
+    // From 1.14 on, Talos adds the taints to registerWithTaints, unless the flag is set.
+    const isAddedByTalos = flag === undefined && taint.since("1.14");
+    if (isAddedByTalos || [flag, ...registered].some((taints) => taints && mayName(taint.key, taints))) continue;
+
+    const hint =
+      "Add it to registerWithTaints in the kubelet's config. If the node has joined already, also run `kubectl taint node`.";
+    taint.warn(code, `is a taint, which a worker may set only when it joins. ${consequence}`, hint);
+  }
+}
+
+const kubernetesLabel = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
+const kubeletLabels = [
+  /^([^/]*\.)?(kubelet|node)\.kubernetes\.io\//,
+  /^kubernetes\.io\/(arch|hostname|os)$/,
+  /^beta\.kubernetes\.io\/(arch|instance-type|os)$/,
+  /^(failure-domain\.beta|topology)\.kubernetes\.io\/(region|zone)$/,
+];
+
+function mayKubeletSet(label: string): boolean {
+  return !kubernetesLabel.test(label) || kubeletLabels.some((pattern) => pattern.test(label));
+}
+
+/** Searches `[{ key: a }]` or `a=b:NoSchedule,c:NoExecute` for a key. Talos leaves a taint with that key alone. */
+function mayName(key: string, taints: ConfigValue): boolean {
+  const texts = [taints, ...taints.all("*", "*.key")];
+  return texts.some(({ isSecret, text }) => isSecret || text.split(",").some((one) => one.split(/[=:]/)[0] === key));
+}
