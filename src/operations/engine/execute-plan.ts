@@ -141,6 +141,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     awaitsLock: held === undefined && repairsApi(plan) && !plan.intent.consents.withoutLock,
     isApiDown: async (abortable) =>
       isApiDown(await observeCluster(controlPlanes, access, { ...abortable, podsOn: [] })),
+    signal: context.options.signal,
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
 

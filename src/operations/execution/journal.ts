@@ -45,7 +45,7 @@ export interface Journal {
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
   check(): void;
   abortedBy(): string | undefined;
-  /** Releases the lock. A record that is kept can be resumed. */
+  /** Releases the lock, after acquiring it again if it was lost. A record that is kept can be resumed. */
   close(
     state: OperationRecord["state"],
     keepsRecord: boolean,
@@ -64,6 +64,8 @@ export interface JournalOptions {
   readonly awaitsLock?: boolean;
   /** Asks the nodes whether no process at all can reach the lock. */
   readonly isApiDown: (abortable: Abortable) => Promise<boolean>;
+  /** Aborted when the operation has to end at once. `close` then doesn't wait for a lost lock. */
+  readonly signal: AbortSignal;
 }
 
 /** A new API server has no namespaces at first, and a restored etcd can contain a Lease that has yet to expire. */
@@ -78,7 +80,7 @@ const outageValidMs = 20_000;
  */
 export function openJournal(
   initial: OperationRecord,
-  { held: first, lock, holder, clock, awaitsLock = false, isApiDown }: JournalOptions,
+  { held: first, lock, holder, clock, awaitsLock = false, isApiDown, signal }: JournalOptions,
 ): Journal {
   let record = initial;
   let held = first;
@@ -176,6 +178,21 @@ export function openJournal(
     return queued;
   };
 
+  /** Leaves the last record in the Lease. Without that, a finished operation would look interrupted. */
+  const releaseWith = async (last: Parameters<HeldLock["release"]>[0]) => {
+    try {
+      await reacquire({ signal });
+    } catch (error) {
+      const isTakenOver = error instanceof UserError && error.code === "lock_held";
+      if (!isTakenOver && !signal.aborted) throw error;
+      held = undefined;
+    }
+    if (outageSeenAt !== undefined) return;
+
+    written = [...written, last.keep];
+    await held?.release(last);
+  };
+
   return {
     entry: (name) => record.nodes.find((node) => node.name === name),
     nodes: () => record.nodes,
@@ -232,11 +249,10 @@ export function openJournal(
       record = { ...record, state };
       if (state === "paused") record = { ...record, pausedFor: reasonCode, pausedAt: clock.now() };
 
-      if (isRepair) await reacquire({ signal: new AbortController().signal });
-      if (outageSeenAt !== undefined) return;
-
-      if (keepsRecord) await held?.release({ keep: record });
-      else await held?.release({ durations });
+      const last = keepsRecord ? { keep: record } : { durations };
+      await releaseWith(last);
+      // A release gives up silently if the lock expires while it waits for the API.
+      if (held?.lost.aborted) await releaseWith(last);
     },
   };
 }

@@ -25,7 +25,11 @@ const code = (error: unknown) => (error instanceof UserError ? error.code : erro
 
 /** A lock that can be lost and acquired again. */
 function scene() {
-  const cluster = { record: undefined as OperationRecord | undefined, lost: new AbortController() };
+  const cluster = {
+    record: undefined as OperationRecord | undefined,
+    lost: new AbortController(),
+    expiresInRelease: false,
+  };
   const abort = new AbortController();
   const hold = (): HeldLock => {
     const { record: previous, lost } = cluster;
@@ -41,7 +45,9 @@ function scene() {
       },
       check: () => undefined,
       release: async ({ keep }) => {
-        cluster.record = keep;
+        if (cluster.expiresInRelease) lost.abort();
+        cluster.expiresInRelease = false;
+        if (!lost.signal.aborted) cluster.record = keep;
       },
     };
   };
@@ -59,6 +65,7 @@ function scene() {
     clock,
     holder,
     isApiDown: async () => false,
+    ...abortable,
   });
   return { cluster, abort, journal };
 }
@@ -81,6 +88,35 @@ describe("openJournal() after the lock was lost", () => {
     const going = journal.write("m1", { step: "reboot" }, abortable);
     await expect(going.catch(code)).resolves.toBe("lock_held");
     expect(cluster.record).toEqual(left);
+  });
+
+  it.each([
+    { state: "succeeded", keeps: false, stored: undefined },
+    { state: "failed", keeps: true, stored: "failed" },
+    { state: "handed-over", keeps: true, stored: "handed-over" },
+  ] as const)("stores that the operation has $state", async ({ state, keeps, stored }) => {
+    const { cluster, journal } = scene();
+    await journal.write("m1", { step: "verify" }, abortable);
+    cluster.lost.abort();
+    await journal.close(state, keeps);
+    expect(cluster.record?.state).toBe(stored);
+  });
+
+  it("stores the end even if the lock expires during the release", async () => {
+    const { cluster, journal } = scene();
+    await journal.write("m1", { step: "verify" }, abortable);
+    cluster.expiresInRelease = true;
+    await journal.close("succeeded", false);
+    expect(cluster.record).toBeUndefined();
+  });
+
+  it("closes without touching the record of a later operation", async () => {
+    const { cluster, journal } = scene();
+    await journal.write("m1", { step: "verify" }, abortable);
+    cluster.lost.abort();
+    cluster.record = { ...record, id: "later" };
+    await journal.close("succeeded", false);
+    expect(cluster.record?.id).toBe("later");
   });
 
   it("remembers an abort", async () => {
