@@ -1,5 +1,6 @@
 /** Talos doesn't show its boot entries, so each install leaves a record in the node's META partition. */
 import { createHash } from "node:crypto";
+import { releaseOf } from "../config/images/talos-version.ts";
 
 export interface TalosSystem {
   /** `v1.13.8` */
@@ -61,8 +62,20 @@ export function describePending(node: string, { state, version }: InstallRecord)
   return `${node} has an install with an unknown result: its next reboot may start ${version}`;
 }
 
-/** Compares two systems by version and schematic, and by boot entry if both are known. */
-export function isSameSystem(a: TalosSystem, b: TalosSystem): boolean {
-  const isOtherEntry = a.entry !== undefined && b.entry !== undefined && a.entry !== b.entry;
-  return !isOtherEntry && a.version === b.version && a.schematicId === b.schematicId;
+/**
+ * Checks whether a node runs this system.
+ *
+ * The boot entry can be stale after kexec, whereas version and schematic come from what runs. So the entry counts
+ * only if the node's last install may have kept its version and schematic.
+ */
+export function runsSystem(facts: TalosSystem & BootFacts, system: TalosSystem): boolean {
+  const needsEntry = facts.install === undefined || mayLookAlike(facts.install, facts.install.previous);
+  const isOtherEntry = needsEntry && differ(facts.entry, system.entry);
+  return !isOtherEntry && facts.version === system.version && facts.schematicId === system.schematicId;
 }
+
+function mayLookAlike(a: TalosSystem, b: TalosSystem): boolean {
+  return releaseOf(a.version) === releaseOf(b.version) && !differ(a.schematicId, b.schematicId);
+}
+
+const differ = (a: string | undefined, b: string | undefined) => a !== undefined && b !== undefined && a !== b;

@@ -1,7 +1,7 @@
 /** The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one. */
 
 import { parseImageReference } from "../../config/images/image-reference.ts";
-import { describePending, isSameSystem, isStaged, pendingInstall } from "../../diff/install-record.ts";
+import { describePending, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import { runsTarget } from "../node-state.ts";
@@ -72,8 +72,8 @@ function gateUnconfirmed(facts: NodeFacts, { node, target }: NodeIntent, { conse
 
   const previous = facts.install?.previous;
   const next = { version: parseImageReference(target.image)?.tag ?? "", schematicId: target.schematicId };
-  const keepsPrevious = previous !== undefined && (isSameSystem(previous, next) || isSameSystem(previous, facts));
-  if (keepsPrevious || isSameSystem(next, facts)) return [];
+  const keepsPrevious = previous !== undefined && (runsSystem(next, previous) || runsSystem(facts, previous));
+  if (keepsPrevious || runsSystem(facts, next)) return [];
 
   const finding = {
     code: "fallback_lost",

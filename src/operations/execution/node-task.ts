@@ -152,6 +152,13 @@ export function bootedSystem({ version, schematicId, entry }: TalosSystem): stri
   return [version, schematicId, entry].filter((part) => part !== undefined).join(" ");
 }
 
+/** Reads what `bootedSystem` has written. */
+export function parseBootedSystem(text = ""): TalosSystem {
+  const [version = "", ...rest] = text.split(" ");
+  const isEntry = (part: string) => part.endsWith(".efi");
+  return { version, schematicId: rest.find((part) => !isEntry(part)), entry: rest.find(isEntry) };
+}
+
 /** Creates the error for a node that has changed since the plan, so that it needs more than was approved. */
 export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
   return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {

@@ -5,7 +5,7 @@ import { scalarAt } from "../../config/tree/config-node.ts";
 import { parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { findNewErrors } from "../../config/validation/find-new-errors.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
-import { isSameSystem, pendingInstall, type TalosSystem } from "../../diff/install-record.ts";
+import { pendingInstall, runsSystem, type TalosSystem } from "../../diff/install-record.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../../health/etcd-versions.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { runsTarget } from "../../health/node-state.ts";
@@ -31,7 +31,7 @@ export async function gateRollback(
   if (pending?.state === "installed") return [];
 
   if (pending !== undefined) return [refusal(node, `the install of ${pending.version} has an unknown result`)];
-  if (install !== undefined && isSameSystem(install.previous, facts)) {
+  if (install !== undefined && runsSystem(facts, install.previous)) {
     return [refusal(node, `its other boot entry is ${install.version}, which failed or was rolled back`)];
   }
   return gateConfig(node, facts, config, before);

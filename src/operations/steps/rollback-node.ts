@@ -1,15 +1,15 @@
 /** Boots one node into its other boot entry. */
 
 import type { Node } from "../../cluster/cluster.ts";
-import { pendingInstall } from "../../diff/install-record.ts";
+import { pendingInstall, runsSystem } from "../../diff/install-record.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import {
-  bootedSystem,
   factsOf,
   type NodeContext,
   type NodeTask,
   type NodeView,
+  parseBootedSystem,
   rebootedSince,
 } from "../execution/node-task.ts";
 import { apiSeconds, retry } from "../execution/poll.ts";
@@ -53,11 +53,12 @@ function summarize(facts: NodeFacts | undefined): string {
 function status(view: NodeView): TaskStatus {
   const { reading, started } = view;
   if (reading.kind !== "read" || started === undefined || !rebootedSince(view)) return "pending";
-  if (started.ran !== bootedSystem(reading.facts)) return "done";
+  const ran = parseBootedSystem(started.ran);
+  if (!runsSystem(reading.facts, ran)) return "done";
 
   // Discarding a staged upgrade keeps the version.
   const { install } = reading.facts;
-  if (install !== undefined && started.ran === bootedSystem(install.previous)) return "done";
+  if (install !== undefined && runsSystem(reading.facts, install.previous)) return "done";
 
   // A rollback that had no effect would fail again.
   return hasStarted(started, "rollback") ? "started" : "pending";
@@ -87,7 +88,7 @@ async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> 
     wait: () =>
       context.step("wait", async (detail) => {
         const back = await waitUntilBack(context, { bootTimeBefore: before.bootTime, target: target ?? {}, detail });
-        if (target === undefined && bootedSystem(back) === bootedSystem(before)) throw sameVersionAgain(node, before);
+        if (target === undefined && runsSystem(back, before)) throw sameVersionAgain(node, before);
         detail(back.version);
       }),
   });

@@ -2,7 +2,7 @@
 
 import type { Node, RebootMode } from "../../cluster/cluster.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
-import { type InstallRecord, isInstallOf, isSameSystem, isStaged, pendingInstall } from "../../diff/install-record.ts";
+import { type InstallRecord, isInstallOf, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
@@ -188,7 +188,7 @@ async function rebootFirst(
 
 /** Goes back if the node has started an image that is no longer the target. The gates checked the step from `before`. */
 async function leaveUnwanted(context: NodeContext, now: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
-  if (runsTarget(now, target) || isSameSystem(now, before)) return now;
+  if (runsTarget(now, target) || runsSystem(now, before)) return now;
 
   await takeDown(context, () => switchEntry(context, now));
   return wait(context, now, { version: before.version, schematicId: before.schematicId });

@@ -72,6 +72,30 @@ describe("after a staged upgrade to v1.13.9", () => {
   });
 });
 
+describe("a node that is back on its old Talos, but reports another boot entry", () => {
+  async function afterFailedUpgrade() {
+    const scene = await operateScene(syncing({}, { talos: "v1.13.9" }));
+    const one = scene.world.at("w1");
+    one.entry = "talos-v1.13.7.efi";
+    one.fault = "rolls-back";
+    const process = scene.world.process("laptop");
+    process.afterWrite = (what) => {
+      if (what === "reboot w1") one.entry = "talos-v1.13.8.efi";
+    };
+    await scene.operate("sync w1", { process });
+    return scene;
+  }
+
+  test("isn't rolled back by the revert", async () => {
+    expect(bootWrites(await afterFailedUpgrade())).not.toContain("rollback");
+  });
+
+  test("can't be rolled back into the Talos that failed", async () => {
+    const findings = await findingsOf(await afterFailedUpgrade(), "rollback w1");
+    expect(findings).toContainEqual(expect.objectContaining({ code: "rollback_unsafe" }));
+  });
+});
+
 test("upgrade sets the fallback again if Talos dropped it after the install", async () => {
   const scene = await operateScene({ faults: { w1: "rolls-back" } });
   await scene.operate(`${upgrade} --stage`);

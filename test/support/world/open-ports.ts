@@ -193,6 +193,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     role: one.node.role,
     kubernetesName: one.hostname ?? one.node.name,
     version: one.runs.version,
+    entry: one.entry,
     platform: "metal",
     secureBoot: false,
     schematicId: one.runs.schematicId,

@@ -55,6 +55,8 @@ export interface WorldNode {
   /** Unix seconds. */
   bootTime: number;
   runs: System;
+  /** The boot entry that Talos reports. */
+  entry?: string;
   /** The other boot entry. */
   other: System | undefined;
   /** An installer wrote the other entry, which hasn't been booted yet. */

@@ -8,6 +8,7 @@ import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { canonicalText } from "../../../diff/compare-trees.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
+import { parseBootedSystem } from "../../execution/node-task.ts";
 import {
   baselineOf,
   hasStarted,
@@ -69,7 +70,7 @@ export function findUndone(
 }
 
 function getsOldTalos({ target }: NodeIntent, entry: NodeRecord | undefined): boolean {
-  const [version, schematicId] = baselineOf(entry)?.system.split(" ") ?? [];
+  const { version, schematicId } = parseBootedSystem(baselineOf(entry)?.system);
   return (
     parseImageReference(target?.image ?? "")?.tag === version && (target?.schematicId ?? schematicId) === schematicId
   );

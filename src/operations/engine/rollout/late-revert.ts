@@ -2,7 +2,7 @@
 import type { Node } from "../../../cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { valuesAt } from "../../../diff/dangers/watched-value.ts";
-import { isSameSystem } from "../../../diff/install-record.ts";
+import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
@@ -63,5 +63,5 @@ function mayUpgradeEtcd(node: Node, from: LiveNode, to: LiveNode): boolean {
 /** Checks that the node is still as the change left it. Someone may be repairing the node by hand. */
 function isUntouched(afterChange: LiveNode, now: LiveNode | undefined): boolean {
   if (now === undefined || now.persistentConfig !== undefined) return false;
-  return isSameSystem(afterChange, now) && Buffer.compare(afterChange.config, now.config) === 0;
+  return runsSystem(now, afterChange) && Buffer.compare(afterChange.config, now.config) === 0;
 }

@@ -4,6 +4,7 @@ import type { Node } from "../../../cluster/cluster.ts";
 import { compareConfigs, forecastReboot } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
+import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
@@ -12,11 +13,11 @@ import { UserError } from "../../../shared/errors.ts";
 import { requireGo } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
 import {
-  bootedSystem,
   factsOf,
   type NodeContext,
   type NodeTask,
   type NodeView,
+  parseBootedSystem,
   viewOf,
 } from "../../execution/node-task.ts";
 import { apiSeconds, poll, retry } from "../../execution/poll.ts";
@@ -137,7 +138,7 @@ async function restore({ task, failure, previous }: Revert, execution: Execution
 
   // A node that runs its old Talos must not be rolled back: that would start the broken one again.
   const mayReboot = context.task.intent.disrupts;
-  const rollsBack = mayReboot && bootedSystem(facts) !== before?.system;
+  const rollsBack = mayReboot && !runsSystem(facts, parseBootedSystem(before?.system));
   const hasRolledBack = hasStarted(execution.journal.entry(node.name), "rollback");
   if (found === undefined && !rollsBack && !hasRolledBack) throw configLost();
   if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, before)), context.limits));
