@@ -62,6 +62,13 @@ export function timedOut({ node, endpoint, action, limitMs }: Attempt): CallFail
   return aboutNode({ kind: "timeout", message, hint }, { elsewhere: true, unanswered: true, namesAction: true });
 }
 
+/** Creates the failure for a long call whose node has stopped answering. */
+export function nodeGone({ name, address }: Node, silentMs: number): CallFailure {
+  const message = `${name} (${address}) hasn't responded for ${silentMs / 1000} s`;
+  const hint = "Check the node's console. It may have lost power or its network.";
+  return aboutNode({ kind: "unreachable", message, hint }, { unanswered: true });
+}
+
 export const checkEndpoint = "Check that the node is on and that the talosconfig's endpoints are correct.";
 export const renewTalosconfig = "Get the current talosconfig of this cluster, or select its context.";
 export const retryAfterReboot = "Try again when the node is back. It is probably rebooting.";

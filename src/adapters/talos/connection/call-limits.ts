@@ -16,6 +16,8 @@ export interface CallLimits {
   readonly startMs: number;
   /** For long calls: image pulls, installs and snapshots. */
   readonly workMs: number;
+  /** During a long call, a node that answers no other call for this long is gone. */
+  readonly goneMs: number;
 }
 
 /** A dead endpoint is detected (`silenceMs + pingMs`) in time to try another one. */
@@ -28,4 +30,5 @@ export const defaultLimits: CallLimits = {
   readyMs: 15_000,
   startMs: 75_000,
   workMs: 3_600_000,
+  goneMs: 60_000,
 };

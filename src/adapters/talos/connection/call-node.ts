@@ -6,21 +6,24 @@ import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { untilAborted } from "../../../shared/network.ts";
 import type { CallFailure } from "./call-failure.ts";
-import { type Attempt, aboutEndpoint, aboutNode } from "./call-failure.ts";
+import { type Attempt, aboutEndpoint, aboutNode, nodeGone } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";
 import type { Channel, Connection } from "./channel.ts";
 import { DialError } from "./channel.ts";
 import { classifyConnection } from "./classify-connection.ts";
 import { classifyStatus } from "./classify-status.ts";
 import type { DataCallOptions, Sessions } from "./stream-data.ts";
+import { type NodeWatch, watchNode } from "./watch-node.ts";
 
 export interface NodeCall<Value> {
   /** Completes "Cannot …". */
   readonly action: string;
   /** The least privileged role that allows the call. */
   readonly neededRole: string;
-  /** Default: `callMs` of the limits. */
+  /** Default: `callMs` of the limits. A call with a longer limit also ends when its node is gone. */
   readonly limitMs?: number;
+  /** `run` returns a stream that stays open until the signal is aborted. */
+  readonly staysOpen?: boolean;
   /** Never retry after the node may have received the call. */
   readonly once?: boolean;
   readonly run: (transport: Transport, options: DataCallOptions, sessions: Sessions) => Promise<Value>;
@@ -120,17 +123,27 @@ async function tryOnce<Value>(
   channel: Channel,
   { caller, node, call, signal }: CallContext<Value>,
 ): Promise<CallResult<Value>> {
-  const limitMs = call.limitMs ?? caller.limits.callMs;
+  const { callMs, goneMs } = caller.limits;
+  const limitMs = call.limitMs ?? callMs;
   let connected: Connection | undefined;
+  let watch: NodeWatch | undefined;
 
   try {
     connected = await untilAborted(() => channel.open(), signal);
     // With a `node` header, apid would forward the call to itself over a second connection.
     const headers = isDirect(channel, node) ? caller.headers : { ...caller.headers, node: node.address };
     const { transport, sessions } = connected;
-    return { kind: "answered", value: await call.run(transport, { headers, timeoutMs: limitMs, signal }, sessions) };
+    if (limitMs > callMs) watch = watchNode(transport, { headers, goneMs, signal });
+
+    const options = { headers, timeoutMs: limitMs, signal: watch ? AbortSignal.any([signal, watch.gone]) : signal };
+    const value = await call.run(transport, options, sessions);
+    if (!call.staysOpen) watch?.stop();
+    return { kind: "answered", value };
   } catch (error) {
+    watch?.stop();
     signal.throwIfAborted();
+    if (watch?.gone.aborted) return { kind: "failed", failure: nodeGone(node, goneMs) };
+
     const failure = classifyFailure(error, {
       node,
       endpoint: channel.endpoint,

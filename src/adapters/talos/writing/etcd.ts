@@ -165,6 +165,7 @@ export async function* streamSnapshot(
 const firstChunk: Omit<ControlCall<FirstChunk>, "limitMs"> = {
   action: "take an etcd snapshot",
   roles: ["os:etcd:backup", "os:operator"],
+  staysOpen: true,
   run: async (_transport, options, sessions) => {
     const rest = streamData(sessions, "/machine.MachineService/EtcdSnapshot", options);
     return { first: await rest.next(), rest };

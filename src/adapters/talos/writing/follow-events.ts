@@ -37,6 +37,7 @@ export async function followEvents(
       action: "follow the events",
       roles: ["os:reader", "os:operator"],
       limitMs,
+      staysOpen: true,
       run: async (transport, options) => {
         const events = createClient(MachineService, transport).events({ tailEvents: past ? -1 : 0 }, options);
         const iterator = events[Symbol.asyncIterator]();
