@@ -37,6 +37,8 @@ export interface NodeNeighbours {
   backend(from: SimulatedNode, target: string): Backend;
   /** The address that a connection from this host has in the cluster's network. */
   addressOf(host: string): string;
+  /** Leaves the other nodes' connections to a node half open. */
+  goSilent(to: SimulatedNode, isBack: Promise<void>): void;
 }
 
 export interface SimulatedNodeOptions {
@@ -156,6 +158,13 @@ export class SimulatedNode {
     reboot(this.machine, mode, { takeover: true });
     await this.until((machine) => !machine.apiUp);
     await this.settled();
+  }
+
+  /** Switches the machine off without a shutdown. The nodes that forward calls to it don't notice. */
+  cutPower(): void {
+    this.machine.goDown("off");
+    const isBack = this.until(({ power }) => power === "on");
+    this.#options.neighbours.goSilent(this, isBack);
   }
 
   powerOn(): void {
