@@ -160,7 +160,14 @@ export async function startSimulatedTalos(options: Omit<ClusterOptions, "kuberne
     const backend = (from: SimulatedNode, target: string) => connections.connect(nodes, from, target);
     const goSilent = (to: SimulatedNode, isBack: Promise<void>) => connections.goSilent(nodes, to, isBack);
     const { listener, rbac = true } = placeOf(places, index);
-    return new SimulatedNode({ listener, machine, authority, clock, rbac, neighbours: { backend, addressOf, goSilent } });
+    return new SimulatedNode({
+      listener,
+      machine,
+      authority,
+      clock,
+      rbac,
+      neighbours: { backend, addressOf, goSilent },
+    });
   });
   const endpoints = nodes.filter((node) => node.role === "controlplane").map((node) => node.endpoint);
   const createTalosconfig = (config: TalosconfigOptions) => writeTalosconfig(name, authority, { endpoints, ...config });

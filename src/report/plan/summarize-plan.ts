@@ -1,7 +1,7 @@
 /** The facts about a plan that all output formats share. */
 
 import { parseTalosVersion } from "../../config/images/talos-version.ts";
-import { isRefusedByTalos } from "../../config/validation/finding.ts";
+import { controllerCode, isRefusedByTalos } from "../../config/validation/finding.ts";
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
 import { listNames } from "../text/node-tables.ts";
@@ -42,10 +42,13 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
   return { ...counts, headline: headline(plan, counts) };
 }
 
-/** Checks whether the node's config can't be built, or Talos would refuse it. */
+/** Checks whether the node's config can't be built, or Talos or one of its controllers would refuse it. */
 export function isInvalid(node: SafeNodeDiff): boolean {
-  return node.kind === "invalid" || (node.kind === "changed" && node.notes.some(isRefusedByTalos));
+  return node.kind === "invalid" || (node.kind === "changed" && node.notes.some(isRefused));
 }
+
+const isRefused = (note: SafeNote) =>
+  isRefusedByTalos(note) || (note.code === controllerCode && note.severity === "error");
 
 /** Checks whether a plan fails the job and the CLI. Offline, only what the change breaks is an error, so each one counts. */
 export function isBroken(plan: SafePlan): boolean {
