@@ -112,6 +112,11 @@ export class BrokenParts {
     return this.#broken.has(part);
   }
 
+  /** How long a broken part works after each start. */
+  lifetimeMs(part: string): number {
+    return this.#broken.get(part)?.afterMs ?? 0;
+  }
+
   isAbsent(part: string): boolean {
     return this.#broken.get(part)?.absent === true;
   }

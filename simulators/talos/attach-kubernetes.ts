@@ -36,13 +36,17 @@ export async function attachKubernetes(
       if (machine === undefined) return;
       machine.nodeReady = state.ready;
       machine.servesApi = state.servesApi;
+      machine.awaitsApi = state.awaitsApi;
       machine.podsReady = state.staticPodsReady;
       machine.podStatuses = state.staticPods;
       machine.unschedulable = state.unschedulable;
       machine.changed();
     },
   });
-  for (const machine of view.machines) followKubelet(machine);
+  for (const machine of view.machines) {
+    followKubelet(machine);
+    machine.onChange(({ power }) => (machine.awaitsApi ||= power !== "on"));
+  }
   if (kubernetes.endpoint !== undefined) view.kubernetesEndpoint = kubernetes.endpoint;
   view.hasKubernetes = view.machines.some((machine) => machine.role === "controlplane");
   view.objects = {

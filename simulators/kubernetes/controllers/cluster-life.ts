@@ -32,6 +32,8 @@ export interface NodeState {
   readonly unschedulable: boolean;
   /** Whether its own API server runs. */
   readonly servesApi: boolean;
+  /** No API server has answered since its boot. */
+  readonly awaitsApi: boolean;
   readonly staticPodsReady: boolean;
   readonly staticPods: readonly PodStatus[];
 }
@@ -45,6 +47,8 @@ export class ClusterLife {
   readonly #options: ClusterLifeOptions;
   /** The last state reported to each machine since its kubelet started, by node name. */
   readonly #told = new Map<string, NodeState>();
+  /** The last boot of each machine in which an API server answered, by node name. */
+  readonly #bootsWithApi = new Map<string, string>();
   readonly #silentSince = new Map<string, number>();
   readonly #cleanups: (() => void)[] = [];
   readonly #wakes = new Map<number, () => void>();
@@ -61,7 +65,7 @@ export class ClusterLife {
     const { api, timing } = options;
     const onChange = () => this.wake();
     this.kubelets = options.machines.map(
-      (machine) => new Kubelet({ api, machine, timing, heldPods: this.heldPods, onChange }),
+      (machine) => new Kubelet({ api, machine, timing, heldPods: this.heldPods, hasApi: options.canWrite, onChange }),
     );
     for (const machine of options.machines) this.#cleanups.push(machine.onChange(() => this.wake()));
     this.#cleanups.push(api.store.onChange((change) => this.#noteChange(change)));
@@ -125,6 +129,7 @@ export class ClusterLife {
 
   #react(): void {
     for (const kubelet of this.kubelets) this.#follow(kubelet);
+    for (const kubelet of this.kubelets) kubelet.static.followApi();
     this.#options.onMachines();
     if (this.#options.canWrite()) this.#runControllers();
     for (const kubelet of this.kubelets) if (kubelet.isUp) this.#tell(kubelet);
@@ -159,7 +164,9 @@ export class ClusterLife {
     return dueAt <= now;
   }
 
-  #tell({ machine: { nodeName }, static: pods }: Kubelet): void {
+  #tell({ machine: { nodeName, bootId }, static: pods }: Kubelet): void {
+    if (this.#options.canWrite()) this.#bootsWithApi.set(nodeName, bootId);
+
     const object = this.#options.api.store.get(nodeKind, { namespace: "", name: nodeName });
     const node = object && viewAs(nodeSchema, object);
     // Without the API, a machine keeps what it has seen since its kubelet started.
@@ -168,6 +175,7 @@ export class ClusterLife {
       ready: hasSeenNode && node !== undefined && isReady(node),
       unschedulable: node?.spec.unschedulable ?? false,
       servesApi: pods.isRunning("kube-apiserver"),
+      awaitsApi: this.#bootsWithApi.get(nodeName) !== bootId,
       staticPodsReady: pods.reported.areReady,
       staticPods: pods.reported.pods,
     };

@@ -23,6 +23,8 @@ export interface KubeletOptions {
   readonly timing: KubernetesTiming;
   /** Pods (`namespace/name`) that are stuck terminating until their grace period is set to zero. */
   readonly heldPods: ReadonlySet<string>;
+  /** Whether any API server can read and write. */
+  readonly hasApi: () => boolean;
   /** Called when `sync` has something to report. */
   readonly onChange: () => void;
 }

@@ -7,6 +7,7 @@ import { nodeKind, podKind } from "../objects/built-in-kinds.ts";
 import { equalJson, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { podStatus } from "./describe-pod.ts";
+import { LeaseHolder } from "./lease-holder.ts";
 import type { MachineView, PodManifest } from "./machine-view.ts";
 import { readComponents, type StaticComponent, staticComponents } from "./read-components.ts";
 import { staticPodMetadata } from "./static-pod-metadata.ts";
@@ -18,6 +19,7 @@ export interface StaticPodsOptions {
   readonly machine: MachineView;
   readonly timing: KubernetesTiming;
   readonly isUp: () => boolean;
+  readonly hasApi: () => boolean;
   readonly onChange: () => void;
 }
 
@@ -39,6 +41,10 @@ interface StaticPod {
   isOutdated?: boolean;
   ready: boolean;
   cancel: () => void;
+  /** Set while the controller manager or the scheduler runs. */
+  lease?: LeaseHolder | undefined;
+  /** The kubelet couldn't replace the mirror pod, and hasn't tried again yet. */
+  keepsOldMirror?: boolean;
 }
 
 export class StaticPods {
@@ -70,7 +76,8 @@ export class StaticPods {
   }
 
   isRunning(name: StaticComponent): boolean {
-    return this.#pods.get(name)?.ready === true && !this.#options.machine.broken?.has(name);
+    const pod = this.#pods.get(name);
+    return pod?.ready === true && !pod.lease?.isBackingOff && !this.#options.machine.broken?.has(name);
   }
 
   /** Starts and stops pods to match the machine and its config. Works without the API. */
@@ -80,6 +87,16 @@ export class StaticPods {
     else {
       for (const name of staticComponents) this.#followOne(name);
       this.#reportLater();
+    }
+  }
+
+  /** Lets the pods that hold a lease notice an outage of the API. Call it after every machine's `follow`. */
+  followApi(): void {
+    const { api, hasApi, onChange } = this.#options;
+    for (const [name, pod] of this.#pods) {
+      if (name === "kube-apiserver" || !pod.ready) continue;
+      pod.lease ??= new LeaseHolder({ clock: api.clock, hasApi, onChange });
+      pod.lease.follow();
     }
   }
 
@@ -101,7 +118,11 @@ export class StaticPods {
   }
 
   #report(): PodReport {
-    const pods = this.#existing().map(([name, { restarts }]) => ({ name, ready: this.isRunning(name), restarts }));
+    const pods = this.#existing().map(([name, pod]) => ({
+      name,
+      ready: this.isRunning(name),
+      restarts: restartsOf(pod),
+    }));
     return { areReady: this.areReady, pods };
   }
 
@@ -129,6 +150,7 @@ export class StaticPods {
     // Only a running kubelet picks up a new manifest.
     if (current !== undefined && !this.#options.machine.kubeletRunning) return;
     current?.cancel();
+    current?.lease?.stop();
     const pod: StaticPod = {
       manifest,
       restarts: isNew ? 0 : (current?.restarts ?? 0) + 1,
@@ -140,7 +162,17 @@ export class StaticPods {
       this.#options.onChange();
     });
     this.#pods.set(name, pod);
+    if (current !== undefined && !waits && !this.#options.hasApi()) this.#delayMirror(pod);
     this.#options.onChange();
+  }
+
+  /** The kubelet tries at once, which is before the only API server is back. */
+  #delayMirror(pod: StaticPod): void {
+    pod.keepsOldMirror = true;
+    this.#options.api.clock.after(this.#options.timing.mirrorRetryMs, () => {
+      pod.keepsOldMirror = false;
+      this.#options.onChange();
+    });
   }
 
   #manifestOf(name: StaticComponent): PodManifest | undefined {
@@ -156,6 +188,8 @@ export class StaticPods {
       pod.cancel();
       pod.cancel = stopped;
       pod.ready = false;
+      pod.lease?.stop();
+      pod.lease = undefined;
     }
     this.#cancelReport?.();
     this.#cancelReport = undefined;
@@ -172,7 +206,7 @@ export class StaticPods {
     }
 
     const hash = createHash("md5").update(JSON.stringify(pod.manifest)).digest("hex");
-    const isOld = found?.metadata.annotations?.["kubernetes.io/config.hash"] !== hash;
+    const isOld = !pod.keepsOldMirror && found?.metadata.annotations?.["kubernetes.io/config.hash"] !== hash;
     if (found !== undefined && (isOld || found.metadata.deletionTimestamp !== undefined))
       api.store.remove(podKind, place);
     const isKept = found !== undefined && !isOld && found.metadata.deletionTimestamp === undefined;
@@ -182,7 +216,7 @@ export class StaticPods {
       api,
       podKind,
       object,
-      podStatus(api, object, { machine, ready: this.isRunning(name), restarts: pod.restarts }),
+      podStatus(api, object, { machine, ready: this.isRunning(name), restarts: restartsOf(pod) }),
       "kubelet",
     );
   }
@@ -201,6 +235,8 @@ export class StaticPods {
     );
   }
 }
+
+const restartsOf = ({ restarts, lease }: StaticPod): number => restarts + (lease?.restarts ?? 0);
 
 /** A stopped pod has no timer to cancel. */
 const stopped = () => undefined;

@@ -16,6 +16,8 @@ export interface KubernetesTiming {
   readonly staticPodMs: number;
   /** From a change of a static pod until Talos asks the kubelet about it. */
   readonly podStatusMs: number;
+  /** From a failed attempt to replace a mirror pod until the next one. */
+  readonly mirrorRetryMs: number;
   /** How long a request waits while etcd has no leader. */
   readonly etcdTimeoutMs: number;
 }
@@ -29,5 +31,6 @@ export const usualTiming: KubernetesTiming = {
   nodeLostMs: 40_000,
   staticPodMs: 8000,
   podStatusMs: 15_000,
+  mirrorRetryMs: 80_000,
   etcdTimeoutMs: 7000,
 };

@@ -11,9 +11,9 @@ export const podControllers: readonly Controller[] = [
   { name: configController, run: writeManifests },
   {
     name: "k8s.KubeletStaticPodController",
-    input: (machine) => machine.kubeletRunning && anyOutput(machine),
+    input: (machine) => machine.readsPods && anyOutput(machine),
     run: ({ machine, outputs, replace }) => {
-      const pods = outputs.list(staticPods).filter(({ owner }) => owner === configController && machine.kubeletRunning);
+      const pods = outputs.list(staticPods).filter(({ owner }) => owner === configController && machine.readsPods);
       const statuses = pods.flatMap((pod) => describeStatus(pod, machine.nodeName));
       replace("StaticPodStatuses.kubernetes.talos.dev", statuses);
     },

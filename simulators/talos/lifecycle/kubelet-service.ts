@@ -3,28 +3,46 @@ import type { Machine } from "../state/machine.ts";
 const stopMs = 1000;
 const startMs = 3000;
 const healthyMs = 1000;
+/** From a crash until Talos starts the kubelet again. */
+const crashPauseMs = 10_000;
 
-/** Restarts the kubelet when its KubeletSpec changes, and keeps it down while it is broken. */
+/** Restarts the kubelet when its KubeletSpec changes, and again and again while it is broken. */
 export function followKubelet(machine: Machine): () => void {
   let running = machine.kubeletRunning ? machine.kubeletSpec : undefined;
+  /** Set while a crashed kubelet waits for its next start, or a broken one for its next crash. */
+  let cancelLoop: (() => void) | undefined;
+
+  const crash = () => {
+    cancelLoop = machine.later(crashPauseMs, startBroken);
+    machine.setService("kubelet", "Waiting", false, "exit code 1");
+    machine.changed();
+  };
+  const startBroken = () => {
+    const lifetimeMs = machine.broken.lifetimeMs("kubelet");
+    machine.setService("kubelet", "Running", lifetimeMs > 0);
+    if (lifetimeMs === 0) return crash();
+
+    cancelLoop = machine.later(lifetimeMs, crash);
+    machine.changed();
+  };
+
   return machine.onChange(() => {
-    const wanted = machine.kubeletSpec;
-    running = machine.kubeletRunning ? (running ?? wanted) : undefined;
+    running = machine.kubeletRunning ? (running ?? machine.kubeletSpec) : undefined;
+    const isBroken = machine.broken.has("kubelet");
+    if (!isBroken || machine.power !== "on" || machine.stage !== "running") {
+      cancelLoop?.();
+      cancelLoop = undefined;
+    }
     if (machine.stage !== "running") return;
 
-    const isBroken = machine.broken.has("kubelet");
-    const hasCrashed = machine.services.some(
-      ({ id, state, healthy }) => id === "kubelet" && state === "Waiting" && healthy === false,
-    );
-    const isOutdated = running !== undefined && running !== wanted;
-    if (isBroken && machine.kubeletRunning) crash(machine);
-    else if (!isBroken && (hasCrashed || isOutdated)) restart(machine);
+    const isOutdated = running !== undefined && running !== machine.kubeletSpec;
+    if (isBroken && machine.kubeletRunning && cancelLoop === undefined) crash();
+    else if (!isBroken && (hasCrashed(machine) || isOutdated)) restart(machine);
   });
 }
 
-function crash(machine: Machine): void {
-  machine.setService("kubelet", "Waiting", false, "exit code 1");
-  machine.changed();
+function hasCrashed({ services }: Machine): boolean {
+  return services.some(({ id, state, healthy }) => id === "kubelet" && state === "Waiting" && healthy === false);
 }
 
 function restart(machine: Machine): void {

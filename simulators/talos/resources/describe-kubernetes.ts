@@ -40,15 +40,8 @@ function describeKubePrism({ cluster }: Machine): ResourceDescription {
 }
 
 /** Talos drops the statuses while the kubelet is down, and gets none from a kubelet that it can't read. */
-function describePodStatuses({
-  kubeletRunning,
-  podStatuses,
-  podsReady,
-  nodeName,
-  faults,
-}: Machine): readonly ResourceDescription[] {
-  if (faults.has("kubelet-unreadable")) return [];
-  if (!kubeletRunning) return [];
+function describePodStatuses({ readsPods, podStatuses, podsReady, nodeName }: Machine): readonly ResourceDescription[] {
+  if (!readsPods) return [];
   const pods = podStatuses ?? staticComponents.map((name) => ({ name, ready: podsReady, restarts: 0 }));
   return pods.map(({ name, ready, restarts }) =>
     describeValue("StaticPodStatuses.kubernetes.talos.dev", `kube-system/${name}-${nodeName}`, {

@@ -13,7 +13,7 @@ export interface ConditionHost {
   readonly stage: MachineStage;
   readonly services: readonly ServiceState[];
   readonly inMaintenance: boolean;
-  readonly kubeletRunning: boolean;
+  readonly readsPods: boolean;
   readonly podsReady: boolean;
   readonly nodeReady: boolean;
   readonly nodeName: string;
@@ -53,11 +53,9 @@ function podProblems({
   podsReady,
   inMaintenance,
   nodeName,
-  kubeletRunning,
-  faults,
+  readsPods,
 }: ConditionHost): readonly UnmetCondition[] {
-  const hasStatus = kubeletRunning && !faults.has("kubelet-unreadable");
-  if (role === "worker" || podsReady || inMaintenance || !hasStatus) return [];
+  if (role === "worker" || podsReady || inMaintenance || !readsPods) return [];
   const reason = staticPods.map((pod) => `kube-system/${pod}-${nodeName} not ready`).join(", ");
   return [{ name: "staticPods", reason }];
 }

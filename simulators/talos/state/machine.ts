@@ -139,6 +139,8 @@ export class Machine {
   unschedulable = false;
   /** Whether its own API server runs. */
   servesApi = false;
+  /** No API server has answered since its boot. */
+  awaitsApi = false;
   /** The address that it has in the network of its first config, which `address` may not be in. */
   leasedAddress: string | undefined;
   /** The virtual IPs that this machine holds. */
@@ -268,6 +270,11 @@ export class Machine {
 
   get kubeletRunning(): boolean {
     return this.power === "on" && this.services.some(({ id, state }) => id === "kubelet" && state === "Running");
+  }
+
+  /** Whether the kubelet tells Talos about the static pods. It needs an API server to authorize the first request. */
+  get readsPods(): boolean {
+    return this.kubeletRunning && !this.awaitsApi && !this.faults.has("kubelet-unreadable");
   }
 
   /** What the kubelet starts with. Undefined until a controller has accepted its settings in this boot. */

@@ -48,8 +48,8 @@ describe("a reboot", () => {
       "booting unreachable services",
       "booting unreachable services nodeReady",
       "booting reachable services nodeReady",
-      "booting reachable staticPods nodeReady",
-      "running reachable staticPods nodeReady",
+      "booting reachable nodeReady",
+      "running reachable nodeReady",
       "running reachable staticPods",
       "running reachable",
     ]);
