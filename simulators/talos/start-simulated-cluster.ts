@@ -125,6 +125,9 @@ export interface SimulatedCluster extends SimulatedTalos {
 
 const defaultVersion = "v1.13.8";
 
+/** Where a firewall sees the clients: in the network that examples use for their nodes. */
+const clientAddress = "192.0.2.254";
+
 /** Rejects with a RangeError for an unsupported version. Also rejects if it can't bind a loopback address. */
 export async function startSimulatedCluster(options: ClusterOptions): Promise<SimulatedCluster> {
   const talos = await startSimulatedTalos(options);
@@ -155,7 +158,7 @@ export async function startSimulatedTalos(options: Omit<ClusterOptions, "kuberne
   const invariants = watchInvariants(view, () => life.now());
   const addresses = new Map(places.map(({ listener, address }) => [listener.host, address]));
   // Clients connect from 127.0.0.1, and so do the nodes on a system that has no other loopback address.
-  const addressOf = (host: string) => (host === "127.0.0.1" ? host : (addresses.get(host) ?? host));
+  const addressOf = (host: string) => (host === "127.0.0.1" ? clientAddress : (addresses.get(host) ?? host));
   const nodes: readonly SimulatedNode[] = machines.map((machine, index) => {
     const backend = (from: SimulatedNode, target: string) => connections.connect(nodes, from, target);
     const goSilent = (to: SimulatedNode, isBack: Promise<void>) => connections.goSilent(nodes, to, isBack);

@@ -4,8 +4,8 @@ import { startControllerScene } from "../../support/controller-scene.ts";
 import { forNode, openTalosApi } from "../../support/talos-api.ts";
 
 const block = { kind: "NetworkDefaultActionConfig", ingress: "block" };
-const client = { subnet: "127.0.0.1/32" };
-const office = { subnet: "192.0.2.0/24" };
+const client = { subnet: "192.0.2.254/32" };
+const office = { subnet: "198.51.100.0/24" };
 
 function allow(ingress: object, ports: readonly unknown[] = [50_000]) {
   const portSelector = { ports, protocol: "tcp" };
@@ -31,7 +31,7 @@ describe("the firewall of a simulated node", () => {
   it.each([
     { name: "no rule", documents: [block] },
     { name: "another subnet", documents: [block, allow(office)] },
-    { name: "an exception", documents: [block, allow({ subnet: "127.0.0.0/8", except: "127.0.0.1/32" })] },
+    { name: "an exception", documents: [block, allow({ subnet: "192.0.2.0/24", except: "192.0.2.254/32" })] },
   ])("keeps open connections with `ingress: block` and $name, but answers no new one", async ({ documents }) => {
     const { configure, connect } = await startControllerScene();
     const open = connect();
@@ -58,7 +58,7 @@ describe("the firewall of a simulated node", () => {
 
   it("knows a forwarding node by its address, and keeps its connection until that node reboots", async () => {
     const nodes = [
-      { name: "m1", role: "controlplane", address: "192.0.2.1" },
+      { name: "m1", role: "controlplane", address: "198.51.100.1" },
       { name: "w1", role: "worker" },
     ] as const;
     const { configure, cluster, pass } = await startControllerScene({}, { nodes });
