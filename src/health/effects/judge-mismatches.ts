@@ -42,20 +42,21 @@ export function judgeMismatches(
 ): readonly Symptom[] {
   const isOver = (one: Mismatch) => one.state.kind === "past" && earlier.some((other) => isSameEvent(one, other));
   const blamed = mismatches.filter((mismatch) => isBlamed(mismatch, baseline));
-  const open = blamed.filter((mismatch) => !isOver(mismatch));
-  if (open.length === 0) return [];
+  if (blamed.every(isOver)) return [];
 
-  // A controller that is in the middle of a retry may still be the cause.
-  const retrying = blamed.filter((mismatch) => isOver(mismatch) && mismatch.controller !== undefined);
-  return [...open, ...retrying].map(toSymptom);
+  // A controller that the change depends on is the likely cause, also in the middle of a retry.
+  return blamed.filter((mismatch) => !isOver(mismatch) || stopsChange(mismatch, baseline)).map(toSymptom);
 }
 
-function isBlamed({ controller = "", causes, state }: Mismatch, { evidence, known }: EffectBaseline): boolean {
-  if (state.kind === "backing-off") return true;
-
-  const stopsChange = evidence.some((name) => evidenceTable[name].stoppedBy?.test(controller));
+function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
+  const { controller = "", causes, state } = mismatch;
+  const { known } = baseline;
   const isKnown = known.includes(controller) || causes.every((cause) => known.includes(hashOf(cause)));
-  return stopsChange || !isKnown;
+  return state.kind === "backing-off" || stopsChange(mismatch, baseline) || !isKnown;
+}
+
+function stopsChange({ controller = "" }: Mismatch, { evidence }: EffectBaseline): boolean {
+  return evidence.some((name) => evidenceTable[name].stoppedBy?.test(controller));
 }
 
 function isSameEvent(one: Mismatch, other: Mismatch): boolean {
