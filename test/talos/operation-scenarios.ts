@@ -1,0 +1,112 @@
+/** Operations other than one `apply`. Those that change the version come last, because they are the hardest to undo. */
+import assert from "node:assert/strict";
+import { kubeletConfig, labels, nodeHas } from "./config-scenarios.ts";
+import { type SuiteNode, valueAt } from "./open-throwaway.ts";
+import { assertOriginalConfigs, assertSucceeded, type Scenario, type Scene } from "./scenario.ts";
+import { waitUntil } from "./wait-until.ts";
+
+export const operationScenarios: readonly Scenario[] = [
+  { name: "status-of-refused-config", run: nameRefusedConfig },
+  { name: "interrupted-apply", run: resumeApply },
+  { name: "reboot-worker", role: "worker", needs: ["machine"], run: reboot },
+  { name: "reboot-control-plane", role: "controlplane", needs: ["machine"], run: reboot },
+  { name: "upgrade-and-rollback", role: "worker", needs: ["machine", "second-version"], run: upgradeAndRollBack },
+  { name: "staged-upgrade", role: "worker", needs: ["machine", "second-version", "separate-install"], run: stage },
+  { name: "interrupted-upgrade", role: "worker", needs: ["machine", "second-version"], run: resumeUpgrade },
+];
+
+/** Applies a config with a typo behind the CLI's back. */
+async function nameRefusedConfig({ cluster, repository, node }: Scene): Promise<void> {
+  await repository.patch([node], kubeletConfig({ maxPod: 200 }));
+  const { stdout } = await repository.run(`patch live/${node.name}.yaml -p @patches/${node.name}.yaml`);
+  await repository.patch([]);
+  await cluster.apply(node, Buffer.from(String(valueAt(JSON.parse(stdout), "config"))));
+  await waitUntil("a controller refuses the config", async () => {
+    return (await cluster.failingControllers(node)).length > 0;
+  });
+
+  const { findings = [] } = await repository.run("status");
+  const named = findings.filter(({ code }) => code === "config_not_in_effect").map((finding) => finding.node);
+  assert(named.join() === node.name, `status names [${named}] instead of ${node.name}`);
+
+  assertSucceeded(await repository.run(`apply ${node.name} --yes`));
+  await assertOriginalConfigs(cluster);
+}
+
+/** Kills the CLI while the first node tries the config. */
+async function resumeApply(scene: Scene): Promise<void> {
+  const { cluster, repository, nodes } = scene;
+  const label = "example.com/resumed";
+  await repository.patch(nodes, labels({ [label]: "yes" }));
+  await killAndContinue(scene, "apply all --yes", /: verify/);
+
+  for (const node of nodes) {
+    assert(await nodeHas("metadata.labels", label)(node, cluster), `${node.name} lacks the label`);
+    assert((await cluster.read(node)).persistentConfig === undefined, `${node.name} hasn't saved its config`);
+  }
+}
+
+async function reboot(scene: Scene): Promise<void> {
+  const { repository, node } = scene;
+  const before = await readBoot(scene);
+  assertSucceeded(await repository.run(`reboot ${node.name} --yes --accept-downtime`));
+
+  assert((await readBoot(scene)) !== before, `${node.name} hasn't rebooted`);
+  await assertInService(scene, node.original.version);
+}
+
+async function upgradeAndRollBack(scene: Scene): Promise<void> {
+  const { repository, node, upgradeTo } = scene;
+  assertSucceeded(await repository.run(upgradeOf(node, upgradeTo)));
+  await assertInService(scene, upgradeTo);
+
+  assertSucceeded(await repository.run(`rollback ${node.name} --yes --allow downgrade`));
+  await assertInService(scene, node.original.version);
+}
+
+async function stage(scene: Scene): Promise<void> {
+  const { repository, node, upgradeTo } = scene;
+  const before = await readBoot(scene);
+  assertSucceeded(await repository.run(`${upgradeOf(node, upgradeTo)} --stage`));
+  assert((await readBoot(scene)) === before, `${node.name} has rebooted`);
+
+  const { nodes: [shown] = [] } = await repository.run(`status ${node.name}`);
+  assert(shown?.state === "installed-not-rebooted", `status shows ${node.name} as ${shown?.state}`);
+
+  assertSucceeded(await repository.run(upgradeOf(node, upgradeTo)));
+  await assertInService(scene, upgradeTo);
+}
+
+/** Kills the CLI after the install. A second install would delete the old Talos, so the rollback would fail. */
+async function resumeUpgrade(scene: Scene): Promise<void> {
+  const { repository, node, upgradeTo } = scene;
+  await killAndContinue(scene, upgradeOf(node, upgradeTo), /: (install done|wait)/);
+  await assertInService(scene, upgradeTo);
+
+  assertSucceeded(await repository.run(`rollback ${node.name} --yes --allow downgrade`));
+  await assertInService(scene, node.original.version);
+}
+
+/** The command that gives a node another version, which may be an older one. */
+export const upgradeOf = ({ name }: SuiteNode, version: string | undefined) =>
+  `upgrade ${name} --version ${version} --yes --allow downgrade`;
+
+async function killAndContinue({ repository }: Scene, command: string, killAt: RegExp): Promise<void> {
+  const { exitCode } = await repository.run(command, killAt);
+  assert(exitCode === null, `the command exited with ${exitCode} before it could be killed`);
+  assertSucceeded(await repository.run("continue --yes"));
+}
+
+/** Talos creates this resource once in each boot. */
+async function readBoot({ cluster, node }: Scene): Promise<number | undefined> {
+  return (await cluster.resources(node, "runtime/MachineStatuses.runtime.talos.dev"))[0]?.createdAt;
+}
+
+async function assertInService({ cluster, node }: Scene, expected: string | undefined): Promise<void> {
+  const { version } = await cluster.read(node);
+  assert(version === expected, `${node.name} runs ${version} instead of ${expected}`);
+
+  const [status] = await cluster.resources(node, "runtime/MachineStatuses.runtime.talos.dev");
+  assert(valueAt(status, "spec.status.ready") === true, `${node.name} isn't ready`);
+  assert(!(await nodeHas("spec.unschedulable", "true")(node, cluster)), `${node.name} is still cordoned`);
+}

@@ -1,0 +1,73 @@
+/** What a scenario is, what it can need from a cluster, and the checks that scenarios share. */
+import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
+import type { Role } from "../../src/cluster/cluster.ts";
+import { atLeast } from "../../src/config/images/talos-version.ts";
+import type { CliResult, Repository } from "./create-repository.ts";
+import { documentsOf, type SuiteNode, type Throwaway } from "./open-throwaway.ts";
+
+export interface Scenario {
+  readonly name: string;
+  /** Default: nodes of both roles. */
+  readonly role?: Role;
+  readonly needs?: readonly (keyof typeof needs)[];
+  /** @throws if the scenario fails */
+  run(scene: Scene): Promise<void>;
+}
+
+export interface Scene {
+  readonly cluster: Throwaway;
+  readonly repository: Repository;
+  /** The nodes that have the scenario's role and all that it needs. */
+  readonly nodes: readonly SuiteNode[];
+  /** The first of those. */
+  readonly node: SuiteNode;
+  /** A second Talos version. */
+  readonly upgradeTo: string | undefined;
+}
+
+interface Need {
+  /** Why a scenario isn't run if no node meets the need. */
+  readonly reason: string;
+  isMet(node: SuiteNode, upgradeTo: string | undefined): boolean;
+}
+
+/** Its service has the same name, and runs in every machine of `talosctl cluster create qemu`. */
+export const extension = "qemu-guest-agent";
+
+export const needs = {
+  machine: { reason: "Talos runs in a container", isMet: ({ original }) => original.platform !== "container" },
+  "spare-disk": { reason: "the node has no second disk", isMet: ({ hasSpareDisk }) => hasSpareDisk },
+  extension: {
+    reason: `the node lacks the extension ${extension}`,
+    isMet: ({ original }) => original.extensions.some(({ name }) => name.endsWith(extension)),
+  },
+  "second-version": {
+    reason: "--upgrade-to names no second Talos version",
+    isMet: ({ original }, upgradeTo) => upgradeTo !== undefined && upgradeTo !== original.version,
+  },
+  "separate-install": {
+    reason: "before Talos 1.13, an install always reboots",
+    isMet: ({ original }) => atLeast(original.version, "1.13"),
+  },
+} satisfies Record<string, Need>;
+
+/** Joins the names of nodes for a command. */
+export const namesOf = (nodes: readonly SuiteNode[]) => nodes.map(({ name }) => name).join(",");
+
+export function assertSucceeded({ exitCode, state, reason, error }: CliResult): void {
+  const cause = (reason ?? error)?.message ?? state;
+  assert(exitCode === 0 && state === "succeeded", `the command didn't succeed: ${cause}`);
+}
+
+/** Checks over new connections that every node has its original config, both active and on disk. */
+export async function assertOriginalConfigs(cluster: Throwaway): Promise<void> {
+  for (const node of cluster.nodes) {
+    const { config, persistentConfig = config } = await cluster.read(node);
+    // An assertion that compares the configs would print their secrets.
+    const isOriginal = (bytes: Uint8Array) =>
+      isDeepStrictEqual(documentsOf({ config: bytes }), documentsOf(node.original));
+    assert(isOriginal(config), `${node.name} doesn't run its old config`);
+    assert(isOriginal(persistentConfig), `${node.name} doesn't have its old config on disk`);
+  }
+}
