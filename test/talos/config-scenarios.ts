@@ -87,6 +87,19 @@ export function nodeHas(path: string, text: string) {
     contains(valueAt(await cluster.object({ apiVersion: "v1", kind: "Node", name }), path), text);
 }
 
+/** Builds a check that the scheduler's manifest has a flag, and that the kubelet has started a pod from that manifest. */
+function schedulerHas(flag: string) {
+  return async (node: SuiteNode, cluster: Throwaway) => {
+    const manifests = await cluster.resources(node, "k8s/StaticPods.kubernetes.talos.dev");
+    const manifest = manifests.find(({ id }) => id === "kube-scheduler")?.spec;
+    const name = `kube-scheduler-${node.name}`;
+    const mirror = await cluster.object({ apiVersion: "v1", kind: "Pod", namespace: "kube-system", name });
+
+    const versionOf = (pod: unknown) => Object(valueAt(pod, "metadata.annotations"))["talos.dev/config-version"];
+    return contains(manifest, flag) && versionOf(mirror) === versionOf(manifest);
+  };
+}
+
 const contains = (data: unknown, text: string) => JSON.stringify(data ?? "").includes(text);
 
 export const configScenarios: readonly Scenario[] = [
@@ -101,10 +114,7 @@ export const configScenarios: readonly Scenario[] = [
   good("control-plane", {
     role: "controlplane",
     patch: schedulerFlags({ v: "1" }),
-    async isInEffect({ name }, cluster) {
-      const mirror = { apiVersion: "v1", kind: "Pod", namespace: "kube-system", name: `kube-scheduler-${name}` };
-      return contains(valueAt(await cluster.object(mirror), "spec.containers"), "--v=1");
-    },
+    isInEffect: schedulerHas("--v=1"),
   }),
   bad("control-plane-managed-flag", {
     role: "controlplane",
@@ -143,6 +153,7 @@ export const configScenarios: readonly Scenario[] = [
   good("volume", {
     needs: ["machine", "spare-disk"],
     patch: volume("suite", "!system_disk"),
+    removalFlag: "--allow=disks",
     isInEffect: hasResource("runtime/VolumeStatuses.block.talos.dev", { id: "u-suite", "spec.phase": "ready" }),
   }),
   // Talos would find the partition of the good volume again by its name.
@@ -155,10 +166,11 @@ export const configScenarios: readonly Scenario[] = [
   }),
   bad("extension-service-name", { needs: ["machine"], patch: service("no-such"), reverted: /extension/ }),
 
-  // Talos never unloads a module, so only the resource of its controller tells this run from an earlier one.
   good("kernel-module", {
     needs: ["machine"],
     patch: machine({ kernel: { modules: [{ name: "nbd" }] } }),
+    // Only a reboot unloads a module.
+    removalFlag: "--accept-downtime",
     isInEffect: hasResource("runtime/KernelModuleSpecs.runtime.talos.dev", { id: "nbd" }),
   }),
   bad("kernel-module-name", {
@@ -197,9 +209,10 @@ export const configScenarios: readonly Scenario[] = [
     reverted: /NodeApplyController|taint/,
   }),
 
+  // These rules admit everyone, so the node must still answer. `bad-firewall-runner` shows that rules have an effect.
   good("firewall", {
     patch: () => firewall(everyone),
-    isInEffect: hasResource("network/NfTablesChains.net.talos.dev", { id: "ingress", "spec.policy": "drop" }),
+    isInEffect: async (node, cluster) => contains(documentsOf(await cluster.read(node)), "suite-talos"),
   }),
   bad("firewall-peer", { role: "worker", patch: () => firewall([route]), refused: /--allow/ }),
   bad("firewall-runner", {

@@ -10,6 +10,8 @@ interface Change extends Pick<Scenario, "role" | "needs"> {
 
 interface GoodChange extends Change {
   isInEffect(node: SuiteNode, cluster: Throwaway): Promise<boolean>;
+  /** The consent that `apply` needs to remove the change again. */
+  readonly removalFlag?: string;
 }
 
 /** The expected outcome, with a pattern for the reason that the CLI gives. */
@@ -25,7 +27,7 @@ export function bad(name: string, change: BadChange): Scenario {
   return { ...change, name: `bad-${name}`, run: (scene) => applyBad(change, scene) };
 }
 
-async function applyGood({ patch, isInEffect }: GoodChange, scene: Scene): Promise<void> {
+async function applyGood({ patch, isInEffect, removalFlag = "" }: GoodChange, scene: Scene): Promise<void> {
   const { cluster, repository } = scene;
   const nodes = [...new Map(scene.nodes.map((node) => [node.role, node])).values()];
   for (const node of nodes) assert(!(await isInEffect(node, cluster)), `${node.name} has the effect before the change`);
@@ -40,7 +42,7 @@ async function applyGood({ patch, isInEffect }: GoodChange, scene: Scene): Promi
   }
 
   await repository.patch([]);
-  assertSucceeded(await repository.run(`apply ${namesOf(nodes)} --yes`));
+  assertSucceeded(await repository.run(`apply ${namesOf(nodes)} --yes ${removalFlag}`.trim()));
   await assertOriginalConfigs(cluster);
 }
 
