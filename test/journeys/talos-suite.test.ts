@@ -1,8 +1,8 @@
 /** Runs `npm run test:talos` against simulated clusters. */
 import { once } from "node:events";
-import { appendFileSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 import { loopbackFlag, spawnNode } from "../../simulators/process/spawn-node.ts";
@@ -12,9 +12,8 @@ import { cliBundle } from "../support/bundles.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
-/** For the machines, the suite and the CLI. */
-const speed = 5;
-const operations = "{ stabilization: 0s, restartTimeout: 20s }";
+/** Each bad config takes this timeout to fail. */
+const operations = "{ stabilization: 0s, restartTimeout: 8s }";
 
 /** A node with the config that `talosctl gen config` writes. */
 function nodeOf(name: string, version: string, clusterName = "throwaway"): NodeOptions {
@@ -32,17 +31,61 @@ async function runSuite(cluster: SimulatedCluster, ...args: string[]) {
   await writeFile(talosconfig, cluster.talosconfig);
 
   const flags = ["--talosconfig", talosconfig, "--cli", cliBundle, "--operations", operations];
-  const NODE_OPTIONS = `--import=${resolve("test/support/quick-clock.ts")} ${loopbackFlag}`;
-  const environment = { NODE_OPTIONS, CLOCK_SPEED: String(speed), CLOCK_SINCE: String(Date.now()) };
+  const environment = { NODE_OPTIONS: loopbackFlag };
   const child = spawnNode(["test/talos/run.ts", ...flags, ...args], { environment });
-  child.stdout.on("data", (d) => appendFileSync("/tmp/suite.log", d));
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   return { code, output: stdout + stderr };
 }
 
-it("try", { timeout: 900000 }, async () => {
-  const v = process.env["V"] ?? "v1.13.8";
-  const cluster = await startFreeCluster({ speed, nodes: ["m1", "w1"].map((name) => nodeOf(name, v)) });
-  const { code, output } = await runSuite(cluster, "--upgrade-to", v.replace(/\d$/, d => String(+d+1)), ...(process.env["S"]?.split(" ") ?? []));
-  expect(code, output.slice(-300)).toBe(0);
+async function runOn(version: string, ...args: string[]) {
+  const cluster = await startFreeCluster({ speed: 50, nodes: [nodeOf("m1", version), nodeOf("w1", version)] });
+  return runSuite(cluster, ...args);
+}
+
+it("every scenario passes", { timeout: 900_000 }, async () => {
+  // Most of the time goes to waiting for a timeout or an expired lock, so three clusters share the scenarios.
+  const runs = await Promise.all([
+    runOn("v1.13.8", "bad-*"),
+    runOn("v1.14.0", "good-*"),
+    runOn("v1.13.8", "!(good-*|bad-*)", "--upgrade-to", "v1.13.9"),
+  ]);
+
+  for (const { code, output } of runs) {
+    expect(output.split("\n").at(-2), output).toMatch(/^\d+ passed, 0 failed, 0 not run$/);
+    expect(code).toBe(0);
+  }
+});
+
+it("a bad config that stays on a node fails its scenario, and is then removed", async () => {
+  const nodes = [nodeOf("m1", "v1.13.8")];
+  const cluster = await startFreeCluster({ nodes });
+  const noRevert = "{ stabilization: 0s, restartTimeout: 1s, autoRevert: false }";
+  const { code, output } = await runSuite(cluster, "bad-sysctl-name", "--operations", noRevert);
+
+  expect(output).toContain("failed   bad-sysctl-name: m1 doesn't run its old config\n    $ talos-chatops apply m1");
+  expect(output).toContain("0 passed, 1 failed, 0 not run");
+  expect(code).toBe(1);
+  expect(Buffer.from(cluster.node("m1").config ?? []).toString()).toBe(nodes[0]?.config);
+});
+
+it("scenarios that a cluster can't run are listed with the reason", async () => {
+  const cluster = await startFreeCluster({ nodes: [{ ...nodeOf("m1", "v1.13.8"), platform: "container" }] });
+  const { code, output } = await runSuite(cluster, "reboot-*");
+
+  expect(output.split("\n").slice(1, -1)).toEqual([
+    "not run  reboot-worker: the cluster has no worker",
+    "not run  reboot-control-plane: Talos runs in a container",
+    "0 passed, 0 failed, 2 not run",
+  ]);
+  expect(code).toBe(1);
+});
+
+it.each(["m1", "w1"])("nothing is written if the config of %s names another cluster", async (other) => {
+  const nodes = ["m1", "w1"].map((name) => nodeOf(name, "v1.13.8", name === other ? "prod" : "throwaway"));
+  const cluster = await startFreeCluster({ name: "throwaway", nodes });
+  const { code, output } = await runSuite(cluster);
+
+  expect(output).toContain("belongs to the cluster prod");
+  expect(code).toBe(2);
+  expect(cluster.writes()).toEqual([]);
 });

@@ -218,6 +218,7 @@ export const configScenarios: readonly Scenario[] = [
   bad("firewall-runner", {
     role: "controlplane",
     patch: (_, cluster) => firewall(cluster.nodes.map(subnetOf)),
-    reverted: /./,
+    // The rule closes only new connections, or also the open one if the kernel didn't track it.
+    reverted: /connect|answer|respond|reach/,
   }),
 ];

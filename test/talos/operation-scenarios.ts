@@ -25,8 +25,8 @@ async function nameRefusedConfig({ cluster, repository, node }: Scene): Promise<
     return (await cluster.failingControllers(node)).length > 0;
   });
 
-  const { findings = [] } = await repository.run("status");
-  const named = findings.filter(({ code }) => code === "config_not_in_effect").map((finding) => finding.node);
+  const { nodes = [] } = await repository.run("status");
+  const named = nodes.filter(({ state }) => state === "config-refused").map(({ name }) => name);
   assert(named.join() === node.name, `status names [${named}] instead of ${node.name}`);
 
   assertSucceeded(await repository.run(`apply ${node.name} --yes`));
