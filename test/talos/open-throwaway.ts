@@ -13,6 +13,8 @@ import { UserError } from "../../src/shared/errors.ts";
 export interface SuiteNode extends Node {
   readonly original: LiveNode;
   readonly hasSpareDisk: boolean;
+  /** Names of controllers. */
+  readonly failedAtStart: readonly string[];
 }
 
 export interface Throwaway {
@@ -22,7 +24,8 @@ export interface Throwaway {
   /** @param path namespace and type, such as `k8s/KubeletSpecs.kubernetes.talos.dev` */
   resources(node: Node, path: string): Promise<readonly TalosResource[]>;
   object(query: Parameters<KubernetesProbe["resources"]>[0]): Promise<unknown>;
-  failingControllers(node: Node): Promise<readonly string[]>;
+  /** Leaves out the controllers that failed already when the suite started. */
+  failingControllers(node: Node & Partial<Pick<SuiteNode, "failedAtStart">>): Promise<readonly string[]>;
   /** Uses the oldest connection, which may still pass a firewall that has locked us out. */
   apply(node: Node, config: Uint8Array): Promise<void>;
   close(): void;
@@ -60,7 +63,8 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
     object: async (query) => (await kubernetes.probe.resources(query, unending))[0],
     async failingControllers(node) {
       const failures = await talos.nodes.controllers(node, unending);
-      return failures.filter(({ isStopped }) => isStopped).map(({ controller }) => controller);
+      const stopped = failures.filter(({ isStopped }) => isStopped).map(({ controller }) => controller);
+      return stopped.filter((controller) => !node.failedAtStart?.includes(controller));
     },
     async apply(node, config) {
       await talos.control.apply(node, { config, mode: "no-reboot" }, unending);
@@ -127,5 +131,11 @@ async function describeNode(object: unknown, cluster: Omit<Throwaway, "nodes">):
   const isWorker = documentsOf(original).some((document) => valueAt(document, "machine.type") === "worker");
   const disks = await cluster.resources(node, "runtime/Disks.block.talos.dev");
   const writable = disks.filter(({ spec }) => !valueAt(spec, "readonly") && !valueAt(spec, "cdrom"));
-  return { ...node, role: isWorker ? "worker" : "controlplane", original, hasSpareDisk: writable.length > 1 };
+  return {
+    ...node,
+    role: isWorker ? "worker" : "controlplane",
+    original,
+    hasSpareDisk: writable.length > 1,
+    failedAtStart: await cluster.failingControllers(node),
+  };
 }
