@@ -47,14 +47,14 @@ async function applyGood({ patch, isInEffect, removalFlag = "" }: GoodChange, sc
 }
 
 async function applyBad(change: BadChange, { cluster, repository, nodes }: Scene): Promise<void> {
-  const before = await readConfigVersions(cluster);
+  const before = await Promise.all(cluster.nodes.map(cluster.configVersion));
   await repository.patch(nodes, (node) => change.patch(node, cluster));
   const result = await repository.run(`apply ${namesOf(nodes)} --yes`);
 
   assert(result.exitCode === 1, `the command exited with ${result.exitCode}, and its state is ${result.state}`);
   await assertOriginalConfigs(cluster);
 
-  const after = await readConfigVersions(cluster);
+  const after = await Promise.all(cluster.nodes.map(cluster.configVersion));
   const reached = cluster.nodes.filter((_, index) => before[index] !== after[index]);
   const reason = reasonOf(result);
   if ("refused" in change) {
@@ -66,15 +66,6 @@ async function applyBad(change: BadChange, { cluster, repository, nodes }: Scene
   assert(reached.length === 1, `the config has reached ${reached.length} nodes instead of one`);
   assert(result.reason?.code === "canary_failed", `the command ended with ${result.reason?.code}`);
   assert(change.reverted.test(reason), `the reason for the revert lacks ${change.reverted}`);
-}
-
-/** Talos raises the version with each config that it activates, also with a try that it has reverted since. */
-function readConfigVersions(cluster: Throwaway): Promise<readonly (number | undefined)[]> {
-  const read = async (node: SuiteNode) => {
-    const configs = await cluster.resources(node, "config/MachineConfigs.config.talos.dev");
-    return configs.find(({ id }) => id === "v1alpha1")?.version;
-  };
-  return Promise.all(cluster.nodes.map(read));
 }
 
 function reasonOf({ error, reason, findings = [] }: CliResult): string {

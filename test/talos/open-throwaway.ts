@@ -8,6 +8,7 @@ import type { Node } from "../../src/cluster/cluster.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
 import type { KubernetesProbe, TalosResource } from "../../src/health/probes.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { readConfigVersion } from "./read-config-version.ts";
 
 /** A node, and what it had when the suite started. */
 export interface SuiteNode extends Node {
@@ -21,6 +22,8 @@ export interface Throwaway {
   readonly nodes: readonly SuiteNode[];
   /** Opens a new connection, as the next run would. @throws if the node doesn't answer */
   read(node: Node): Promise<LiveNode>;
+  /** Changes whenever the node gets a config. */
+  configVersion(node: Node): Promise<string | undefined>;
   /** @param path namespace and type, such as `k8s/KubeletSpecs.kubernetes.talos.dev` */
   resources(node: Node, path: string): Promise<readonly TalosResource[]>;
   object(query: Parameters<KubernetesProbe["resources"]>[0]): Promise<unknown>;
@@ -56,6 +59,7 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
       const fresh = await connect();
       return readLive(fresh, node).finally(fresh.close);
     },
+    configVersion: (node) => readConfigVersion(node, talosconfig, unending),
     resources(node, path) {
       const [namespace = "", type = ""] = path.split("/");
       return talos.nodes.resources(node, { namespace, type }, unending);
