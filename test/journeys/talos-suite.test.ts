@@ -1,0 +1,91 @@
+/** Runs `npm run test:talos` against simulated clusters. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { expect, it } from "vitest";
+import { loopbackFlag, spawnNode } from "../../simulators/process/spawn-node.ts";
+import type { NodeOptions, SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
+import { emptySchematic } from "../../src/config/images/image-reference.ts";
+import { cliBundle } from "../support/bundles.ts";
+import { startFreeCluster } from "../support/start-cluster.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+
+/** Each bad config takes this timeout to fail. */
+const operations = "{ stabilization: 0s, restartTimeout: 8s }";
+
+/** A node with the config that `talosctl gen config` writes. */
+function nodeOf(name: string, version: string, clusterName = "throwaway"): NodeOptions {
+  const role = name.startsWith("m") ? "controlplane" : "worker";
+  const config = readFileSync(`test/config/generate/by-talos/${version.slice(1, 5)}-${role}.yaml`, "utf8")
+    .replace("clusterName: lab", `clusterName: ${clusterName}`)
+    .replace("example.com/installer:latest", `factory.talos.dev/metal-installer/${emptySchematic}:${version}`);
+  const userDisks = [{ device: "/dev/sdb", model: "Spare", serial: name, bytes: 10_000_000_000n }];
+  const extensions = [{ name: "qemu-guest-agent", version: "10.0.0" }];
+  return { name, role, version, config, userDisks, extensions, schematic: { id: emptySchematic } };
+}
+
+async function runSuite(cluster: SimulatedCluster, ...args: string[]) {
+  const talosconfig = join(await temporaryFolder(), "talosconfig");
+  await writeFile(talosconfig, cluster.talosconfig);
+
+  const flags = ["--talosconfig", talosconfig, "--cli", cliBundle, "--operations", operations];
+  const environment = { NODE_OPTIONS: loopbackFlag };
+  const child = spawnNode(["test/talos/run.ts", ...flags, ...args], { environment });
+  const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+  return { code, output: stdout + stderr };
+}
+
+async function runOn(version: string, ...args: string[]) {
+  const cluster = await startFreeCluster({ speed: 50, nodes: [nodeOf("m1", version), nodeOf("w1", version)] });
+  return runSuite(cluster, ...args);
+}
+
+it("every scenario passes", { timeout: 900_000 }, async () => {
+  // Most of the time goes to waiting for a timeout or an expired lock, so three clusters share the scenarios.
+  const runs = await Promise.all([
+    runOn("v1.13.8", "bad-*"),
+    runOn("v1.14.0", "good-*"),
+    runOn("v1.13.8", "!(good-*|bad-*)", "--upgrade-to", "v1.13.9"),
+  ]);
+
+  for (const { code, output } of runs) {
+    expect(output.split("\n").at(-2), output).toMatch(/^\d+ passed, 0 failed, 0 not run$/);
+    expect(code).toBe(0);
+  }
+});
+
+it("a bad config that stays on a node fails its scenario, and is then removed", async () => {
+  const nodes = [nodeOf("m1", "v1.13.8")];
+  const cluster = await startFreeCluster({ nodes });
+  const noRevert = "{ stabilization: 0s, restartTimeout: 1s, autoRevert: false }";
+  const { code, output } = await runSuite(cluster, "bad-sysctl-name", "--operations", noRevert);
+
+  expect(output).toContain("failed   bad-sysctl-name: m1 doesn't run its old config\n    $ talos-chatops apply m1");
+  expect(output).toContain("0 passed, 1 failed, 0 not run");
+  expect(code).toBe(1);
+  expect(Buffer.from(cluster.node("m1").config ?? []).toString()).toBe(nodes[0]?.config);
+});
+
+it("scenarios that a cluster can't run are listed with the reason", async () => {
+  const cluster = await startFreeCluster({ nodes: [{ ...nodeOf("m1", "v1.13.8"), platform: "container" }] });
+  const { code, output } = await runSuite(cluster, "reboot-*");
+
+  expect(output.split("\n").slice(1, -1)).toEqual([
+    "not run  reboot-worker: the cluster has no worker",
+    "not run  reboot-control-plane: Talos runs in a container",
+    "0 passed, 0 failed, 2 not run",
+  ]);
+  expect(code).toBe(1);
+});
+
+it.each(["m1", "w1"])("nothing is written if the config of %s names another cluster", async (other) => {
+  const nodes = ["m1", "w1"].map((name) => nodeOf(name, "v1.13.8", name === other ? "prod" : "throwaway"));
+  const cluster = await startFreeCluster({ name: "throwaway", nodes });
+  const { code, output } = await runSuite(cluster);
+
+  expect(output).toContain("belongs to the cluster prod");
+  expect(code).toBe(2);
+  expect(cluster.writes()).toEqual([]);
+});
