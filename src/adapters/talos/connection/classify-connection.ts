@@ -60,9 +60,9 @@ function problemOfCode(code: string): NodeProblem | undefined {
   return isRejectedCertificate(code) ? refusedCertificate : byCode[code];
 }
 
-/** Detects a plain web server. "missing status" only means that a response was truncated. */
+/** Detects a plain web server. A part that is missing or incomplete only means that a response was truncated. */
 const isNotGrpc = (error: ConnectError): boolean =>
-  /^(HTTP \d|unsupported content type|protocol error(?!: missing status))/.test(error.rawMessage);
+  /^(HTTP \d|unsupported content type|protocol error(?!: (missing|incomplete|promised)))/.test(error.rawMessage);
 
 const unreachable = (message: string, hint = checkEndpoint): NodeProblem => ({ kind: "unreachable", message, hint });
 const credential = (message: string, hint = renewTalosconfig): NodeProblem => ({ kind: "credential", message, hint });
