@@ -12,8 +12,9 @@ import { cliBundle } from "../support/bundles.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
-/** Each bad config takes this timeout to fail. */
-const operations = "{ stabilization: 0s, restartTimeout: 8s }";
+const operations = "{ stabilization: 0s }";
+/** Each bad config takes this timeout to fail. Its revert has to fit into it, also on a busy machine. */
+const failingSoon = ["--operations", "{ stabilization: 0s, restartTimeout: 20s }"];
 
 /** A node with the config that `talosctl gen config` writes. */
 function nodeOf(name: string, version: string, clusterName = "throwaway"): NodeOptions {
@@ -43,9 +44,9 @@ async function runOn(version: string, ...args: string[]) {
 }
 
 it("every scenario passes", { timeout: 900_000 }, async () => {
-  // Most of the time goes to waiting for a timeout or an expired lock, so three clusters share the scenarios.
+  // Most of the time goes to waiting for a timeout or an expired lock, so several clusters share the scenarios.
   const runs = await Promise.all([
-    runOn("v1.13.8", "bad-*"),
+    ...["bad-[a-f]*", "bad-[g-m]*", "bad-[n-z]*"].map((names) => runOn("v1.13.8", names, ...failingSoon)),
     runOn("v1.14.0", "good-*"),
     runOn("v1.13.8", "!(good-*|bad-*)", "--upgrade-to", "v1.13.9"),
   ]);
