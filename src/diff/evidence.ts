@@ -35,6 +35,13 @@ const table = {
     stoppedBy: /^k8s\.Kubelet(Config|Spec|Service)Controller$/,
     isNeededToBoot: true,
   },
+  "kubelet-route": {
+    seen: "The API server still reaches the kubelet, as `kubectl logs` needs it",
+    fields: [
+      ...["machine.kubelet", "machine.network.interfaces", "cluster.apiServer", "KubeNodeConfig.nodeIP"],
+      ...kinds("Kubelet KubeAPIServer Link DummyLink Bond Bridge VLAN VRF Veth Wireguard DHCPv4 DHCPv6"),
+    ],
+  },
   "control-plane": {
     seen: "The manifest of each static pod has the version of its config, and the mirror pod that of the manifest",
     fields: [
@@ -101,7 +108,7 @@ const table = {
   controllers: {
     seen: "The controller that does the work succeeds",
     fields: [
-      ...below("machine", "seccompProfiles network.hostname network.extraHostEntries network.disableSearchDomain"),
+      ...below("machine", "network.hostname network.extraHostEntries network.disableSearchDomain"),
       ...below("machine.features", "kubePrism kubernetesTalosAPIAccess nodeAddressSortAlgorithm stableHostname"),
       ...kinds(`Hostname StaticHost Ethernet RoutingRule WatchdogTimer PCIDriverRebind Zswap OOM EtcFile KubePrism
         KubeTalosAPIAccess`),
@@ -110,7 +117,7 @@ const table = {
   connection: {
     seen: "The node accepts a new connection",
     fields: [
-      ...below("machine", "ca acceptedCAs certSANs features.rbac features.apidCheckExtKeyUsage"),
+      ...below("machine", "ca acceptedCAs features.rbac features.apidCheckExtKeyUsage"),
       ...kinds("NetworkDefaultAction NetworkRule"),
     ],
   },
@@ -125,7 +132,13 @@ const table = {
   none: {
     seen: "Nothing. The report says “applied, not verified”",
     fields: [
-      ...below("machine", "token time registries logging udev baseRuntimeSpecOverrides"),
+      ...below("machine", "token certSANs time registries logging udev seccompProfiles baseRuntimeSpecOverrides"),
+      // The kubelet reads these only when it registers its Node.
+      ...below(
+        "machine.kubelet",
+        "extraConfig.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels",
+      ),
+      ...below("KubeletConfig", "config.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels"),
       ...below("machine.features", "hostDNS imageCache"),
       ...below("machine.network", "nameservers searchDomains kubespan"),
       ...below("machine.network.interfaces.*", "dhcp dhcpOptions vip wireguard.peers vlans.*.dhcp vlans.*.vip"),

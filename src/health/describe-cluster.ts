@@ -1,5 +1,6 @@
 import type { ClusterReport, EtcdReport, KubernetesReport, LockReport, NodeReport } from "./cluster-report.ts";
 import type { MismatchReport } from "./effects/describe-mismatches.ts";
+import { breaksBoot } from "./effects/judge-mismatches.ts";
 import {
   countVotes,
   type EtcdMemberView,
@@ -68,14 +69,13 @@ function withSkew(node: NodeReport, findings: readonly GateFinding[]): NodeRepor
 }
 
 /** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */
-function withMismatches(node: NodeReport, mismatches: readonly MismatchReport[]): NodeReport {
-  const mismatch = mismatches.find(
-    ({ finding }) => finding.node === node.name && finding.code === "config_not_in_effect",
-  );
-  if (mismatch === undefined) return node;
+function withMismatches(node: NodeReport, reports: readonly MismatchReport[]): NodeReport {
+  const mismatches = reports.find(({ finding }) => finding.node === node.name)?.mismatches ?? [];
+  const [first] = mismatches;
+  if (first === undefined) return node;
 
-  const noted = { ...node, notes: [...node.notes, "its config isn't in effect"] };
-  return mismatch.breaksBoot ? withState(noted, "config-refused") : noted;
+  const noted = { ...node, notes: [...node.notes, `its config isn't in effect: ${first.text}. \`health\` says more`] };
+  return breaksBoot(mismatches) ? withState(noted, "config-refused") : noted;
 }
 
 /** Makes a healthy node unhealthy. One that is unhealthy already keeps its state. */

@@ -80,6 +80,11 @@ export interface KubernetesProbe {
   observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
   /** Checks that the API server on this very node answers over a new connection. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
+  /**
+   * Asks the kubelet of a Node through the API server, as `kubectl logs` does. Rejects only if the signal aborts.
+   * @returns undefined if there is no answer
+   */
+  askKubelet(nodeName: string, path: "healthz" | "pods", abortable: Abortable): Promise<string | undefined>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {

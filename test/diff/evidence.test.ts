@@ -29,11 +29,15 @@ test("evidenceTable has only fields that exist", () => {
 const parse = (text: string) => parseMachineConfig(`version: v1alpha1\n${text}\n`, { file: "config.yaml" });
 
 test.each([
-  { change: "machine: { kubelet: { extraConfig: { maxPods: 200 } } }", evidence: ["kubelet"], unverified: [] },
+  {
+    change: "machine: { kubelet: { extraConfig: { maxPods: 200 } } }",
+    evidence: ["kubelet", "kubelet-route"],
+    unverified: [],
+  },
   { change: "machine: { time: { servers: [a] } }", evidence: [], unverified: ["machine.time"] },
   {
     change: "machine: { network: { interfaces: [{ interface: eth0, mtu: 9000, dhcp: true }] } }",
-    evidence: ["network"],
+    evidence: ["kubelet-route", "network"],
     unverified: ["machine.network.interfaces.*.dhcp"],
   },
   { change: "cluster: { proxy: { mode: ipvs } }", evidence: [], unverified: [] },

@@ -46,7 +46,7 @@ it.each([
   {
     good: link("deviceSelector: { driver: igb }"),
     bad: link("deviceSelector: { driver: no-such }"),
-    says: "no link has a configured address",
+    says: "a configured address is on no link",
   },
   { good: volume("a"), bad: volume("no-such").replace("name: a", "name: b"), says: "a volume isn't ready" },
   {

@@ -94,7 +94,10 @@ test("a change isn't done while the controller that it needs fails as before, an
   const { world, operate } = await operateScene(syncing({}, { machine: "  nodeLabels: { zone: a }\n" }));
   world.controllers = () => [failing("k8s.NodeApplyController", "is not allowed to modify taints")];
 
-  expect((await operate("sync"))?.progress.reason).toMatchObject({
+  const result = await operate("sync");
+
+  expect(result?.prepared.findings.map(({ code }) => code)).toContain("config_not_in_effect");
+  expect(result?.progress.reason).toMatchObject({
     code: "canary_failed",
     message: expect.stringContaining("k8s.NodeApplyController fails"),
     log: expect.stringContaining("is not allowed to modify taints"),
@@ -131,7 +134,9 @@ test("a module may fail to load while its node waits for a new image, and the pl
 
   expect((await operate("apply m2"))?.progress).toMatchObject({
     state: "succeeded",
-    findings: expect.arrayContaining([expect.objectContaining({ message: "Applied, not verified: machine.kernel" })]),
+    findings: expect.arrayContaining([
+      expect.objectContaining({ message: "Can only be applied, not verified: machine.kernel" }),
+    ]),
   });
 });
 
@@ -228,4 +233,47 @@ test.each([
 
   expect((await evidenceOf("sync")).toSorted()).toEqual(closed);
   expect(await evidenceOf("sync --allow network")).toEqual([]);
+});
+
+test("a config that keeps the API server from the kubelet is reverted, unless that was so before", async () => {
+  const options = {
+    config: versionedConfig(),
+    desired: versionedConfig().replace("  kubelet:\n", "$&    extraArgs: { a: b }\n"),
+  };
+  const [fresh, untidy] = [await operateScene(options), await operateScene(options)];
+  fresh.world.onTry = (one) => {
+    one.isKubeletUnreadable = true;
+  };
+  untidy.world.at("w1").isKubeletUnreadable = true;
+
+  expect((await fresh.operate("apply w1"))?.progress.reason?.message).toContain("cannot reach its kubelet");
+  expect(await untidy.operate("apply w1")).toHaveProperty("progress.state", "succeeded");
+});
+
+test("a revert says so if the node can't boot with its previous config either", async () => {
+  const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+  const typo = failing("k8s.KubeletSpecController", "unknown field");
+  world.controllers = (one) => (isChanged(one) ? [typo, refusal("no route")] : [typo]);
+
+  expect((await operate("apply w1"))?.progress.reason?.message).toContain("don't reboot w1");
+});
+
+test.each([
+  { controller: "k8s.ExtraManifestController", error: `Object 'Kind' is missing in '{"stringData":{"a":"my horse"}}'` },
+  { controller: "k8s.ExtraManifestController", error: 'error downloading "http://a:horse@nas/a.yaml?t=horse": EOF' },
+  { controller: "k8s.ExtraManifestController", error: "cannot unmarshal !!str `my\nhorse` into a map" },
+  { controller: "k8s.ExtraManifestController", error: "yaml: unknown anchor 'horse' referenced" },
+  { controller: "k8s.ManifestApplyController", error: "expected string, got &value.valueUnstructured{Value:horse}" },
+  { controller: "k8s.ManifestApplyController", error: "data.pin: Invalid value: horse: must be longer" },
+  { controller: "k8s.ManifestApplyController", error: 'unable to parse "a \\" horse" as a port' },
+  { controller: "k8s.StaticPodConfigController", error: "map[env:horse] is of the wrong type" },
+  { controller: "runtime.EventsSinkController", error: "cannot dial tcp://nas?token=horse" },
+])("the report of $controller doesn't quote the config in: $error", async ({ controller, error }) => {
+  const { world, operate } = await operateScene(syncing({}, { machine: needsNoReboot }));
+  world.controllers = (one) => (isChanged(one) ? [failing(controller, error)] : []);
+
+  const { log } = (await operate("apply w1"))?.progress.reason ?? {};
+
+  expect(log).toContain(controller);
+  expect(log).not.toContain("horse");
 });

@@ -18,7 +18,7 @@ function toMismatch(failure: ControllerFailure): Mismatch {
 }
 
 function stateOf({ isStopped, hasTriedConfig, failedAt }: ControllerFailure): MismatchState {
-  if (!isStopped) return { kind: "past", at: failedAt };
+  if (!isStopped) return { kind: "past", mark: String(failedAt) };
   return { kind: hasTriedConfig ? "open" : "backing-off" };
 }
 

@@ -1,12 +1,14 @@
 /** Names the nodes whose stored config isn't in effect, whoever has applied it. */
+
 import pMap from "p-map";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import { type EvidenceName, evidenceTable } from "../../diff/evidence.ts";
+import type { EvidenceName } from "../../diff/evidence.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
 import { findMismatches } from "./find-mismatches.ts";
+import { breaksBoot } from "./judge-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";
 
 /** The part of the redactor that makes a node's error safe to show. */
@@ -19,8 +21,8 @@ export type MismatchPorts = Omit<MismatchSource, "node" | "facts"> & { readonly 
 
 export interface MismatchReport {
   readonly finding: GateFinding;
-  /** Kubernetes won't start on the node at its next boot. */
-  readonly breaksBoot: boolean;
+  /** Their details aren't redacted. */
+  readonly mismatches: readonly Mismatch[];
 }
 
 const maxLines = 5;
@@ -46,28 +48,21 @@ async function describeNode(
   const warning = { severity: "warning", node: name } as const;
 
   try {
-    const mismatches = (await findMismatches(source, evidence)).filter(({ state }) => state.kind !== "past");
+    const mismatches = (await findMismatches(source, evidence)).filter(
+      ({ state, needsBaseline }) => state.kind !== "past" && !needsBaseline,
+    );
     if (mismatches.length === 0) return [];
 
-    const breaksBoot = mismatches.some(stopsBoot);
-    const message = `The config of ${name} isn't in effect${breaksBoot ? ", and the node may not come back from a reboot" : ""}`;
+    const message = `The config of ${name} isn't in effect${breaksBoot(mismatches) ? ", and the node may not come back from a reboot" : ""}`;
     const lines = await quote(mismatches.slice(0, maxLines), source, redactor);
     const hint = "Fix the config in the repository, and run `sync`.";
-    return [{ finding: { ...warning, code: "config_not_in_effect", message, evidence: lines, hint }, breaksBoot }];
+    return [{ finding: { ...warning, code: "config_not_in_effect", message, evidence: lines, hint }, mismatches }];
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 
     const message = `Cannot tell whether the config of ${name} is in effect`;
-    return [
-      { finding: { ...warning, code: "effect_unreadable", message, evidence: [error.message] }, breaksBoot: false },
-    ];
+    return [{ finding: { ...warning, code: "effect_unreadable", message, evidence: [error.message] }, mismatches: [] }];
   }
-}
-
-function stopsBoot({ controller = "" }: Mismatch): boolean {
-  return Object.values(evidenceTable).some(
-    ({ stoppedBy, isNeededToBoot }) => isNeededToBoot && stoppedBy?.test(controller),
-  );
 }
 
 /** A detail can quote the config, so it is shown only if the redactor can learn that config. */

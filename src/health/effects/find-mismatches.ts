@@ -1,16 +1,19 @@
 /** A node and the evidence to look at come in. What its config asks for, but doesn't run, goes out. */
+
 import type { EvidenceName } from "../../diff/evidence.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
-import { findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
+import { findKubeletRouteMismatches, findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";
 import { findNetworkMismatches } from "./network-mismatches.ts";
 import { findControlPlaneMismatches, findStaticPodMismatches } from "./pod-mismatches.ts";
 import { findExtensionMismatches, findKubeletMismatches } from "./service-mismatches.ts";
 import { findParameterMismatches, findVolumeMismatches } from "./system-mismatches.ts";
+import { withoutConfigData } from "./without-config-data.ts";
 
 /** The other evidence is the controllers' success and the node's health, which are always checked. */
 const finders: Partial<Record<EvidenceName, (source: MismatchSource) => Promise<readonly Mismatch[]>>> = {
   kubelet: findKubeletMismatches,
+  "kubelet-route": findKubeletRouteMismatches,
   "control-plane": findControlPlaneMismatches,
   "static-pods": findStaticPodMismatches,
   node: findNodeMismatches,
@@ -31,5 +34,5 @@ export async function findMismatches(
   evidence: readonly EvidenceName[],
 ): Promise<readonly Mismatch[]> {
   const chosen = [findControllerMismatches, ...evidence.flatMap((name) => finders[name] ?? [])];
-  return (await Promise.all(chosen.map((find) => find(source)))).flat();
+  return (await Promise.all(chosen.map((find) => find(source)))).flat().map(withoutConfigData);
 }

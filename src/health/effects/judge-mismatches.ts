@@ -1,6 +1,6 @@
 /** Decides which of a node's mismatches count against a change. */
 import { sha256 } from "../../diff/digest-plan.ts";
-import { type EvidenceName, type ExpectedEffects, evidenceTable } from "../../diff/evidence.ts";
+import { type EvidenceName, type ExpectedEffects, evidenceNames, evidenceTable } from "../../diff/evidence.ts";
 import type { Symptom } from "../node-symptoms.ts";
 import type { Mismatch } from "./mismatch.ts";
 
@@ -9,6 +9,8 @@ export interface EffectBaseline {
   readonly evidence: readonly EvidenceName[];
   /** Hashes of the causes that the node had before, and names of controllers that may fail for any cause. */
   readonly known: readonly string[];
+  /** Talos refused the previous config in a way that would fail the next boot. */
+  readonly brokeBoot?: boolean;
 }
 
 /** Keeps the journal small. A node with more causes than this has the others blamed on the change. */
@@ -28,7 +30,11 @@ export function toBaseline(
   const known = mismatches.flatMap(({ controller, causes, earlierCauses = [] }) =>
     upgrades && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
   );
-  return { evidence: expected.evidence, known: [...new Set([...expected.excused, ...known])].slice(0, maxKnown) };
+  return {
+    evidence: expected.evidence,
+    known: [...new Set([...expected.excused, ...known])].slice(0, maxKnown),
+    brokeBoot: breaksBoot(mismatches) || undefined,
+  };
 }
 
 /**
@@ -45,22 +51,30 @@ export function judgeMismatches(
   if (blamed.every(isOver)) return [];
 
   // A controller that the change depends on is the likely cause, also in the middle of a retry.
-  return blamed.filter((mismatch) => !isOver(mismatch) || stopsChange(mismatch, baseline)).map(toSymptom);
+  return blamed.filter((mismatch) => !isOver(mismatch) || stopsAny(baseline.evidence, mismatch)).map(toSymptom);
 }
 
 function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   const { controller = "", causes, state } = mismatch;
   const { known } = baseline;
   const isKnown = known.includes(controller) || causes.every((cause) => known.includes(hashOf(cause)));
-  return state.kind === "backing-off" || stopsChange(mismatch, baseline) || !isKnown;
+  return state.kind === "backing-off" || stopsAny(baseline.evidence, mismatch) || !isKnown;
 }
 
-function stopsChange({ controller = "" }: Mismatch, { evidence }: EffectBaseline): boolean {
+/** Checks for a controller that the fields with this evidence depend on. */
+export function stopsAny(evidence: readonly EvidenceName[], { controller = "" }: Mismatch): boolean {
   return evidence.some((name) => evidenceTable[name].stoppedBy?.test(controller));
 }
 
+/** Checks whether a stopped controller would keep Kubernetes from starting at the next boot. */
+export function breaksBoot(mismatches: readonly Mismatch[]): boolean {
+  const needed = evidenceNames.filter((name) => evidenceTable[name].isNeededToBoot);
+  return mismatches.some((mismatch) => mismatch.state.kind !== "past" && stopsAny(needed, mismatch));
+}
+
 function isSameEvent(one: Mismatch, other: Mismatch): boolean {
-  return one.text === other.text && JSON.stringify(one.state) === JSON.stringify(other.state);
+  const describe = ({ text, detail, state }: Mismatch) => JSON.stringify([text, detail, state]);
+  return describe(one) === describe(other);
 }
 
 function toSymptom({ text, detail, controller, state }: Mismatch): Symptom {

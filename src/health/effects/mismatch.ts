@@ -17,14 +17,16 @@ export interface Mismatch {
   readonly earlierCauses?: readonly string[];
   readonly controller?: string;
   readonly state: MismatchState;
+  /** It can have other causes than the config, so it means something only if it came with a change. */
+  readonly needsBaseline?: true;
 }
 
 export type MismatchState =
   | { readonly kind: "open" }
   /** A controller has failed with the previous config, and has yet to try the active one. */
   | { readonly kind: "backing-off" }
-  /** A failure or a start that is over. It is a problem only if it happens again. `at` is by the node's clock. */
-  | { readonly kind: "past"; readonly at: number };
+  /** A failure or a start that is over. It is a problem only if it happens again, which changes `mark`. */
+  | { readonly kind: "past"; readonly mark: string };
 
 /** The node whose mismatches are read, and the ways to read them. */
 export interface MismatchSource extends Abortable {
@@ -33,7 +35,7 @@ export interface MismatchSource extends Abortable {
   readonly nodes: EffectProbe;
   readonly liveNodes: LiveNodes;
   /** Undefined if Kubernetes can't be asked. */
-  readonly kubernetes?: Pick<KubernetesProbe, "resources">;
+  readonly kubernetes?: Pick<KubernetesProbe, "resources" | "askKubelet">;
 }
 
 /** @param wanted what the config asks for. With another value, the mismatch is a new one */

@@ -47,7 +47,7 @@ async function findAddressMismatches(source: MismatchSource): Promise<readonly M
   const withoutLength = (address: string) => address.replace(/\/.*/, "");
   return wanted
     .filter((address) => !live.some(({ spec }) => isInSubnet(withoutLength(spec.address), withoutLength(address))))
-    .map((address) => openMismatch("no link has a configured address", address));
+    .map((address) => openMismatch("a configured address is on no link", address));
 }
 
 const linkKinds = ["Link", "DummyLink", "Bond", "Bridge", "VLAN", "VRF", "Veth", "Wireguard"];

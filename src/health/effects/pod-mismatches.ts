@@ -1,8 +1,10 @@
 /** The static pods. The node's health already compares the control plane's manifests with their mirror pods. */
+
 import * as z from "zod/mini";
 import { staticPods } from "../../config/images/kubernetes-images.ts";
 import type { TalosResource } from "../probes.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
+import { readRunning } from "./service-mismatches.ts";
 
 const manifestSchema = z.object({
   metadata: z.object({
@@ -43,6 +45,7 @@ export async function findControlPlaneMismatches(source: MismatchSource): Promis
 const statusSchema = z.object({
   phase: z.optional(z.string()),
   startTime: z.nullish(z.string()),
+  containerStatuses: z.nullish(z.array(z.object({ restartCount: z._default(z.number(), 0) }))),
   conditions: z.nullish(z.array(z.object({ type: z.string(), status: z.string() }))),
 });
 
@@ -53,41 +56,65 @@ export async function findStaticPodMismatches(source: MismatchSource): Promise<r
   const own = (await readManifests(source)).filter(({ id }) => !Object.hasOwn(configTypes, id));
   if (own.length === 0) return [];
 
-  const statuses = await readResources(source, "k8s/StaticPodStatuses.kubernetes.talos.dev", statusSchema);
-  const mismatches = own.map(async (manifest) => {
-    const problem = whyNotRunning(manifest, await findStatus(manifest, statuses, source));
-    if (problem === undefined) return [];
-    return [
-      {
-        ...openMismatch(`a static pod ${problem}`, manifest.id),
-        causes: [JSON.stringify([manifest.id, manifest.version])],
-      },
-    ];
+  const [statuses, running] = await Promise.all([readStatuses(source), readRunning(source)]);
+  if (statuses === undefined) return [];
+
+  const kubelet = running.find(({ id }) => id === "kubelet");
+  const nodeName = source.facts.kubernetesName ?? source.facts.hostname;
+  return own.flatMap((manifest) => {
+    const { namespace, name } = manifest.spec.metadata;
+    // A pod keeps its start time over a reboot. The kubelet has read every manifest that is older than itself.
+    const isNewer = manifest.updatedAt > (kubelet?.createdAt ?? 0);
+    return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), isNewer);
   });
-  return (await Promise.all(mismatches)).flat();
 }
 
-/** Asks Talos, or else Kubernetes. Talos has no status if it can't read the kubelet. */
-async function findStatus(
-  { spec: { metadata } }: Manifest,
-  statuses: readonly TalosResource<Status>[],
-  { facts, kubernetes, signal }: MismatchSource,
-): Promise<Status | undefined> {
-  const { namespace } = metadata;
-  const name = `${metadata.name}-${facts.kubernetesName ?? facts.hostname}`;
-  if (statuses.length > 0) return statuses.find(({ id }) => id === `${namespace}/${name}`)?.spec;
+const podSchema = z.object({ metadata: z.object({ namespace: z.string(), name: z.string() }), status: statusSchema });
 
-  const mirrors = await kubernetes?.resources({ apiVersion: "v1", kind: "Pod", namespace, name }, { signal });
-  return z.object({ status: statusSchema }).safeParse(mirrors?.[0]).data?.status;
+/**
+ * Reads the status of pods, by `namespace/name`. Undefined without Kubernetes, if Talos has none.
+ *
+ * Talos has them only on the control plane. Mirror pods come last, because pod security can refuse to create one.
+ */
+async function readStatuses(source: MismatchSource): Promise<ReadonlyMap<string, Status> | undefined> {
+  const { facts, kubernetes, signal } = source;
+  const fromTalos = await readResources(source, "k8s/StaticPodStatuses.kubernetes.talos.dev", statusSchema);
+  if (fromTalos.length > 0) return new Map(fromTalos.map(({ id, spec }) => [id, spec]));
+  if (kubernetes === undefined || facts.kubernetesName === undefined) return undefined;
+
+  const list = await kubernetes.askKubelet(facts.kubernetesName, "pods", { signal });
+  const found =
+    list === undefined ? await kubernetes.resources({ apiVersion: "v1", kind: "Pod" }, { signal }) : parseItems(list);
+  const pods = found.flatMap((pod) => podSchema.safeParse(pod).data ?? []);
+  return new Map(pods.map(({ metadata, status }) => [`${metadata.namespace}/${metadata.name}`, status]));
 }
 
-function whyNotRunning({ version, updatedAt }: Manifest, status: Status | undefined): string | undefined {
-  if (status === undefined) return "hasn't started";
+function parseItems(list: string): readonly unknown[] {
+  try {
+    return z.object({ items: z.array(z.unknown()) }).parse(JSON.parse(list)).items;
+  } catch {
+    return [];
+  }
+}
 
-  // The start time has whole seconds.
-  const isOld = version > 1 && Date.parse(status.startTime ?? "") + 1000 <= updatedAt;
-  if (isOld) return "still has its old manifest";
+function compareWithStatus(
+  { id, version, updatedAt }: Manifest,
+  status: Status | undefined,
+  isNewer: boolean,
+): readonly Mismatch[] {
+  const mismatch = (problem: string): Mismatch => ({
+    ...openMismatch(`a static pod ${problem}`, id),
+    causes: [`the static pod ${id} fails with version ${version}`],
+  });
+  if (status === undefined) return [mismatch("hasn't started")];
+
+  // The start time has whole seconds. A pod is also older than a manifest that was reverted before the kubelet took it.
+  const isOld = isNewer && Date.parse(status.startTime ?? "") + 1000 <= updatedAt;
+  if (isOld) return [{ ...mismatch("still has its old manifest"), needsBaseline: true }];
 
   const isReady = status.conditions?.some(({ type, status }) => type === "Ready" && status === "True");
-  return isReady || status.phase === "Succeeded" ? undefined : "is not ready";
+  if (!isReady && status.phase !== "Succeeded") return [mismatch("is not ready")];
+
+  const restarts = (status.containerStatuses ?? []).map(({ restartCount }) => restartCount);
+  return [{ ...mismatch("keeps restarting"), state: { kind: "past", mark: restarts.join() } }];
 }

@@ -32,8 +32,8 @@ export async function findExtensionMismatches(source: MismatchSource): Promise<r
   });
 }
 
-/** Talos creates a service's resource when the service starts, and destroys the resource when it stops. */
-const readRunning = (source: MismatchSource) =>
+/** Lists the running services. Talos creates a service's resource when the service starts, and destroys the resource when it stops. */
+export const readRunning = (source: MismatchSource) =>
   readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
 
 const unstable = (id: string, { version }: TalosResource) => `${id} fails with version ${version}`;
@@ -52,7 +52,7 @@ function compareStart(
     return [openMismatch(`${title} still has its old config`, id)];
 
   // A service that crashes late looks healthy between its restarts.
-  const state = { kind: "past", at: startedAt } as const;
+  const state = { kind: "past", mark: String(startedAt) } as const;
   return [{ text: `${title} keeps restarting`, detail: id, causes: [unstable(id, config)], state }];
 }
 

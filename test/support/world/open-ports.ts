@@ -135,6 +135,8 @@ export function openPorts(world: World, process: Process): WorldPorts {
           if (reading.kind === "read") world.watch.lookedAt(seenBy(process, "Kubernetes"));
           return reading;
         }),
+      askKubelet: (name) =>
+        read(() => (world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable) ? undefined : "ok")),
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
       // The world has no labels from a config, so there is no Node to compare them with.
       resources: (query) => read(() => (query.kind === "Node" && query.name ? [] : world.resources(query))),

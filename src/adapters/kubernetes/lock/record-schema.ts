@@ -18,7 +18,9 @@ const baselineSchema = z.object({
   passedChecks: z.boolean(),
   servedApi: z.optional(z.boolean()),
   endpoints: z.optional(z.array(z.string())),
-  effects: z.optional(z.object({ evidence: z.array(z.string()), known: z.array(z.string()) })),
+  effects: z.optional(
+    z.object({ evidence: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),
+  ),
 });
 const openChange = {
   change: z.optional(z.string()),

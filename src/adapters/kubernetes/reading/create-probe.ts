@@ -22,10 +22,23 @@ import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../conne
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 
+/** The API server would wait 30 seconds for a kubelet that it has no route to. */
+const kubeletMs = 10_000;
+
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
 export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
   return {
     observe: (options) => observe(call, options),
+    askKubelet: async (nodeName, path, { signal }) => {
+      const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
+      try {
+        const { status, text } = await call(request, { signal, isFinal: () => true, withinMs: kubeletMs });
+        return status === 200 ? text : undefined;
+      } catch (error) {
+        if (error instanceof ApiFailure) return undefined;
+        throw error;
+      }
+    },
     resources: (selection, abortable) =>
       attempt(`list ${selection.kind} (${selection.apiVersion})`, async () => {
         const { apiVersion, kind, name, labels } = selection;

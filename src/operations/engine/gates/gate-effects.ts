@@ -1,6 +1,10 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
+import { evidenceTable } from "../../../diff/evidence.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
+import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.ts";
+import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
 
@@ -9,26 +13,37 @@ export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFi
   const fields = new Set(passes.flatMap(({ tasks }) => tasks.flatMap(({ effects }) => effects?.unverified ?? [])));
   if (fields.size === 0) return [];
 
-  const message = `Applied, not verified: ${[...fields].join(", ")}`;
-  const hint = "The node has to stay healthy, but Talos doesn't show whether this works. Test it yourself.";
+  const message = `Can only be applied, not verified: ${[...fields].join(", ")}`;
+  const hint = "The node has to stay healthy, but that doesn't prove that this change works. Test it yourself.";
   return [{ code: "change_not_verified", severity: "warning", message, evidence: [], hint }];
 }
 
-/** Warns before the reboot of a node whose old processes still run, because Talos refuses their new config. */
+/** Warns of a failing controller that would keep a node from booting, or that its change depends on. */
 export async function gateRefusedConfigs(
   { passes = [], prepared: { redactor } }: ExecutablePlan,
   { observation, revision }: PlanInputs,
   { access: { nodes, liveNodes } }: PreparePorts,
 ): Promise<readonly GateFinding[]> {
-  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ unchanged, intent }) => !unchanged && intent.disrupts);
-  const rebooting = new Set(tasks.filter(({ intent }) => !intent.wipes).map(({ intent }) => intent.node.name));
-  const observed = observation.nodes.filter(({ node }) => rebooting.has(node.name));
+  const tasks = passes.flatMap((pass) => pass.tasks).filter(({ unchanged, intent }) => !unchanged && !intent.wipes);
+  const tasksOf = Map.groupBy(tasks.filter(isAtRisk), ({ intent }) => intent.node.name);
+  const observed = observation.nodes.filter(({ node }) => tasksOf.has(node.name));
 
-  const mismatches = await describeMismatches(observed, [], {
+  const reports = await describeMismatches(observed, [], {
     nodes,
     liveNodes,
     redactor,
     signal: revision.context.signal,
   });
-  return mismatches.filter(({ breaksBoot }) => breaksBoot).map(({ finding }) => finding);
+  return reports
+    .filter(({ finding, mismatches }) => tasksOf.get(finding.node ?? "")?.some((task) => isHindered(task, mismatches)))
+    .map(({ finding }) => ({ ...finding, hint: "Unless this change fixes that, fix it first and run `sync`." }));
+}
+
+function isAtRisk({ intent, effects }: PlannedTask): boolean {
+  return intent.disrupts || effects?.evidence.some((name) => evidenceTable[name].stoppedBy) === true;
+}
+
+function isHindered({ intent, effects }: PlannedTask, mismatches: readonly Mismatch[]): boolean {
+  const stopsChange = mismatches.some((mismatch) => stopsAny(effects?.evidence ?? [], mismatch));
+  return stopsChange || (intent.disrupts && breaksBoot(mismatches));
 }

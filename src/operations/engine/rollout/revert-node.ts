@@ -26,7 +26,7 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { judgeErrors } from "../../rules/judge-gates.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { hasStarted, openChangeOf } from "../../state/operation-record.ts";
+import { baselineOf, hasStarted, openChangeOf } from "../../state/operation-record.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { drainAndReboot, rebootNode } from "../../steps/reboot-node.ts";
@@ -91,7 +91,9 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   const { task, failure, log } = revert;
   const { name } = task.intent.node;
   execution.journal.beginRepair();
-  const extent = "No further node was started";
+  const brokeBoot = baselineOf(execution.journal.entry(name))?.effects?.brokeBoot;
+  const warning = brokeBoot ? `Talos refuses the previous config too, so don't reboot ${name}. ` : "";
+  const extent = `${warning}No further node was started`;
 
   try {
     await goBack(revert, execution);
