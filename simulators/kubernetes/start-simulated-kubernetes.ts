@@ -56,6 +56,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   const shared = { faults: new ApiFaults(), log: new RequestLog(), readers: new Set<string>() };
   const servers = await placeServers(options, api, (machine) => ({
     ...shared,
+    machines,
     version: () => versionOfImage(life.kubelet(machine)?.static.imageOf("kube-apiserver") ?? ""),
   }));
   const endpoint = await openEndpoint(options, servers);
@@ -92,7 +93,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   });
 }
 
-type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "version">;
+type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "machines" | "version">;
 
 async function placeServers(
   options: KubernetesOptions,

@@ -25,6 +25,10 @@ export interface MachineView {
   readonly stage: string;
   readonly power: "on" | "restarting" | "off";
   readonly kubeletRunning: boolean;
+  /** The kubelet runs, but refuses requests. Default: false. */
+  readonly isKubeletUnreadable?: boolean;
+  /** The user's own static pods, as the kubelet lists them. Default: none. */
+  readonly userPods?: readonly JsonObject[];
   /** Provides the default Kubernetes version. */
   readonly profile: { readonly kubernetes: string };
   readonly activeConfig: Uint8Array | undefined;

@@ -154,6 +154,9 @@ export const tooManyRequests = (message: string, details: StatusDetails): Status
 /** What a page refers to has been compacted away. */
 export const expired = (message: string): StatusError => new StatusError({ code: 410, reason: "Expired", message });
 
+export const serviceUnavailable = (message: string): StatusError =>
+  new StatusError({ code: 503, reason: "ServiceUnavailable", message });
+
 /** An error without a reason, such as one from etcd. */
 export const internal = (message: string): StatusError => new StatusError({ code: 500, message });
 

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
 import type { ApiState } from "../api/api-state.ts";
+import type { MachineView } from "../controllers/machine-view.ts";
 import { asObject, asText } from "../objects/json.ts";
 import {
   type Failure,
@@ -16,13 +17,15 @@ import { answerResource, type Content } from "./answer-resource.ts";
 import { discover } from "./discovery.ts";
 import type { ApiFault, ApiFaults } from "./faults.ts";
 import { authorize, identifyUser, type User } from "./identify-user.ts";
-import { type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-request.ts";
+import { isKubeletProxy, type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-request.ts";
+import { proxyKubelet } from "./proxy-kubelet.ts";
 import { readContent } from "./read-content.ts";
 import type { RecordedRequest, RequestLog } from "./request-log.ts";
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 
 export interface ServingOptions {
   readonly api: ApiState;
+  readonly machines: readonly MachineView[];
   /** The clock for connections. The cluster's clock may run faster. */
   readonly networkClock: Clock;
   readonly faults: ApiFaults;
@@ -49,6 +52,11 @@ interface Exchange {
   readonly parsed: ParsedRequest;
   readonly content: Content;
   readonly record: RecordedRequest;
+}
+
+interface Reply {
+  readonly code: number;
+  send(response: ServerResponse): void;
 }
 
 export async function answerRequest(
@@ -162,7 +170,7 @@ function failureOf({ code, reason, message, retryAfterSeconds }: ApiFault & { ki
 }
 
 async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean }): Promise<void> {
-  const { options, parsed, response, request, record, url } = exchange;
+  const { options, parsed, response, request, record } = exchange;
   if (parsed.kind === "path" || isUnknownGroup(exchange)) {
     answerPath(exchange);
     return;
@@ -171,11 +179,18 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   if (parsed.kind === "method") throw methodNotAllowed();
   authorize(exchange.user, options.readers, parsed.request);
   await reachEtcd(options);
-  const userAgent = request.headers["user-agent"] ?? "";
-  const result = answerResource(options.api, parsed.request, url.searchParams, exchange.content, userAgent);
-  options.log.answered(record, result.code);
+  const reply = prepareReply(exchange, parsed.request);
+  options.log.answered(record, reply.code);
   if (isLost) request.socket.destroy();
-  else sendJson(response, result.code, result.body);
+  else reply.send(response);
+}
+
+function prepareReply({ options, request, url, content }: Exchange, asked: ResourceRequest): Reply {
+  if (isKubeletProxy(asked.subresource)) return { code: 200, send: proxyKubelet(options, asked) };
+
+  const userAgent = request.headers["user-agent"] ?? "";
+  const { code, body } = answerResource(options.api, asked, url.searchParams, content, userAgent);
+  return { code, send: (response) => sendJson(response, code, body) };
 }
 
 /** No handler of the API gets such a path, so its 404 is plain text. */

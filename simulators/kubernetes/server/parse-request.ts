@@ -11,7 +11,7 @@ export interface ResourceRequest {
   readonly namespace: string;
   /** Empty for a collection. */
   readonly name: string;
-  /** `status`, `eviction`; empty for the object itself. */
+  /** `status`, `eviction`, `proxy/pods`; empty for the object itself. */
   readonly subresource: string;
 }
 
@@ -56,8 +56,12 @@ function readPlace(parts: readonly string[]): ResourcePath {
 function isServed(kind: ResourceKind, { namespace, name, subresource }: ResourcePath): boolean {
   if (namespace !== "" && !kind.namespaced) return false;
   if (namespace === "" && kind.namespaced && name !== "") return false;
+  if (isKubeletProxy(subresource)) return kind.plural === "nodes" && kind.group === "";
   return subresource === "" || subresources(kind).includes(subresource);
 }
+
+/** Whether the API server passes this subresource of a Node on to the kubelet. */
+export const isKubeletProxy = (subresource: string): boolean => ["proxy/healthz", "proxy/pods"].includes(subresource);
 
 export function subresources(kind: ResourceKind): readonly string[] {
   return [...(kind.hasStatus ? ["status"] : []), ...(kind.plural === "pods" && kind.group === "" ? ["eviction"] : [])];
@@ -65,6 +69,7 @@ export function subresources(kind: ResourceKind): readonly string[] {
 
 function verbOf(method: string, { name, subresource }: ResourcePath, query: URLSearchParams): Verb | undefined {
   if (subresource === "eviction") return method === "POST" ? "create" : undefined;
+  if (isKubeletProxy(subresource)) return method === "GET" ? "get" : undefined;
   if (name === "") return collectionVerb(method, query);
   switch (method) {
     case "GET":

@@ -1,9 +1,15 @@
 /** The static pods that the user adds with `machine.pods` or KubeStaticPodConfig. */
 import { isMissing, objectsIn, valueAt } from "../../config-view.ts";
 import { asObject, asText, type JsonObject } from "../../kubernetes/objects/json.ts";
+import type { Machine } from "../state/machine.ts";
 import { staticPods } from "./control-plane-controllers.ts";
-import { anyOutput, type Controller, type ControllerContext } from "./controller.ts";
-import type { Output, WrittenOutput } from "./outputs.ts";
+import { anyOutput, type Controller, type ControllerContext, isControlPlane } from "./controller.ts";
+import type { WrittenOutput } from "./outputs.ts";
+
+type UserPod = {
+  readonly metadata: { readonly name: string; readonly namespace: string };
+  readonly status: JsonObject;
+};
 
 const configController = "k8s.StaticPodConfigController";
 
@@ -11,14 +17,24 @@ export const podControllers: readonly Controller[] = [
   { name: configController, run: writeManifests },
   {
     name: "k8s.KubeletStaticPodController",
+    runsOn: isControlPlane,
     input: (machine) => machine.readsPods && anyOutput(machine),
-    run: ({ machine, outputs, replace }) => {
-      const pods = outputs.list(staticPods).filter(({ owner }) => owner === configController && machine.readsPods);
-      const statuses = pods.flatMap((pod) => describeStatus(pod, machine.nodeName));
+    run: ({ machine, replace }) => {
+      const pods = machine.readsPods ? listUserPods(machine) : [];
+      const statuses = pods.map(({ metadata, status }) => ({
+        id: `${metadata.namespace}/${metadata.name}`,
+        spec: status,
+      }));
       replace("StaticPodStatuses.kubernetes.talos.dev", statuses);
     },
   },
 ];
+
+/** Lists the user's static pods as the kubelet does. Talos copies their statuses only on control plane nodes. */
+export function listUserPods({ controllers, nodeName }: Machine): readonly UserPod[] {
+  const manifests = controllers.outputs.list(staticPods).filter(({ owner }) => owner === configController);
+  return manifests.flatMap((manifest) => describePod(manifest, nodeName));
+}
 
 function writeManifests({ config, replace }: ControllerContext): string | undefined {
   const documents = config.ofKind("KubeStaticPodConfig").map(({ pod }) => asObject(pod));
@@ -31,18 +47,18 @@ function writeManifests({ config, replace }: ControllerContext): string | undefi
 }
 
 /** The kubelet ignores a pod without containers. A pod whose image has `no-such` stays pending. */
-function describeStatus({ spec: pod, updated }: WrittenOutput, nodeName: string): readonly Output[] {
+function describePod({ spec: pod, updated }: WrittenOutput, nodeName: string): readonly UserPod[] {
   const containers = objectsIn(valueAt(pod, "spec.containers"));
   if (containers.length === 0) return [];
 
   const ready = !containers.some(({ image }) => isMissing(image));
-  const spec = {
+  const status = {
     phase: ready ? "Running" : "Pending",
     conditions: [{ type: "Ready", status: ready ? "True" : "False" }],
     startTime: updated.toISOString().replace(/\.\d+/, ""),
     containerStatuses: containers.map(({ name }) => ({ name: asText(name), ready, restartCount: 0 })),
   };
-  return [{ id: `${namespaceOf(pod)}/${nameOf(pod)}-${nodeName}`, spec }];
+  return [{ metadata: { name: `${nameOf(pod)}-${nodeName}`, namespace: namespaceOf(pod) }, status }];
 }
 
 const nameOf = (pod: JsonObject): string => asText(valueAt(pod, "metadata.name"));

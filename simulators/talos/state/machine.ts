@@ -8,12 +8,13 @@ import { BrokenParts, type Defect, defectsIn } from "../../defects.ts";
 import type { NodeFailure } from "../../kubernetes/controllers/apply-node.ts";
 import type { PodManifest } from "../../kubernetes/controllers/machine-view.ts";
 import type { PodStatus } from "../../kubernetes/controllers/static-pods.ts";
-import { asObject, asText } from "../../kubernetes/objects/json.ts";
+import { asObject, asText, type JsonObject } from "../../kubernetes/objects/json.ts";
 import { staticPods } from "../controllers/control-plane-controllers.ts";
 import { ControllerRuntime } from "../controllers/controller-runtime.ts";
 import { controllers } from "../controllers/index.ts";
 import { kubeletSpecs } from "../controllers/kubelet-controllers.ts";
 import type { WrittenOutput } from "../controllers/outputs.ts";
+import { listUserPods } from "../controllers/pod-controllers.ts";
 import { Sequencer } from "../lifecycle/sequencer.ts";
 import { stageAtPhase, stageAtStart } from "../lifecycle/stages.ts";
 import type { Timing } from "../lifecycle/timing.ts";
@@ -274,7 +275,16 @@ export class Machine {
 
   /** Whether the kubelet tells Talos about the static pods. It needs an API server to authorize the first request. */
   get readsPods(): boolean {
-    return this.kubeletRunning && !this.awaitsApi && !this.faults.has("kubelet-unreadable");
+    return this.kubeletRunning && !this.awaitsApi && !this.isKubeletUnreadable;
+  }
+
+  get isKubeletUnreadable(): boolean {
+    return this.faults.has("kubelet-unreadable");
+  }
+
+  /** The user's own static pods, as the kubelet lists them. */
+  get userPods(): readonly JsonObject[] {
+    return listUserPods(this);
   }
 
   /** What the kubelet starts with. Undefined until a controller has accepted its settings in this boot. */

@@ -3,6 +3,7 @@ import { request } from "node:https";
 import { describe, expect, it } from "vitest";
 import type { SimulatedKubernetes } from "../../../simulators/kubernetes/simulated-kubernetes.ts";
 import { ManualClock } from "../../support/manual-clock.ts";
+import { startFreeCluster } from "../../support/start-cluster.ts";
 import { startKubernetes } from "../../support/start-kubernetes.ts";
 import { deployment } from "./manifests.ts";
 
@@ -33,6 +34,9 @@ describe("over HTTP", () => {
     { path: "/version", code: 200, text: '"gitVersion":"v1.34.1"' },
     { path: "/nowhere", code: 404, text: "404 page not found" },
     { path: "/api/v1/nodes/talos-m01/log", code: 404, text: '"reason":"NotFound"' },
+    { path: "/api/v1/nodes/talos-m01/proxy/healthz", code: 200, text: "ok" },
+    { path: "/api/v1/nodes/talos-m01/proxy/pods", code: 200, text: '"items":[]' },
+    { path: "/api/v1/nodes/nobody/proxy/pods", code: 404, text: '"name":"nobody"' },
     { path: "/api/v1/nodes?watch=true", code: 405, text: "MethodNotAllowed" },
   ])("answers $path with $code", async ({ path, code, text }) => {
     const { kubernetes } = await startKubernetes();
@@ -108,5 +112,33 @@ describe("over time", () => {
     clock.advance(6_000);
     expect(kubernetes.list("pods", "media")).toEqual([]);
     expect(kubernetes.get("namespaces", "media")).toBeUndefined();
+  });
+});
+
+describe("proxyKubelet()", () => {
+  it.each(["talos-m01", "talos-w01"])("lists the user's static pods of %s", async (name) => {
+    const cluster = await startFreeCluster({ clock: new ManualClock() });
+    const node = cluster.node(name);
+    const pod = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } };
+    const config = Buffer.from(node.config ?? []).toString();
+    node.setConfig(config.replace("machine:\n", `machine:\n    pods: [${JSON.stringify(pod)}]\n`));
+
+    const { text } = await send(cluster.kubernetes, { path: `/api/v1/nodes/${name}/proxy/pods` });
+
+    expect(JSON.parse(text)).toMatchObject({
+      kind: "PodList",
+      items: [{ metadata: { name: `web-${name}`, namespace: "default" }, status: { phase: "Running" } }],
+    });
+  });
+
+  it.each(["healthz", "pods"])("answers %s with 503 if the kubelet is unreadable or down", async (path) => {
+    const cluster = await startFreeCluster({ clock: new ManualClock() });
+    await cluster.node("talos-m02").setFault({ kind: "kubelet-unreadable" });
+    cluster.node("talos-w01").machine.goDown("off");
+    const ask = (name: string) => send(cluster.kubernetes, { path: `/api/v1/nodes/${name}/proxy/${path}` });
+
+    const refusal = { code: 503, text: expect.stringContaining("error trying to reach service: ") };
+    expect(await ask("talos-m02")).toMatchObject(refusal);
+    expect(await ask("talos-w01")).toMatchObject(refusal);
   });
 });

@@ -48,14 +48,21 @@ describe("the controllers of a simulated machine", () => {
   });
 
   it("run the user's static pods, unless they have no containers", async () => {
+    const { configure, read } = await startControllerScene({ role: "controlplane" });
+    const web = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } };
+    configure({ "machine.pods": [web, { metadata: { name: "empty", namespace: "a" } }] });
+
+    const statuses = Object.entries(await read(...podStatuses)).filter(([id]) => !id.startsWith("kube-system/"));
+    expect(statuses).toMatchObject([["default/web-m1", { spec: { phase: "Running" } }]]);
+  });
+
+  it("write the manifests of a worker's static pods, but no statuses", async () => {
     const { configure, read } = await startControllerScene();
     const web = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } };
     configure({ "machine.pods": [web, { metadata: { name: "empty", namespace: "a" } }] });
 
     expect(Object.keys(await read("k8s", "StaticPods.kubernetes.talos.dev"))).toEqual(["a-empty", "default-web"]);
-    expect(Object.entries(await read(...podStatuses))).toMatchObject([
-      ["default/web-w1", { spec: { phase: "Running" } }],
-    ]);
+    expect(await read(...podStatuses)).toEqual({});
   });
 
   it("add labels, annotations and taints to the Node, and remove them again", async () => {
