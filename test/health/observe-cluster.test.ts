@@ -22,7 +22,12 @@ function probes(during: () => void = () => undefined) {
         return readings.get(name) ?? silent;
       },
     },
-    kubernetes: { observe: async () => whole.kubernetes, resources: async () => [], isServing: async () => true },
+    kubernetes: {
+      observe: async () => whole.kubernetes,
+      resources: async () => [],
+      askKubelet: async () => "ok",
+      isServing: async () => true,
+    },
   };
 }
 

@@ -129,10 +129,10 @@ export const configScenarios: readonly Scenario[] = [
 
   good("static-pod", {
     patch: staticPod({ name: "suite" }),
-    isInEffect: (node, cluster) => {
-      const running = { id: `kube-system/suite-${node.name}`, "spec.phase": "Running" };
-      return hasResource("k8s/StaticPodStatuses.kubernetes.talos.dev", running)(node, cluster);
-    },
+    isInEffect: async (node, cluster) =>
+      (await cluster.pods(node)).some(
+        (pod) => valueAt(pod, "metadata.name") === `suite-${node.name}` && valueAt(pod, "status.phase") === "Running",
+      ),
   }),
   bad("static-pod-name", { patch: staticPod({}), reverted: /StaticPodConfigController/ }),
   bad("static-pod-image", {

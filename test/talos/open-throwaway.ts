@@ -27,6 +27,8 @@ export interface Throwaway {
   /** @param path namespace and type, such as `k8s/KubeletSpecs.kubernetes.talos.dev` */
   resources(node: Node, path: string): Promise<readonly TalosResource[]>;
   object(query: Parameters<KubernetesProbe["resources"]>[0]): Promise<unknown>;
+  /** The pods that the node's kubelet reports. */
+  pods(node: Node): Promise<readonly unknown[]>;
   /** Leaves out the controllers that failed already when the suite started. */
   failingControllers(node: Node & Partial<Pick<SuiteNode, "failedAtStart">>): Promise<readonly string[]>;
   /** Uses the oldest connection, which may still pass a firewall that has locked us out. */
@@ -65,6 +67,8 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
       return talos.nodes.resources(node, { namespace, type }, unending);
     },
     object: async (query) => (await kubernetes.probe.resources(query, unending))[0],
+    pods: async ({ name }) =>
+      JSON.parse((await kubernetes.probe.askKubelet(name, "pods", unending)) ?? "{}").items ?? [],
     async failingControllers(node) {
       const failures = await talos.nodes.controllers(node, unending);
       const stopped = failures.filter(({ isStopped }) => isStopped).map(({ controller }) => controller);
