@@ -104,7 +104,14 @@ export interface HealthArea {
 const areaCodes: Readonly<Record<string, (code: GateCode) => boolean>> = {
   nodes: (code) =>
     code.startsWith("node_") ||
-    ["services_unhealthy", "pod_status_unreadable", "cordoned_by_other", "kubernetes_skew"].includes(code),
+    [
+      "services_unhealthy",
+      "pod_status_unreadable",
+      "cordoned_by_other",
+      "kubernetes_skew",
+      "config_not_in_effect",
+      "effect_unreadable",
+    ].includes(code),
   etcd: (code) => code.startsWith("etcd_"),
   Kubernetes: (code) => code.startsWith("kubernetes_") || code === "budget_blocks_drain",
   checks: (code) => code.startsWith("check_"),
