@@ -55,8 +55,7 @@ function describePod({ spec: pod, updated }: WrittenOutput, nodeName: string): r
   const status = {
     phase: ready ? "Running" : "Pending",
     conditions: [{ type: "Ready", status: ready ? "True" : "False" }],
-    startTime: updated.toISOString().replace(/\.\d+/, ""),
-    containerStatuses: containers.map(({ name }) => ({ name: asText(name), ready, restartCount: 0 })),
+    containerStatuses: containers.map(({ name }) => ({ name: asText(name), ready, restartCount: 0, state })),
   };
   return [{ metadata: { name: `${nameOf(pod)}-${nodeName}`, namespace: namespaceOf(pod) }, status }];
 }

@@ -42,14 +42,20 @@ export async function findControlPlaneMismatches(source: MismatchSource): Promis
   return (await Promise.all(mismatches)).flat();
 }
 
+const containerSchema = z.object({
+  restartCount: z._default(z.number(), 0),
+  /** By the name of the state: `running`, `terminated` or `waiting`. */
+  state: z.nullish(z.record(z.string(), z.nullish(z.object({ startedAt: z.nullish(z.string()) })))),
+});
+
 const statusSchema = z.object({
   phase: z.optional(z.string()),
-  startTime: z.nullish(z.string()),
-  containerStatuses: z.nullish(z.array(z.object({ restartCount: z._default(z.number(), 0) }))),
+  containerStatuses: z.nullish(z.array(containerSchema)),
   conditions: z.nullish(z.array(z.object({ type: z.string(), status: z.string() }))),
 });
 
-type Status = z.infer<typeof statusSchema>;
+/** `seenAt` is when the kubelet first read the pod's manifest. Talos' resource doesn't have it. */
+type Status = z.infer<typeof statusSchema> & { readonly seenAt?: string };
 
 /** Checks that the kubelet runs the user's own static pods. It ignores all new manifests if one of them is invalid. */
 export async function findStaticPodMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
@@ -63,30 +69,47 @@ export async function findStaticPodMismatches(source: MismatchSource): Promise<r
   const nodeName = source.facts.kubernetesName ?? source.facts.hostname;
   return own.flatMap((manifest) => {
     const { namespace, name } = manifest.spec.metadata;
-    // A pod keeps its start time over a reboot. The kubelet has read every manifest that is older than itself.
+    // The kubelet has read every manifest that is older than itself.
     const isNewer = manifest.updatedAt > (kubelet?.createdAt ?? 0);
     return compareWithStatus(manifest, statuses.get(`${namespace}/${name}-${nodeName}`), isNewer);
   });
 }
 
-const podSchema = z.object({ metadata: z.object({ namespace: z.string(), name: z.string() }), status: statusSchema });
+const podSchema = z.object({
+  metadata: z.object({
+    namespace: z.string(),
+    name: z.string(),
+    annotations: z.nullish(z.record(z.string(), z.string())),
+  }),
+  status: statusSchema,
+});
 
 /**
- * Reads the status of pods, by `namespace/name`. Undefined without Kubernetes, if Talos has none.
+ * Reads the status of pods by `namespace/name`: from the kubelet, or else from Talos, or else from the mirror pods.
  *
- * Talos has them only on the control plane. Mirror pods come last, because pod security can refuse to create one.
+ * Talos has them only on the control plane, and pod security can refuse a mirror pod.
+ * @returns undefined if there is nobody to ask
  */
 async function readStatuses(source: MismatchSource): Promise<ReadonlyMap<string, Status> | undefined> {
   const { facts, kubernetes, signal } = source;
+  const list = facts.kubernetesName && (await kubernetes?.askKubelet(facts.kubernetesName, "pods", { signal }));
+  if (list) return byName(parseItems(list));
+
   const fromTalos = await readResources(source, "k8s/StaticPodStatuses.kubernetes.talos.dev", statusSchema);
   if (fromTalos.length > 0) return new Map(fromTalos.map(({ id, spec }) => [id, spec]));
-  if (kubernetes === undefined || facts.kubernetesName === undefined) return undefined;
 
-  const list = await kubernetes.askKubelet(facts.kubernetesName, "pods", { signal });
-  const found =
-    list === undefined ? await kubernetes.resources({ apiVersion: "v1", kind: "Pod" }, { signal }) : parseItems(list);
-  const pods = found.flatMap((pod) => podSchema.safeParse(pod).data ?? []);
-  return new Map(pods.map(({ metadata, status }) => [`${metadata.namespace}/${metadata.name}`, status]));
+  if (kubernetes === undefined || facts.kubernetesName === undefined) return undefined;
+  return byName(await kubernetes.resources({ apiVersion: "v1", kind: "Pod" }, { signal }));
+}
+
+function byName(objects: readonly unknown[]): ReadonlyMap<string, Status> {
+  const pods = objects.flatMap((pod) => podSchema.safeParse(pod).data ?? []);
+  return new Map(
+    pods.map(({ metadata: { namespace, name, annotations }, status }) => [
+      `${namespace}/${name}`,
+      { ...status, seenAt: annotations?.["kubernetes.io/config.seen"] },
+    ]),
+  );
 }
 
 function parseItems(list: string): readonly unknown[] {
@@ -108,13 +131,16 @@ function compareWithStatus(
   });
   if (status === undefined) return [mismatch("hasn't started")];
 
-  // The start time has whole seconds. A pod is also older than a manifest that was reverted before the kubelet took it.
-  const isOld = isNewer && Date.parse(status.startTime ?? "") + 1000 <= updatedAt;
+  // The pod's own start time is inherited from the previous mirror pod. Those of its containers have whole seconds.
+  const containers = status.containerStatuses ?? [];
+  const starts = containers.flatMap(({ state }) => Object.values(state ?? {}).flatMap((one) => one?.startedAt ?? []));
+  const isOld = isNewer && [...starts, status.seenAt ?? ""].some((time) => Date.parse(time) + 1000 <= updatedAt);
+  // A pod is also older than a manifest that was reverted before the kubelet took it.
   if (isOld) return [{ ...mismatch("still has its old manifest"), needsBaseline: true }];
 
   const isReady = status.conditions?.some(({ type, status }) => type === "Ready" && status === "True");
   if (!isReady && status.phase !== "Succeeded") return [mismatch("is not ready")];
 
-  const restarts = (status.containerStatuses ?? []).map(({ restartCount }) => restartCount);
+  const restarts = containers.map(({ restartCount }) => restartCount);
   return [{ ...mismatch("keeps restarting"), state: { kind: "past", mark: restarts.join() } }];
 }
