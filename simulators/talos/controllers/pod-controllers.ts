@@ -52,6 +52,8 @@ function describePod({ spec: pod, updated }: WrittenOutput, nodeName: string): r
   if (containers.length === 0) return [];
 
   const ready = !containers.some(({ image }) => isMissing(image));
+  const startedAt = updated.toISOString().replace(/\.\d+/, "");
+  const state: JsonObject = ready ? { running: { startedAt } } : { waiting: { reason: "ErrImagePull" } };
   const status = {
     phase: ready ? "Running" : "Pending",
     conditions: [{ type: "Ready", status: ready ? "True" : "False" }],
