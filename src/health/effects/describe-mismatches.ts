@@ -28,7 +28,7 @@ export interface MismatchReport {
 const maxLines = 5;
 const maxDetailLength = 400;
 
-/** Gives one warning for each node that has mismatches, or whose mismatches can't be read. Other gates report a silent node. */
+/** Gives one warning for each node whose mismatches exist or can't be read. Other gates report a silent node. */
 export async function describeMismatches(
   nodes: readonly ObservedNode[],
   evidence: readonly EvidenceName[],

@@ -38,7 +38,7 @@ export function toBaseline(
 }
 
 /**
- * Lists the mismatches that keep a change from being done: the new ones, and the controllers that the change depends on.
+ * Lists what keeps a change from being done: new mismatches, and failing controllers that the change depends on.
  * @param earlier the mismatches at the start of the stabilization time
  */
 export function judgeMismatches(

@@ -121,13 +121,13 @@ function parseItems(list: string): readonly unknown[] {
 }
 
 function compareWithStatus(
-  { id, version, updatedAt }: Manifest,
+  { id, updatedAt }: Manifest,
   status: Status | undefined,
   isNewer: boolean,
 ): readonly Mismatch[] {
   const mismatch = (problem: string): Mismatch => ({
     ...openMismatch(`a static pod ${problem}`, id),
-    causes: [`the static pod ${id} fails with version ${version}`],
+    causes: [`the static pod ${id} fails with the manifest of ${updatedAt}`],
   });
   if (status === undefined) return [mismatch("hasn't started")];
 

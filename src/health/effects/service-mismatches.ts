@@ -36,7 +36,8 @@ export async function findExtensionMismatches(source: MismatchSource): Promise<r
 export const readRunning = (source: MismatchSource) =>
   readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
 
-const unstable = (id: string, { version }: TalosResource) => `${id} fails with version ${version}`;
+/** Names a config by its time, because its version starts again with each boot. */
+const unstable = (id: string, { updatedAt }: TalosResource) => `${id} fails with the config of ${updatedAt}`;
 
 function compareStart(
   title: string,

@@ -62,13 +62,9 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
   if (effects === undefined) return {};
 
   const { node, reading, observation } = view;
-  const { allow = [] } = execution.intent.consents;
   const facts = factsOf(node, reading);
-  // With consent, a change may close the direct route, as long as another endpoint still leads to the node.
-  const endpoints = allow.includes("network")
-    ? []
-    : await execution.ports.components.endpointsOf(node, facts.hostname, execution);
-  if (allow.includes("no-effect")) return { endpoints };
+  const endpoints = await execution.ports.components.endpointsOf(node, facts.hostname, execution);
+  if (execution.intent.consents.allow?.includes("no-effect")) return { endpoints };
 
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
   const source = mismatchSourceOf({ ...execution, node, kubernetesName }, facts);
