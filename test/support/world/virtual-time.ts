@@ -49,6 +49,8 @@ export class VirtualTime implements Clock {
       await new Promise((resolve) => setImmediate(resolve));
       if (settled || until()) break;
       idle = this.#step() ? 0 : idle + 1;
+      // Real work, such as a decryption in the thread pool, may still be under way. A busy machine needs long for it.
+      if (idle > 1000) await new Promise((resolve) => setTimeout(resolve, 5));
       if (idle > 10_000) throw new Error("nothing is due, and the promise does not settle");
     }
     return settled ? watched : undefined;
