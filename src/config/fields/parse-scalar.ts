@@ -105,6 +105,12 @@ export function isInPrefix(address: string, prefix: string): boolean {
   return ignored >= 0n && host.value >> ignored === subnet.value >> ignored;
 }
 
+/** Checks whether an address is in a subnet, which may be written as a single address. */
+export function isInSubnet(address: string, subnet: string): boolean {
+  if (subnet.includes("/")) return isInPrefix(address, subnet);
+  return isInPrefix(address, `${subnet}/${subnet.includes(":") ? 128 : 32}`);
+}
+
 function parseAddress(text: string): IpAddress | undefined {
   return text.includes(":") ? parseIpv6(text) : parseIpv4(text);
 }

@@ -1,10 +1,10 @@
 /** Links, addresses and routes. Talos skips those of a link that doesn't exist, and reports no error. */
 import * as z from "zod/mini";
+import { isInSubnet } from "../../config/fields/parse-scalar.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
-import { isInSubnet } from "./service-mismatches.ts";
 
 /** Compares the links, addresses and routes of the config with those of the kernel. */
 export async function findNetworkMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {

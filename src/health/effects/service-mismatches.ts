@@ -1,6 +1,6 @@
 /** The kubelet and the extension services. Talos restarts each when the resource with its config changes. */
 import * as z from "zod/mini";
-import { isInPrefix } from "../../config/fields/parse-scalar.ts";
+import { isInSubnet } from "../../config/fields/parse-scalar.ts";
 import type { TalosResource } from "../probes.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
@@ -9,7 +9,7 @@ export async function findKubeletMismatches(source: MismatchSource): Promise<rea
   const [[spec], running, addressMismatches] = await Promise.all([
     readResources(source, "k8s/KubeletSpecs.kubernetes.talos.dev", z.unknown()),
     readRunning(source),
-    findAddressMismatches(source),
+    findNodeIpMismatches(source),
   ]);
   return [...addressMismatches, ...(spec ? compareStart("the kubelet", "kubelet", spec, running) : [])];
 }
@@ -32,7 +32,7 @@ export async function findExtensionMismatches(source: MismatchSource): Promise<r
   });
 }
 
-/** Lists the running services. Talos creates a service's resource when the service starts, and destroys the resource when it stops. */
+/** Lists the running services. Talos creates a service's resource anew at each start. */
 export const readRunning = (source: MismatchSource) =>
   readResources(source, "runtime/Services.v1alpha1.talos.dev", z.unknown());
 
@@ -61,7 +61,7 @@ const subnets = z.nullish(z.array(z.string()));
 const filterSchema = z.object({ validSubnets: subnets, excludeSubnets: subnets });
 
 /** If no address of the node matches, Talos only warns and keeps the old one. After a boot, there is none. */
-async function findAddressMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
+async function findNodeIpMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
   const [[filter], [chosen]] = await Promise.all([
     readResources(source, "k8s/NodeIPConfigs.kubernetes.talos.dev", filterSchema),
     readResources(source, "k8s/NodeIPs.kubernetes.talos.dev", z.object({ addresses: subnets })),
@@ -75,10 +75,4 @@ async function findAddressMismatches(source: MismatchSource): Promise<readonly M
   if ((chosen.spec.addresses ?? []).every(isValid)) return [];
 
   return [openMismatch("no address of the node is valid for the kubelet", `nodeIP ${rules.join(" ")}`)];
-}
-
-/** Checks whether an address is in a subnet, which may be written as a single address. */
-export function isInSubnet(address: string, subnet: string): boolean {
-  if (subnet.includes("/")) return isInPrefix(address, subnet);
-  return isInPrefix(address, `${subnet}/${subnet.includes(":") ? 128 : 32}`);
 }

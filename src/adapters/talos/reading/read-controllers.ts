@@ -1,7 +1,9 @@
 /** Talos has no resource for the state of its controllers. It only logs when one fails, and when it starts again. */
+
 import { stripVTControlCharacters } from "node:util";
 import * as z from "zod/mini";
 import type { ControllerFailure } from "../../../health/probes.ts";
+import { parseJson } from "../../../shared/untrusted-json.ts";
 import { type ApiCall, type CallTalosApi, getResource, ifPresent } from "./query-node.ts";
 import { logCall, toMs } from "./read-components.ts";
 
@@ -43,20 +45,12 @@ const fieldsSchema = z.object({
 
 function parseLine(line: string): readonly ControllerEvent[] {
   const [, time = "", verb, json] = linePattern.exec(stripVTControlCharacters(line)) ?? [];
-  const fields = json === undefined ? undefined : fieldsSchema.safeParse(parseJson(json)).data;
+  // The log is a ring buffer, so a line can be cut.
+  const fields = fieldsSchema.safeParse(parseJson(json)).data;
   if (fields === undefined) return [];
 
   const { controller, error = "" } = fields;
   return [{ controller, at: Date.parse(time), error: verb === "failed" ? error : undefined }];
-}
-
-/** The log is a ring buffer, so a line can be cut. */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function summarize(events: readonly ControllerEvent[], configuredAt: number): readonly ControllerFailure[] {
