@@ -138,10 +138,8 @@ function chooseCommand(inputs: DispatchInputs, sender: unknown): Task | undefine
   const event = { author, lines: [command], cluster, sha, pullRequest };
   if (!isBot(sender)) return { kind: "command", event };
 
-  const [id, ticket] = operation?.split("/") ?? [];
-  // A run with a ticket needs no approval, and only `continue` verifies the ticket.
-  if (ticket !== undefined && command !== "continue") return ignored("the input operation needs the command continue");
-  return { kind: "command", event: { ...event, handOver: { operation: id, ticket }, admitted: true } };
+  const handOver = command === "continue" ? { operation } : undefined;
+  return { kind: "command", event: { ...event, handOver, admitted: true } };
 }
 
 function readAuthor(user: unknown): Identity | undefined {

@@ -14,6 +14,8 @@ export interface RequestSnapshot {
   readonly reviews: readonly DeploymentReview[];
   /** The first decision by comment, if any. */
   readonly approval?: ApprovalRecord;
+  /** The plan that waits for a comment, as the run has written it. Markdown. */
+  readonly plan?: string;
 }
 
 /** The first attempt of a run. Later attempts may not act on a request. */

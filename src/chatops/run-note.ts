@@ -1,4 +1,5 @@
 /** A run's report to the bot, sent as a job annotation. The bot reads only the notes of the bound run. */
+import { createHash } from "node:crypto";
 import * as z from "zod/mini";
 
 const schema = z.object({
@@ -23,6 +24,8 @@ const schema = z.object({
   digest: z.optional(z.string().check(z.regex(/^[0-9a-f]{64}$/))),
   /** How the plan has to be approved. */
   approval: z.optional(z.enum(["environment", "comment", "none"])),
+  /** The comment that shows the plan, and the `hashPlan` of its text. The bot copies that text into its check run. */
+  copy: z.optional(z.object({ comment: z.int().check(z.positive()), hash: z.string() })),
   /** The operation's id. */
   operation: z.optional(z.string().check(z.regex(/^[0-9A-Za-z-]{1,64}$/))),
   /** The id of the run that resumes the operation, if GitHub has named it. */
@@ -47,4 +50,9 @@ export function parseRunNote(text: string): RunNote | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Hashes the text of a plan, so that the bot notices if a writer has edited its comment. */
+export function hashPlan(text: string): string {
+  return createHash("sha256").update(text).digest("hex");
 }

@@ -7,7 +7,7 @@ import { changedSince } from "../operations/engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import {
   awaitsNextRun,
-  isBetweenJobs,
+  isScheduled,
   isStopped,
   type JournalApproval,
   type OperationRecord,
@@ -19,9 +19,9 @@ import { UserError } from "../shared/errors.ts";
 import { findHold } from "./find-hold.ts";
 import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
-import { findEnd, findMergeEnd, isAborted, type SyncContext } from "./read-approval.ts";
-import { openSigner, type SyncOrigin } from "./signatures.ts";
-import { verifyMerge } from "./verify-merge.ts";
+import { findEnd, findOutcome, findWithdrawal, isAborted, rulesOf, type SyncContext } from "./read-approval.ts";
+import { openSigner } from "./signatures.ts";
+import { findMerge, verifyMerge } from "./verify-merge.ts";
 
 export type SyncDecision =
   | { readonly kind: "idle"; readonly reason: string }
@@ -34,7 +34,7 @@ export type SyncDecision =
   | { readonly kind: "execute"; readonly sync: ApprovedSync };
 
 export interface ApprovedSync {
-  readonly origin: SyncOrigin;
+  readonly origin: JournalApproval;
   readonly command: string;
   readonly sha: string;
   /** The operation pauses before the next node if the default branch has another head. */
@@ -59,27 +59,29 @@ export async function decideSync(merge: Merge | undefined, context: OnMergeConte
     return wait(undefined, `${state.holder.name} is running an operation`);
   }
 
-  if (belongsToCommand(state.record) && awaitsNextRun(state.record, context.ports.clock.now())) {
+  if (!isScheduled(state.record) && awaitsNextRun(state.record, context.ports.clock.now())) {
     return wait(undefined, "An operation continues in another run");
   }
 
-  return decideUnlocked(merge, { ...context, journal: state.record, abortedAt: state.abortedAt });
+  const { handled } = await context.lock.readMerges(context);
+  return decideUnlocked(merge, { ...context, handled, journal: state.record, abortedAt: state.abortedAt });
 }
 
 /** Decides for a cluster that nobody holds. An unfinished sync comes before a new merge. */
 async function decideUnlocked(merge: Merge | undefined, context: SyncContext): Promise<SyncDecision> {
   const { journal } = context;
+  const own = isScheduled(journal) && journal?.approval?.pullRequest === merge?.number ? journal : undefined;
   if (merge && isAborted(merge.at, context)) {
-    const nodes = journal?.approval?.pullRequest === merge.number ? statesIn(journal) : [];
+    const nodes = own ? statesIn(own) : [];
     return { kind: "notify", pull: merge, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
   }
 
   // Its run was cancelled or killed before it could report.
-  if (merge && journal && isStopped(journal) && journal.approval?.pullRequest === merge.number) {
-    return { kind: "notify", pull: merge, notice: { kind: journal.state, nodes: statesIn(journal) } };
+  if (merge && own && isStopped(own)) {
+    return { kind: "notify", pull: merge, notice: { kind: own.state, nodes: statesIn(own) } };
   }
 
-  if (journal?.approval && !isStopped(journal) && !belongsToCommand(journal)) {
+  if (journal?.approval && isScheduled(journal) && !isStopped(journal)) {
     return decideResumable({ ...journal, approval: journal.approval }, merge, context);
   }
   if (merge === undefined) return wait(undefined, "No merge is waiting");
@@ -121,11 +123,6 @@ async function waitForOthers(pull: Merge, context: OnMergeContext): Promise<Sync
 
 function waitFor(reason: string, pull: Merge | undefined): SyncDecision {
   return pull ? { kind: "notify", pull, notice: { kind: "held", reason } } : { kind: "idle", reason };
-}
-
-/** Checks whether a command has started its own next run. If a person cancels that, no other run may step in. */
-function belongsToCommand(journal: OperationRecord | undefined): boolean {
-  return isBetweenJobs(journal) && journal?.ticketHash !== undefined;
 }
 
 /** Returns the error if it says that the Kubernetes API is down, and throws any other. */
@@ -196,12 +193,16 @@ async function decideUnfinished(
  */
 async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: SyncContext) {
   const { approval, command } = journal;
-  const ended = findEnd(approval.at, context) ?? (await findMergeEnd(approval, context));
+  const merge = approval.kind === "merge" ? await findMerge(approval.pullRequest, context) : undefined;
+  const ended =
+    findEnd(approval.at, context) ??
+    findWithdrawal(approval, context) ??
+    (merge && (await findOutcome(merge, context)));
   if (ended !== undefined) return ended;
 
   const isPlannedAlready = sha === context.sha && command === "sync";
   const plan = isPlannedAlready ? latest : await tryPlanSync({ ...context, sha }, command);
-  if (plan === undefined || openSigner(plan.evidence)?.state.desired !== approval.desired) {
+  if (plan === undefined || openSigner(plan.evidence)?.desired !== approval.desired) {
     return "The desired state has changed";
   }
 
@@ -238,18 +239,24 @@ async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncConte
   if (errors.length > 0) return notify({ kind: "blocked" });
 
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
-  const hasLeftovers = journal?.approval !== undefined && (hasCordon(journal) || !isStopped(journal));
+  const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
   if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) {
     const absent = plan.findings.filter(isAbsence);
     return notify(absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent });
   }
 
-  const reason = await verifyMerge(merge, plan, context);
-  if (reason !== undefined) return notify({ kind: "asked", reason });
+  const people = await verifyMerge(merge, plan, context);
+  if (typeof people === "string") return notify({ kind: "asked", reason: people });
 
-  const { number, by, at } = merge;
-  const { sha } = context;
-  const origin = { kind: "merge", at, pullRequest: number, requester: by, approvedBy: [by.login] } as const;
+  const { cluster, sha } = context;
+  const origin: JournalApproval = {
+    kind: "merge",
+    at: merge.at,
+    pullRequest: merge.number,
+    requester: people.requester,
+    approvedBy: [people.approver.login],
+    rules: rulesOf(cluster),
+  };
   return { kind: "execute", sync: { origin, command: "sync", sha, validAt: sha, digest: plan.digest.value } };
 }
 

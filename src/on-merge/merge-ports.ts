@@ -13,31 +13,27 @@ export interface Merge {
   readonly number: number;
   /** Its last commit before the merge. */
   readonly headSha: string;
+  readonly headRef: string;
   /** A commit on the default branch that contains it. */
   readonly sha: string;
   readonly by: Identity;
+  /** `by` has only turned on auto-merge, and may never have seen the last commit. */
+  readonly isAutomatic?: boolean;
   /** Unix milliseconds. */
   readonly at: number;
 }
 
-export interface PlanComment {
-  readonly parts: readonly string[];
-  /** Unix milliseconds. */
-  readonly postedAt: number;
-  /** It stays true if the edit is undone. */
-  readonly isEdited: boolean;
-}
-
-/** Each outcome ends the merge's approval, except `superseded`: that passes it on to the next merge. */
-export type MergeOutcome = "succeeded" | "not-active" | "partial" | "asked" | "failed" | "cancelled" | "superseded";
-
-/** How long a cluster has run its desired state. */
-export interface Soak {
-  /** A keyed hash of that state. */
-  readonly state: string;
-  /** Unix milliseconds. */
-  readonly since: number;
-}
+/** `waiting`: only workers that are off are left. `outage`: the Kubernetes API was down, which interrupts a soak. */
+export type MergeOutcome =
+  | "succeeded"
+  | "not-active"
+  | "partial"
+  | "waiting"
+  | "asked"
+  | "failed"
+  | "cancelled"
+  | "superseded"
+  | "outage";
 
 /** `confirmed`: the nodes match the commit and are healthy now. `soaking`: they were, and weren't asked again. */
 export type Standing =
@@ -50,29 +46,33 @@ export type ClusterReport = Standing & { readonly cluster: string; readonly sha:
 /** Gets the report of another cluster, for one that needs this much soak. Undefined if there is none. */
 export type ReadReport = (cluster: string, soakMs: number) => Promise<ClusterReport | undefined>;
 
-/** The merges that changed one cluster's files. */
+/** The required reviewers of the cluster's environment. */
+export interface Reviewers {
+  readonly preventsSelfReview: boolean;
+  includes(person: Identity): Promise<boolean>;
+}
+
+/** The merges that changed one cluster's files. Times are Unix milliseconds. */
 export interface MergeHistory {
   /** Newest first, from this commit back. */
   list(sha: string): AsyncIterable<Merge>;
-  /** As `list`, whichever files they changed. */
-  listAll(sha: string): AsyncIterable<Merge>;
   /** False if it was merged before `onMerge` was turned on. */
   expectsSync(merge: Merge): Promise<boolean>;
-  /** True only for an outcome that `saveOutcome` has recorded. */
-  hasOutcome(merge: Merge): Promise<boolean>;
-  /** Ends the approval by editing the plan comment, which nobody can undo. */
-  saveOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
-  /** The one that `saveSoak` has recorded on this merge. A writer can remove it, but can't put it back. */
-  readSoak(merge: Merge): Promise<Soak | undefined>;
-  saveSoak(merge: Merge, soak: Soak): Promise<void>;
-  removeSoak(merge: Merge): Promise<void>;
-  /** The workers that the merge still waits for, if it has synced all other nodes. Its approval covers only them. */
-  readLeftOut(merge: Merge): Promise<readonly string[] | undefined>;
-  /** Limits the approval for good: without the list, the merge approves nothing. An outcome removes the list. */
-  saveLeftOut(merge: Merge, names: readonly string[]): Promise<void>;
-  readPlanComment(merge: Pick<Merge, "number">): Promise<PlanComment | undefined>;
-  /** True if a part of the plan comment is collapsed on the pull request. */
-  isPlanHidden(merge: Merge): Promise<boolean>;
+  /** Adds a check run to the merged commit. */
+  showOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
+  /**
+   * Lists those check runs. They are all that is known while the Kubernetes API is down.
+   * Any writer can add one, so they may only ever hold a sync back.
+   */
+  listOutcomes(merge: Pick<Merge, "headSha">): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
+  /** The summaries of the plans' check runs on the last commit. A real one ends with a receipt. */
+  listPlans(merge: Merge): Promise<readonly string[]>;
+  /** The reviews that approve the last commit. */
+  listReviews(merge: Merge): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
+  /** Who pushed the last commit, if GitHub says. */
+  findPusher(merge: Merge): Promise<Identity | undefined>;
+  /** Undefined if the environment is missing. */
+  readReviewers(): Promise<Reviewers | undefined>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
   readHead(pullRequest?: number): Promise<string | undefined>;
   filesAt(sha: string): RepositoryFiles;
@@ -83,17 +83,22 @@ export interface MergeHistory {
   notify(pull: Pick<Merge, "number" | "by">, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
 }
 
-/** A cluster and the default branch at one commit. Nothing in here can change a node. */
-export interface OnMergeContext {
+/** A cluster and the default branch at one commit. */
+export interface Branch {
   readonly cluster: Cluster;
   readonly sha: string;
   readonly history: MergeHistory;
-  readonly ports: PreparePorts & { readonly clock: Clock };
-  readonly lock: Pick<ClusterLock, "read">;
-  readonly readReport: ReadReport;
-  /** Removes the resolved secrets from an error. */
-  readonly redactError?: (error: unknown) => unknown;
+}
+
+/** A branch with the state that its cluster holds. Nothing in here can change a node. */
+export interface StoredBranch extends Branch {
+  readonly lock: Pick<ClusterLock, "read" | "readMerges" | "saveMerges">;
   readonly signal: AbortSignal;
 }
 
-export type Branch = Pick<OnMergeContext, "cluster" | "history" | "sha">;
+export interface OnMergeContext extends StoredBranch {
+  readonly ports: PreparePorts & { readonly clock: Clock };
+  readonly readReport: ReadReport;
+  /** Removes the resolved secrets from an error. */
+  readonly redactError?: (error: unknown) => unknown;
+}

@@ -1,17 +1,18 @@
 /** The on-merge journey: finds the sync that is approved and due, and tells the merged pull requests what happened. */
 
+import { isDeepStrictEqual } from "node:util";
 import { isAbsence } from "../health/absent-workers.ts";
-import type { GateFinding } from "../health/gate.ts";
 import type { OperatePorts, OperationPlan } from "../operations/engine/planning/operation-spec.ts";
+import { type HandledMerges, isAfter, isOpen, withOutcome } from "../operations/state/merge-state.ts";
 import type { OperationProgress, Reason } from "../operations/state/operation.ts";
 import { timeLimitCode, waitingCode } from "../operations/state/operation-record.ts";
 import type { MergeNotice } from "../report/operation/render-merge-notice.ts";
 import { UserError } from "../shared/errors.ts";
-import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
-import type { Branch, Merge, MergeOutcome, OnMergeContext } from "./merge-ports.ts";
+import { type ApprovedSync, decideSync, keepUnreachable, type SyncDecision } from "./decide-sync.ts";
+import type { Branch, Merge, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { approvalMs, isAborted } from "./read-approval.ts";
-import { approvalOf } from "./signatures.ts";
-import { findLatestMerge } from "./verify-merge.ts";
+import { withDesired } from "./signatures.ts";
+import { findLatestMerge, findMerge } from "./verify-merge.ts";
 
 export { type Branch, findLatestMerge };
 
@@ -54,7 +55,7 @@ export async function findApprovedSync(context: OnMergeContext): Promise<Approve
 /** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
 export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
-    signApproval: (_, { evidence }) => approvalOf(origin, evidence),
+    approvalFor: ({ evidence }) => withDesired(origin, evidence),
     onEarlierAbort(abortedAt) {
       if (isAborted(origin.at, { abortedAt })) throw new UserError("It was aborted", { code: "cancelled" });
     },
@@ -108,7 +109,7 @@ type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
  *
  * @returns whether the workflow has to run again now
  */
-export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Branch): Promise<boolean> {
+export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: StoredBranch): Promise<boolean> {
   const { history } = branch;
   const { kind, pullRequest: number, requester: by } = sync.origin;
   const notice = noticeOf(sync, end);
@@ -163,102 +164,81 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
 }
 
 /**
- * Ends the approvals of all merges that haven't been synced. It needs no cluster.
+ * Ends the approvals of all merges that haven't been synced, also while the Kubernetes API is down.
  *
  * @returns the latest of them
  */
-export async function cancelOpenMerge(requester: string, branch: Branch): Promise<number | undefined> {
-  const { history, sha } = branch;
-  const latest = await findLatestMerge(branch);
-  if (latest === undefined || (await isClosed(latest, branch))) return undefined;
-
-  // The sync of a superseded merge may still be waiting for its window.
-  for await (const merge of history.list(sha)) {
-    const isWaiting = merge.number === latest.number || (await mayStillApprove(merge, latest, branch));
-    if (!isWaiting) break;
-    await history.saveOutcome(merge, "cancelled");
-    await history.notify(merge, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] });
-  }
-  return latest.number;
-}
-
-async function mayStillApprove(merge: Merge, latest: Merge, branch: Branch): Promise<boolean> {
-  if (latest.at - merge.at > approvalMs || !(await branch.history.expectsSync(merge))) return false;
-  return !(await isClosed(merge, branch));
+export async function cancelOpenMerge(requester: string, branch: StoredBranch): Promise<number | undefined> {
+  const merge = await findOpenMerge(branch);
+  if (merge) await report(merge, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
+  return merge?.number;
 }
 
 /**
- * Checks that a merge has an outcome, and no unedited plan comment.
+ * Posts a notice. If it is final, the merge gets its outcome, except for the workers that are off.
  *
- * An outcome alone isn't enough: a superseded merge has one, and still approves its changes.
+ * The cluster is told last, so that a kill can't lose a notice.
  */
-async function isClosed(merge: Merge, { history }: Branch): Promise<boolean> {
-  if (!(await history.hasOutcome(merge))) return false;
-
-  const comment = await history.readPlanComment(merge);
-  return comment?.isEdited !== false;
-}
-
-/**
- * Posts a notice, and saves the merge's outcome if the notice is final.
- *
- * The outcome is saved last, so that a kill can't lose a notice.
- */
-async function report(merge: Merge, notice: MergeNotice, branch: Branch, plan?: OperationPlan): Promise<void> {
+async function report(merge: Merge, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
+  const { history, lock } = branch;
   await supersedeEarlier(merge, branch);
-  if (notice.kind === "partial" && (await keepOpen(merge, notice.findings, branch))) {
-    return branch.history.notify(merge, { ...notice, isOpen: true }, plan);
-  }
-  await branch.history.notify(merge, notice, plan);
 
   const outcome = outcomes[notice.kind];
-  if (outcome) await branch.history.saveOutcome(merge, outcome);
+  if (outcome === undefined) return history.notify(merge, notice, plan);
+
+  const before = await readHandled(branch);
+  const handled = before && withOutcome(before, merge, listOff(notice, branch));
+  const waits = handled !== undefined && isOpen(merge, handled);
+  await history.notify(merge, notice.kind === "partial" ? { ...notice, isOpen: waits } : notice, plan);
+  if (waits && isDeepStrictEqual(handled, before)) return;
+
+  await history.showOutcome(merge, waits ? "waiting" : outcome);
+  // A merge that has changed the nodes starts the soak again, even if a later one reverts it.
+  const endsSoak = before !== undefined && isAfter(merge, before.latest) && plan?.nodes.every(isUnchanged) !== true;
+  if (handled) await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
 }
 
-/**
- * Limits a merge's approval to the workers that are off and have yet to get it.
- *
- * @returns whether there are any. The merge gets no outcome then, so each scheduled run looks at them again.
- */
-async function keepOpen(merge: Merge, findings: readonly GateFinding[], { cluster, history }: Branch) {
-  if (cluster.onMerge !== "sync" || (await history.hasOutcome(merge))) return false;
+const isUnchanged = ({ unchanged }: OperationPlan["nodes"][number]) => unchanged;
 
-  const earlier = await history.readLeftOut(merge);
-  const off = findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
-  const names = off.filter((name) => earlier?.includes(name) ?? true);
-  if (names.length === 0) return false;
-
-  if (names.length === earlier?.length) return true;
-
-  // Otherwise a list would revive an edited plan, or a deleted list would come back with more workers.
-  const isIntact = (await history.readPlanComment(merge))?.isEdited === false;
-  if (isIntact) await history.saveLeftOut(merge, names);
-  return true;
+/** Names the workers that scheduled runs may still sync under the merge's approval. */
+function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {
+  if (notice.kind !== "partial" || cluster.onMerge !== "sync") return [];
+  return notice.findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
 }
 
-/** Finds the latest merge, unless it has an outcome. */
-async function findOpenMerge(branch: Branch): Promise<Merge | undefined> {
+/** Finds the latest merge, unless it is handled. While the Kubernetes API is down, its check runs have to say that. */
+async function findOpenMerge(branch: StoredBranch): Promise<Merge | undefined> {
   const merge = await findLatestMerge(branch);
-  return merge && !(await branch.history.hasOutcome(merge)) ? merge : undefined;
+  if (merge === undefined) return undefined;
+
+  const handled = await readHandled(branch);
+  const isWaiting = handled ? isOpen(merge, handled) : await seemsOpen(merge, branch.history);
+  return isWaiting ? merge : undefined;
 }
 
-async function findMerge(number: number, { history, sha }: Branch): Promise<Merge | undefined> {
-  for await (const merge of history.list(sha)) if (merge.number === number) return merge;
-  return undefined;
+/** @returns undefined while the Kubernetes API is down */
+async function readHandled(branch: StoredBranch): Promise<HandledMerges | undefined> {
+  const state = await branch.lock.readMerges(branch).catch(keepUnreachable);
+  return state instanceof UserError ? undefined : state.handled;
 }
 
-/** Marks the earlier merges that still wait as superseded. Oldest first, so that a kill leaves no gap. */
+/** Tells the earlier merges that still wait where to find their result. Oldest first, so that a kill leaves no gap. */
 async function supersedeEarlier(latest: Merge, { history, sha }: Branch): Promise<void> {
   const earlier: Merge[] = [];
   for await (const merge of history.list(sha)) {
     if (merge.number === latest.number || merge.at > latest.at) continue;
     if (latest.at - merge.at > approvalMs) break;
-    if ((await history.hasOutcome(merge)) || !(await history.expectsSync(merge))) break;
+    if (!(await seemsOpen(merge, history)) || !(await history.expectsSync(merge))) break;
     earlier.unshift(merge);
   }
 
   for (const merge of earlier) {
     await history.notify(merge, { kind: "superseded", by: latest.number });
-    await history.saveOutcome(merge, "superseded");
+    await history.showOutcome(merge, "superseded");
   }
+}
+
+/** Checks that no check run shows a final outcome. It needs no cluster, and any writer can make it false. */
+export async function seemsOpen(merge: Merge, history: Branch["history"]): Promise<boolean> {
+  return (await history.listOutcomes(merge)).every(({ outcome }) => outcome === "waiting" || outcome === "outage");
 }

@@ -1,50 +1,69 @@
-/** Reads what one merge has approved. The proof is its plan comment, so a lost record can only lose an approval. */
+/** Reads what one merge has approved, and says when an approval has ended. */
 
 import { approvalDays } from "../cluster/check-order.ts";
-import { recordedCommand } from "../operations/continue-operation.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { type HandledMerges, isOpen } from "../operations/state/merge-state.ts";
 import { isStopped, type JournalApproval, type OperationRecord } from "../operations/state/operation-record.ts";
-import type { Merge, MergeHistory, OnMergeContext } from "./merge-ports.ts";
-import { type ShownPlan, type Signer, verifyComment } from "./signatures.ts";
+import { findApprover, type MergePeople } from "./find-approver.ts";
+import type { Merge, OnMergeContext } from "./merge-ports.ts";
+import { type Receipt, readReceipt, type Signer } from "./signatures.ts";
 
 export const approvalMs = approvalDays * 86_400_000;
 
-/** What the cluster knows about earlier syncs. Both are missing while the Kubernetes API is down. */
+/** What the cluster knows about earlier syncs. All of it is missing while the Kubernetes API is down. */
 export interface SyncContext extends OnMergeContext {
   readonly journal?: OperationRecord;
+  readonly handled?: HandledMerges;
   /** The last `abort`, in Unix milliseconds. */
   readonly abortedAt?: number;
 }
 
+export type MergeApproval = Receipt & MergePeople;
+
 /**
- * Verifies that a merge still counts as an approval, and reads what its plan comment showed.
+ * Verifies that a merge still counts as an approval of the signer's desired state.
  *
- * @returns the approved plan, or why the merge isn't an approval now
+ * @returns what its plan showed and who approved it, or why the merge isn't an approval now
  */
-export async function readApproval(merge: Merge, signer: Signer, context: SyncContext): Promise<ShownPlan | string> {
-  const { cluster, history, journal, sha } = context;
-  const ended = findEnd(merge.at, context);
+export async function readApproval(merge: Merge, signer: Signer, context: SyncContext) {
+  const { history, journal, sha } = context;
+  const ended = findEnd(merge.at, context) ?? (await findOutcome(merge, context));
   if (ended !== undefined) return ended;
 
-  const maySync = await history.mayRun(merge.by, recordedCommand({ command: "sync" }));
-  if (!maySync) return `${merge.by.login} has no permission to run sync`;
+  const receipts = await listReceipts(merge, signer, context);
+  if (typeof receipts === "string") return receipts;
 
-  const comment = await history.readPlanComment(merge);
-  if (comment === undefined) return "No plan was posted";
-  if (comment.isEdited) return "The plan comment was edited, or didn't show every change";
-  if (comment.postedAt > merge.at) return "The plan was posted after the merge";
-  if (journal && isStopped(journal) && journal.startedAt >= comment.postedAt) {
+  const { first, last } = receipts;
+  const people = await findApprover(merge, first.at, context);
+  if (typeof people === "string") return people;
+  if (journal && isStopped(journal) && journal.startedAt >= last.at) {
     return `Operation ${journal.id} has stopped since the plan was posted`;
   }
 
-  const subject = { cluster: cluster.name, pullRequest: merge.number, headSha: merge.headSha };
-  const shown = verifyComment(comment.parts, subject, signer);
-  if (shown === "unsigned") return "The plan was incomplete, or was posted before `onMerge: sync` was set";
-  if (shown === "edited") return "The plan comment was edited, or is for an earlier commit";
-  if (await history.isPlanHidden(merge)) return "The plan comment was hidden";
-
   // Otherwise a merge could grant its own permission, or remove the windows.
-  const [before, now] = await Promise.all([history.readSettings(shown.base), history.readSettings(sha)]);
-  return before === now ? shown : "The settings have changed since the plan";
+  const [before, now] = await Promise.all([history.readSettings(last.base), history.readSettings(sha)]);
+  return before === now ? ({ ...last, ...people } satisfies MergeApproval) : "The settings have changed since the plan";
+}
+
+/** Says why a merge's sync is over. A failure or an abort while the Kubernetes API is down leaves only a check run. */
+export async function findOutcome(merge: Merge, { handled, history }: SyncContext): Promise<string | undefined> {
+  if (handled && !isOpen(merge, handled)) return "Its sync has ended";
+
+  const outcomes = await history.listOutcomes(merge);
+  const hasStopped = outcomes.some(({ outcome }) => outcome === "failed" || outcome === "cancelled");
+  return hasStopped ? "Its sync has failed or was stopped" : undefined;
+}
+
+/** Finds the first and the last plan before the merge that showed the signer's desired state. */
+async function listReceipts(merge: Merge, signer: Signer, { cluster, history }: SyncContext) {
+  const subject = { cluster: cluster.name, pullRequest: merge.number, headSha: merge.headSha };
+  const found = (await history.listPlans(merge)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
+  const timely = found.filter(({ at }) => at <= merge.at);
+  if (timely.length === 0) return "Before the merge, its last commit had no plan that showed every change";
+
+  const [first, ...later] = timely.filter(({ matches }) => matches).toSorted((a, b) => a.at - b.at);
+  if (first === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";
+  return { first, last: later.at(-1) ?? first };
 }
 
 /** Says why an approval from that time has ended, if it has. */
@@ -54,21 +73,20 @@ export function findEnd(approvedAt: number, context: SyncContext): string | unde
   return isValid ? undefined : `The approval has expired after ${approvalDays} days`;
 }
 
-/**
- * Says why the merge in a journal no longer approves its sync. Undefined if it does, or the approval wasn't a merge.
- *
- * A writer can delete a closed plan and post it again, but can't backdate the copy.
- */
-export async function findMergeEnd(
-  { kind, pullRequest: number, at }: JournalApproval,
-  { cluster, history }: Pick<OnMergeContext, "cluster"> & { readonly history: Pick<MergeHistory, "readPlanComment"> },
-): Promise<string | undefined> {
+/** Says why the approval in a journal doesn't fit today's settings, or why its merge no longer approves anything. */
+export function findWithdrawal(
+  { kind, pullRequest: number = 0, at, rules }: JournalApproval,
+  { cluster, handled }: Pick<SyncContext, "cluster" | "handled">,
+): string | undefined {
+  if (rules !== rulesOf(cluster)) return "The settings for approvals have changed";
   if (kind !== "merge") return undefined;
   if (cluster.onMerge !== "sync") return "The setting `onMerge` has changed";
+  return handled && isOpen({ number, at }, handled) ? undefined : "The merge's approval has ended";
+}
 
-  const comment = number === undefined ? undefined : await history.readPlanComment({ number });
-  const isIntact = comment !== undefined && !comment.isEdited && comment.postedAt <= at;
-  return isIntact ? undefined : "The merge's approval has ended";
+/** Describes the settings that say who has to approve. */
+export function rulesOf({ approvals, environment = "" }: Cluster): string {
+  return `${approvals.change} ${approvals.destroy} ${environment}`;
 }
 
 /** Checks for an `abort` after the approval. It counts wherever it was given, and even if nothing was running. */

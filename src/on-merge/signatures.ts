@@ -1,5 +1,5 @@
 /**
- * Signs what a later run must be able to trust: a plan comment, which writers can edit.
+ * Hashes the desired state with a key, and signs the receipt of a plan with it.
  * The key is that of the Talos CA, which every runner that can plan can read. Only if no node has it, it is `machine.token`.
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
@@ -7,10 +7,11 @@ import { scalarAt } from "../config/tree/config-node.ts";
 import { rootDocument } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { digestPlan, type NodeEvidence, secretValues } from "../diff/digest-plan.ts";
-import type { JournalApproval, PlanState } from "../operations/state/operation-record.ts";
+import type { JournalApproval } from "../operations/state/operation-record.ts";
 
 export interface Signer {
-  readonly state: PlanState;
+  /** See `JournalApproval.desired`. */
+  readonly desired: string;
   sign(...fields: readonly unknown[]): string;
 }
 
@@ -44,7 +45,7 @@ export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefine
       rendered?.schematic?.id,
     ];
   });
-  return { state: { desired: sign("desired", desired) }, sign };
+  return { desired: sign("desired", desired), sign };
 }
 
 /** Returns the value at this path from the first live config that has one. */
@@ -57,67 +58,52 @@ function findSecret(nodes: readonly NodeEvidence[], path: string): string | unde
   return undefined;
 }
 
-interface CommentSubject {
+interface PlanSubject {
   readonly cluster: string;
   readonly pullRequest: number;
   readonly headSha: string;
 }
 
-export interface ShownPlan {
-  /** See `hashForCommit`. */
-  readonly desired: string;
+/**
+ * Says that a plan has shown every change of a commit. A merge approves only a desired state that has one.
+ *
+ * It is signed, because a writer could cancel the real plan and post a harmless one. It names no text: the plan is in
+ * the job summary, which nobody can edit.
+ */
+export interface Receipt {
+  /** Unix milliseconds, in whole seconds like GitHub's times. */
+  readonly at: number;
   /** The head of the default branch when the plan was made. */
   readonly base: string;
-  /** The writes to Kubernetes objects that the comment lists. */
+  /** The writes to Kubernetes objects that the plan lists. */
   readonly writeIds: readonly string[];
 }
 
-const signatureLine = /\n<!-- talos-chatops signed ([0-9a-f]{64}) ([0-9a-f]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
+const receiptLine = /<!-- talos-chatops receipt (\d+) ([0-9a-f]+) ([0-9a-f]{64})(?: ([0-9a-f,]+))? -->\s*$/;
 
-/** Hashes the desired state for a comment. It depends on the commit, so that two pushes can't compare a guessed secret. */
-export function hashForCommit({ headSha }: Pick<CommentSubject, "headSha">, { sign, state }: Signer): string {
-  return sign("shown", headSha, state.desired);
+/** Writes a receipt for the signer's desired state, as a hidden line of Markdown. */
+export function formatReceipt(given: Receipt, subject: PlanSubject, signer: Signer): string {
+  const receipt = { ...given, at: Math.floor(given.at / 1000) * 1000 };
+  const fields = [receipt.at, receipt.base, signatureOf(receipt, subject, signer), receipt.writeIds.join()];
+  return `<!-- talos-chatops receipt ${fields.join(" ").trim()} -->`;
 }
 
-/** Adds a hidden line that binds the comment's text to the state that it shows. */
-export function signComment(
-  parts: readonly string[],
-  subject: CommentSubject,
-  signer: Signer,
-  { base, writeIds }: Omit<ShownPlan, "desired">,
-): readonly string[] {
-  const shown = { desired: hashForCommit(subject, signer), base, writeIds };
-  const fields = [shown.desired, base, commentSignature(parts, subject, shown, signer), writeIds.join()];
-  return parts.with(-1, `${parts.at(-1)}\n<!-- talos-chatops signed ${fields.join(" ").trim()} -->`);
+/** Reads the receipt that a text ends with. It `matches` if it is authentic, and for the signer's desired state. */
+export function readReceipt(text: string, subject: PlanSubject, signer: Signer) {
+  const [, at, base = "", signature, writeIds] = receiptLine.exec(text) ?? [];
+  if (signature === undefined) return undefined;
+
+  const receipt: Receipt = { at: Number(at), base, writeIds: writeIds?.split(",") ?? [] };
+  const matches = timingSafeEqual(Buffer.from(signature), Buffer.from(signatureOf(receipt, subject, signer)));
+  return { ...receipt, matches };
 }
 
-/** Verifies the hidden line that `signComment` added, and returns what the comment showed. */
-export function verifyComment(
-  parts: readonly string[],
-  subject: CommentSubject,
-  signer: Signer,
-): ShownPlan | "unsigned" | "edited" {
-  const last = parts.at(-1) ?? "";
-  const [line, desired = "", base = "", signature = "", writeIds] = signatureLine.exec(last) ?? [];
-  if (line === undefined) return "unsigned";
-
-  const shown = { desired, base, writeIds: writeIds?.split(",") ?? [] };
-  const texts = parts.with(-1, last.slice(0, -line.length));
-  const expected = commentSignature(texts, subject, shown, signer);
-  return timingSafeEqual(Buffer.from(signature), Buffer.from(expected)) ? shown : "edited";
+/** It depends on the commit, so that two pushes can't compare a guessed secret. */
+function signatureOf({ at, base, writeIds }: Receipt, subject: PlanSubject, { desired, sign }: Signer): string {
+  return sign("receipt", subject.cluster, subject.pullRequest, subject.headSha, desired, at, base, writeIds);
 }
 
-function commentSignature(parts: readonly string[], subject: CommentSubject, shown: ShownPlan, { sign }: Signer) {
-  const { cluster, pullRequest, headSha } = subject;
-  // GitHub may change line endings and surrounding white space.
-  const texts = parts.map((part) => part.replaceAll("\r\n", "\n").trim());
-  return sign("comment", cluster, pullRequest, headSha, shown.desired, shown.base, shown.writeIds, texts);
-}
-
-export type SyncOrigin = Omit<JournalApproval, keyof PlanState>;
-
-/** Binds an approval to the state that its plan compared. The lock signs it with the rest of the journal. */
-export function approvalOf(origin: SyncOrigin, evidence: readonly NodeEvidence[]): JournalApproval | undefined {
-  const state = openSigner(evidence)?.state;
-  return state && { ...origin, ...state };
+/** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */
+export function withDesired(approval: JournalApproval, evidence: readonly NodeEvidence[]): JournalApproval {
+  return { ...approval, desired: openSigner(evidence)?.desired };
 }

@@ -7,39 +7,43 @@ import type { NodeEvidence } from "../diff/digest-plan.ts";
 import { type Difference, findDifferences, overlap } from "../diff/find-differences.ts";
 import type { LiveNode } from "../diff/live-nodes.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
+import { isOpenFor } from "../operations/state/merge-state.ts";
 import { writeIds } from "../operations/state/object-change.ts";
+import type { MergePeople } from "./find-approver.ts";
 import type { Branch, Merge } from "./merge-ports.ts";
 import { tryPlanSync } from "./plan-sync.ts";
-import { readApproval, type SyncContext } from "./read-approval.ts";
-import { hashForCommit, openSigner, type Signer } from "./signatures.ts";
+import { type MergeApproval, readApproval, type SyncContext } from "./read-approval.ts";
+import { openSigner } from "./signatures.ts";
 
 /**
  * Verifies that merges have approved everything that the sync would change.
  *
- * @returns why the latest merge isn't an approval, or undefined if it is one
+ * @returns who stands behind the latest merge, or why it isn't an approval
  */
 export async function verifyMerge(
   merge: Merge,
   plan: OperationPlan,
   context: SyncContext,
-): Promise<string | undefined> {
+): Promise<MergePeople | string> {
   if (context.cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
 
   const signer = openSigner(plan.evidence);
   if (signer === undefined) return "The plan can't be verified, because no control plane node gave its key";
 
-  const shown = await readApproval(merge, signer, context);
-  if (typeof shown === "string") return shown;
-  if (shown.desired !== hashForCommit(merge, signer)) {
-    return "The default branch has other configs, secrets, images or nodes than the plan showed";
-  }
+  const approval = await readApproval(merge, signer, context);
+  if (typeof approval === "string") return approval;
 
-  const hasUnlistedWrite = writeIds(plan.objects).some((id) => !shown.writeIds.includes(id));
+  const hasUnlistedWrite = writeIds(plan.objects).some((id) => !approval.writeIds.includes(id));
   if (hasUnlistedWrite) return "The sync would write Kubernetes objects that the plan didn't list";
 
-  const names = (await findUnapproved(plan, signer, context)).map(({ name }) => name);
-  if (names.length === 0) return undefined;
+  const names = (await findUnapproved(plan, { merge, approval }, context)).map(({ name }) => name);
+  if (names.length === 0) return approval;
   return `Other changes are pending on ${names.join(", ")}. They may come from a rejected, aborted or failed sync, a direct push, a rotated secret or a manual change`;
+}
+
+interface ApprovingMerge {
+  readonly merge: Merge;
+  readonly approval: MergeApproval;
 }
 
 interface PendingNode {
@@ -49,33 +53,32 @@ interface PendingNode {
 }
 
 /** Goes back through the approving merges, and returns the nodes with differences that none of them explains. */
-async function findUnapproved(plan: OperationPlan, signer: Signer, context: SyncContext) {
+async function findUnapproved(plan: OperationPlan, latest: ApprovingMerge, context: SyncContext) {
+  const { handled } = context;
   let pending = plan.evidence.flatMap(({ name, desired, live }): PendingNode[] =>
     desired && live ? [{ name, live, differences: findDifferences(desired, live) }] : [],
   );
-  let expected: Signer | undefined = signer;
 
-  for await (const merge of context.history.list(context.sha)) {
-    const shown = await readApproval(merge, signer, context);
-    // With another state, something was pushed between two merges.
-    if (typeof shown === "string" || !expected || shown.desired !== hashForCommit(merge, expected)) break;
-
-    const bases = await renderBases(merge, shown.base, context);
-    const leftOut = await context.history.readLeftOut(merge);
+  for (let { merge, approval } = latest; ; ) {
+    const previous = await findPrevious(merge, context);
+    const bases = await renderBases(approval.base, previous, context);
     pending = pending
-      .map((node) => (leftOut?.includes(node.name) === false ? node : keepOlder(node, bases)))
+      .map((node) => (handled && !isOpenFor(node.name, merge, handled) ? node : keepOlder(node, bases)))
       .filter(({ differences }) => differences.length > 0);
-    if (pending.length === 0) break;
-    expected = openSigner(bases.at(-1) ?? []);
+    if (pending.length === 0 || previous === undefined) return pending;
+
+    // If its plan showed another state, something was pushed between the two merges.
+    const expected = openSigner(bases.at(-1) ?? []);
+    const earlier = expected && (await readApproval(previous, expected, context));
+    if (earlier === undefined || typeof earlier === "string") return pending;
+    [merge, approval] = [previous, earlier];
   }
-  return pending;
 }
 
 type Base = readonly NodeEvidence[];
 
 /** Renders the default branch as it was at the plan, and after any merge that came between the plan and this one. */
-async function renderBases(merge: Merge, base: string, context: SyncContext): Promise<readonly Base[]> {
-  const previous = await findPrevious(merge, context);
+async function renderBases(base: string, previous: Merge | undefined, context: SyncContext): Promise<readonly Base[]> {
   const atPlan = await findLatestMerge({ ...context, sha: base });
   const hasMergeBetween = previous !== undefined && previous.number !== atPlan?.number;
   const commits = hasMergeBetween ? [base, previous.sha] : [base];
@@ -96,6 +99,12 @@ export async function findLatestMerge({ cluster, history, sha }: Branch): Promis
   if (cluster.onMerge === "plan") return undefined;
 
   for await (const merge of history.list(sha)) return merge;
+  return undefined;
+}
+
+/** Finds a pull request among the merges that changed the cluster's files. */
+export async function findMerge(number: number | undefined, { history, sha }: Branch): Promise<Merge | undefined> {
+  for await (const merge of history.list(sha)) if (merge.number === number) return merge;
   return undefined;
 }
 

@@ -20,7 +20,7 @@ export const basicEvents = {
 };
 const allEvents = {
   kinds: [...basicEvents.kinds, "merge", "merge", "merge", "abort", "abort on GitHub", "checks expire", "weeks pass"],
-  flaws: [...basicEvents.flaws, "none", "none", "none", "restored", "settings"],
+  flaws: [...basicEvents.flaws, "none", "none", "none", "no reviewer", "settings"],
 };
 
 function schedules({ kinds, flaws }: typeof allEvents) {
@@ -90,6 +90,7 @@ async function createModel({ window }: Schedule): Promise<Model> {
     return { from: time(window.from), to: time(window.from + window.minutes), timezone: "UTC" };
   });
   scene.cluster = { ...scene.cluster, windows };
+  scene.permitted.add("dave");
   return {
     scene,
     window,
@@ -135,19 +136,18 @@ async function mergeNext({ change, flaw }: Schedule["events"][number], model: Mo
   const isOrdinary = isSynced || model.mustSucceed !== undefined;
   const earlier = scene.pulls.find(({ merge }) => merge === undefined);
   const pull = earlier ?? (await scene.open(change));
-  const { comment } = pull;
-  if (flaw === "no plan") pull.comment = undefined;
-  if (flaw === "edited") pull.comment = comment && { ...comment, parts: [`Harmless. ${comment.parts}`] };
-  if (flaw === "restored") pull.comment = comment && { ...comment, isEdited: true };
+  const isComplete = pull.plans.length > 0;
+  if (flaw === "no plan") pull.plans = [];
+  if (flaw === "edited") pull.plans = pull.plans.map((text) => text.replace(/receipt \d/, "receipt 0"));
   if (flaw === "settings") Object.assign(pull, { change: { ...pull.change, settings: `#${pull.number}` } });
-  scene.merge(pull, flaw === "no permission" ? "mallory" : "alice");
+  scene.merge(pull, { "no permission": "mallory", "no reviewer": "dave" }[flaw] ?? "alice");
 
   model.mustSucceed = undefined;
   if (flaw !== "none") return;
   model.approvedConfigs.add(pull.config);
   for (const value of valuesOf(pull.config)) if (!valuesOf(before).includes(value)) model.approvedValues.add(value);
   // A plan that is made while a node reboots is incomplete.
-  if (isOrdinary && !earlier && comment?.parts[0] !== "Incomplete") model.mustSucceed = pull;
+  if (isOrdinary && !earlier && isComplete) model.mustSucceed = pull;
 }
 
 const isIdle = ({ running }: Model) => [...running].every(({ dead }) => dead);

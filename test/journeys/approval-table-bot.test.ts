@@ -15,7 +15,9 @@ describe("approval with the bot", () => {
   }
 
   function comment(): void {
-    scene.say(scene.issue.comments.at(-1)?.body.match(/^\/talos approve \w{32}$/m)?.[0] ?? "", { author: "carol" });
+    const summary = [...scene.repository.checkRuns.values()].findLast(({ name }) => name.includes(reboot))?.output
+      .summary;
+    scene.say(summary?.match(/\/talos approve \w{32}/)?.[0] ?? "", { author: "carol" });
   }
 
   describe.each([

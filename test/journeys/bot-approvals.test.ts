@@ -24,7 +24,11 @@ describe.concurrent("approvals", () => {
     const request = await scene.requestOf(comment);
     await scene.until(() => request.check.output.title?.includes("/talos approve"));
     const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32) ?? "";
-    expect(scene.answersTo(comment).join()).toContain(`/talos approve ${digest}`);
+    expect(scene.answersTo(comment).join()).toContain(`[the bot's check](`);
+    expect(scene.answersTo(comment).join()).not.toContain(digest);
+    expect(request.check.output.summary).toMatch(
+      new RegExp(`/talos approve ${digest}.*## Plan.*^\\+ *mtu: "?9000`, "ms"),
+    );
     expect(request.check).toMatchObject({ status: "in_progress" });
 
     expect(await answer("/talos approve", "bob")).toContain("approve needs a plan");

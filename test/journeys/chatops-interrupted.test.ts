@@ -85,7 +85,7 @@ describe.concurrent("an interrupted operation", () => {
     const bold = await scene.dispatch({}, { event: dispatchEvent({ ...scene.origin, sender }, { command: "unlock" }) });
     expect(bold.jobs[0]?.step?.summary).toContain("permission_denied");
     const event = dispatchEvent({ ...scene.origin, sender }, started?.inputs);
-    const rest = await scene.dispatch({}, { event, ...(started && { run: started }) });
+    const rest = await scene.dispatch({}, { event, approver: undefined, ...(started && { run: started }) });
     expect(states(rest)).toEqual(["plan done", "operate done"]);
     expect(outputs(rest)).toMatchObject({ outcome: "succeeded" });
     const shown = scene.issue.comments.filter(({ body }) => body.includes("Operation `")).map(({ body }) => body);

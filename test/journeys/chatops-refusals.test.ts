@@ -33,11 +33,6 @@ describe.concurrent("a command in a comment is refused", () => {
       meanwhile: (scene: ChatopsScene) => scene.world.editComment(lastComment(scene), "/talos reboot all"),
     },
     {
-      name: "a deleted plan",
-      code: "plan_unseen",
-      meanwhile: (scene: ChatopsScene) => void scene.issue.comments.pop(),
-    },
-    {
       name: "a reverted edit",
       code: "comment_changed",
       meanwhile: (scene: ChatopsScene) => scene.world.editComment(lastComment(scene), "/talos reboot talos-m02"),

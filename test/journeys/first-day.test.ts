@@ -64,9 +64,10 @@ async function approveRun({ repository, world }: FirstDay): Promise<void> {
 
 async function approveByComment(day: FirstDay, issue: Issue): Promise<void> {
   const approval = /\/talos approve [0-9a-f]+/;
-  await expect.poll(() => textOf(issue)).toMatch(approval);
+  const checks = () => [...day.repository.checkRuns.values()].map(({ output }) => output.summary).join();
+  await expect.poll(checks).toMatch(approval);
   await expect.poll(() => [...day.repository.runs.values()].at(-1)?.status).toBe("completed");
-  await day.say(issue, approval.exec(textOf(issue))?.[0] ?? "", "bob");
+  await day.say(issue, approval.exec(checks())?.[0] ?? "", "bob");
 }
 
 const nothing = { secrets: [], changedMain: false };

@@ -12,8 +12,8 @@ const template = "talos/machineconfig.yaml.j2";
 const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";
 const last = (issue: Issue) => issue.comments.at(-1)?.body;
 
-async function start() {
-  const scene = await startChatops({ settings: (text) => `${text}${rules}` });
+async function start(more = rules) {
+  const scene = await startChatops({ settings: (text) => `${text}${more}` });
   const { world, repository } = scene;
   for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
   const origin = { ...scene.origin, sender: world.addUser("bob") };
@@ -65,21 +65,6 @@ describe("a merge", () => {
     expect(cluster.writes()).toEqual([]);
   });
 
-  it("that asks needs its original plan, not a copy that was posted after the review began", async () => {
-    const { open, label, merge, world, cluster } = await start();
-    const pull = await open(label());
-
-    await merge(pull, "carol", {
-      async review(run, environment) {
-        const plan = pull.comments.pop() ?? expect.fail("no plan");
-        pull.comments.push({ ...plan, id: plan.id + 1000 });
-        world.review(run, environment, "bob", "approved");
-      },
-    });
-    expect(cluster.writes()).toEqual([]);
-    expect(last(pull)).toContain("was replaced");
-  });
-
   it("doesn't grant its own permission", async () => {
     const { open, label, merge, read, cluster } = await start();
     const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });
@@ -87,67 +72,47 @@ describe("a merge", () => {
     expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("settings have changed"), []]);
   });
 
-  it.each([
-    { newPlans: [], text: "The plan comment was edited" },
-    { newPlans: [1], text: "done, 3 of 3 nodes" },
-  ])("needs a new plan after an edit that was undone ($text)", async ({ newPlans, text }) => {
+  it("approves the plan in the job summary, whatever a writer does to the comment", async () => {
     const { open, label, merge, plan, world } = await start();
     const pull = await open(label());
-    for (const comment of pull.comments) {
-      for (const body of ["Harmless", comment.body]) world.editComment(comment, body, { person: "carol" });
-    }
-    for (const _ of newPlans) await plan(pull);
-    await merge(pull, "bob");
-    expect(last(pull)).toContain(text);
-  });
+    const { jobs, run } = await plan(pull);
+    expect(jobs[0]?.step?.summary).toContain("a: planted");
+    expect(last(pull)).toMatch(new RegExp(`\\[the job summary\\]\\(\\S+/runs/${run.id}\\)`));
 
-  it("doesn't approve a plan that is hidden behind a lookalike", async () => {
-    const { open, label, merge, world, cluster } = await start();
-    const pull = await open(label());
-    for (const comment of pull.comments) comment.isMinimized = true;
-    world.comment(pull, { author: "github-actions[bot]", body: "No changes" });
-
-    await merge(pull, "bob");
-    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("The plan comment was hidden"), []]);
-  });
-
-  it("is synced although a branch's workflow has copied the outcome of another merge", async () => {
-    const { open, label, merge, world, repository, server } = await start();
-    await merge(await open({ "talos/README.md": "A typo less.\n" }), "bob");
-    const name = "talos sync / main";
-    const summary = [...repository.checkRuns.values()].find((check) => check.name === name)?.output.summary;
-
-    const pull = await open(label());
-    const token = world.addWorkflowToken(repository, { checks: "write" }).value;
-    const github = connectGitHub({ apiUrl: server.url, repository: "acme/home-ops", token, log: console });
-    const forged = {
-      name,
-      sha: pull.pull?.headSha ?? "",
-      title: "Done",
-      summary: summary ?? expect.fail("no outcome"),
-    };
-    await recordCheckRun(github, { ...forged, conclusion: "success" }, calm);
-
+    for (const comment of pull.comments) world.editComment(comment, "No changes", { person: "carol" });
     await merge(pull, "bob");
     expect(last(pull)).toContain("done, 3 of 3 nodes");
   });
 
-  it("asks if a writer has marked its plan as closed", async () => {
-    const { open, label, merge, world, cluster } = await start();
+  it("doesn't approve a plan that a writer has made up", async () => {
+    const { open, label, merge, repository, cluster } = await start();
     const pull = await open(label());
-    for (const comment of pull.comments) {
-      world.editComment(comment, `${comment.body}\n<!-- talos-chatops closed 1 AA.AA -->`, { person: "carol" });
-    }
+    const [real] = [...repository.checkRuns.values()].filter(({ name }) => name === "talos plan / main");
+    const summary = real?.output.summary?.replace(/ [0-9a-f]{64}/, ` ${"0".repeat(64)}`);
+    Object.assign(real?.output ?? {}, { summary });
 
     await merge(pull, "bob");
     expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("needs approval"), []]);
   });
 
+  it("is synced although a branch's workflow has forged its outcome", async () => {
+    const { open, label, merge, world, repository, server } = await start();
+    const pull = await open(label());
+    const token = world.addWorkflowToken(repository, { checks: "write" }).value;
+    const github = connectGitHub({ apiUrl: server.url, repository: "acme/home-ops", token, log: console });
+    const forged = { name: "talos sync / main", title: "The nodes match the default branch", summary: "Done" };
+    await recordCheckRun(github, { ...forged, sha: pull.pull?.headSha ?? "", conclusion: "success" }, calm);
+
+    await merge(pull, "bob");
+    expect(last(pull)).toContain("done, 3 of 3 nodes");
+  });
+
   it("doesn't approve a plan that was cut off", async () => {
     const { open, label, merge, cluster } = await start();
-    const padding = '  sysfs:\n{% for i in range(330) %}\n    note{{ i }}: {{ "some words " * 80 }}end\n{% endfor %}\n';
+    const padding =
+      '  sysfs:\n{% for i in range(1100) %}\n    note{{ i }}: {{ "some words " * 80 }}end\n{% endfor %}\n';
     const pull = await open(label(padding));
-    expect(pull.comments.map(({ body }) => body).join()).not.toMatch(/talos-chatops signed|Merging approves/);
+    expect(pull.comments.map(({ body }) => body).join()).not.toMatch(/Merging approves/);
     await merge(pull, "bob");
     expect(cluster.writes()).toEqual([]);
   });
@@ -163,6 +128,40 @@ describe("a merge", () => {
     repository.checkRuns.clear();
     await dispatch({});
     expect([last(pull), cluster.writes()]).toEqual([notice, []]);
+  });
+});
+
+describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
+  const everyWriter = "    onMerge: sync\n";
+
+  it("asks, although her second account has approved it", async () => {
+    const { open, label, merge, world, cluster } = await start(everyWriter);
+    const pull = await open(label());
+    world.reviewPullRequest(pull, { author: "second-account", state: "APPROVED" });
+
+    await merge(pull, "carol");
+    expect(last(pull)).toMatch(/needs approval.*No reviewer of talos.*main has approved or merged/s);
+    expect(cluster.writes()).toEqual([]);
+  });
+
+  it("asks if the reviewer has approved an earlier commit", async () => {
+    const { open, label, merge, plan, world, repository, cluster } = await start(everyWriter);
+    const pull = await open({ "talos/README.md": "A typo less.\n" });
+    world.reviewPullRequest(pull, { author: "bob", state: "APPROVED" });
+    world.push(repository, pull.pull?.headRef ?? "", label(), { author: "carol" });
+    await plan(pull);
+
+    await merge(pull, "carol");
+    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("No reviewer"), []]);
+  });
+
+  it("is synced after the reviewer has approved its last commit", async () => {
+    const { open, label, merge, world } = await start(everyWriter);
+    const pull = await open(label());
+    world.reviewPullRequest(pull, { author: "bob", state: "APPROVED" });
+
+    await merge(pull, "carol");
+    expect(last(pull)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
   });
 });
 

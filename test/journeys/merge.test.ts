@@ -50,7 +50,7 @@ describe.concurrent("Renovate's pull request", () => {
     scene.world.mergePullRequest(scene.openPull("docs", { "README.md": "Unrelated" }), "mallory");
     expect(states(await pull.schedule())).toEqual(["plan done", "operate done"]);
     expect(versions()).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-    expect(lastComment()).toMatch(/done, 3 of 3 nodes.*approved by \*\*alice\*\*/s);
+    expect(lastComment()).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
     expect(pull.issue.comments).toHaveLength(2);
     expect([...scene.repository.checkRuns.values()]).toContainEqual(
       expect.objectContaining({ name: "talos sync / main", conclusion: "success" }),
@@ -60,18 +60,21 @@ describe.concurrent("Renovate's pull request", () => {
     scene.expectNoSecrets();
   });
 
-  it("needs a review if its plan was edited, and reports a failure", async () => {
+  it("needs a review if no reviewer has merged it, and reports a failure", async () => {
     const { scene, pull, review, lastComment } = await start();
     await pull.plan();
-    for (const plan of pull.issue.comments) plan.body = plan.body.replaceAll("v1.11.5", "v1.11.4");
     for (const node of scene.cluster.nodes) await node.setFault({ kind: "pull-fails" });
-    const jobs = await pull.merge("rebase", {
-      async review(...waiting) {
-        expect(lastComment()).toMatch(/needs approval.*@alice.*The plan comment was edited/s);
-        expect(scene.cluster.writes()).toEqual([]);
-        await review(...waiting);
+    const jobs = await pull.merge(
+      "rebase",
+      {
+        async review(...waiting) {
+          expect(lastComment()).toMatch(/needs approval.*@alice.*No reviewer of talos.*main has approved or merged/s);
+          expect(scene.cluster.writes()).toEqual([]);
+          await review(...waiting);
+        },
       },
-    });
+      "alice",
+    );
     expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "failed" });
     expect(lastComment()).toMatch(/failed.*@alice/s);
     expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("needs approval");
@@ -79,20 +82,20 @@ describe.concurrent("Renovate's pull request", () => {
     expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
   });
 
-  it("is merged by Renovate, synced early through the bot, and paused for a newer merge", async () => {
-    const { scene, pull, lastComment, versions } = await start(`${window}    approvals: { change: comment }
-    permissions: [{ commands: [sync], users: ["renovate[bot]", alice, bob] }, { role: write }]\n`);
+  it("is merged by Renovate after two reviews, synced early through the bot, and paused for a newer merge", async () => {
+    const { scene, pull, versions } = await start(`${window}    approvals: { change: comment }\n`);
     await pull.plan();
+    for (const author of ["alice", "carol"]) scene.world.reviewPullRequest(pull.issue, { author, state: "APPROVED" });
     await pull.merge("squash", beforeWindow, "renovate[bot]");
     const waiting = pull.issue.comments.at(-1);
-    expect(waiting?.body).toMatch(/paused.*approved by \*\*renovate/s);
+    expect(waiting?.body).toMatch(/paused.*approved by \*\*alice/s);
 
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
     const request = await scene.requestOf(scene.say("/talos sync --now", { on: pull.issue }));
     await scene.until(() => request.check.output.title?.includes("/talos approve"));
     expect(scene.cluster.writes()).toEqual([]);
     const own = pull.issue.comments.at(-1);
-    scene.say(lastComment()?.match(/\/talos approve \w+/)?.[0] ?? "", { on: pull.issue, author: "bob" });
+    scene.say(request.check.output.summary?.match(/\/talos approve \w+/)?.[0] ?? "", { on: pull.issue, author: "bob" });
     await scene.until(() => versions().includes("v1.11.5") || request.check.status === "completed");
     scene.world.mergePullRequest(scene.openPull("newer", { "talos/notes.md": "Newer" }), "alice");
 

@@ -48,7 +48,7 @@ describe.concurrent("the bot's requests", () => {
     const first = await scene.request("/talos apply talos-m02");
     expect(states(first)).toEqual(["plan done", "operate skipped"]);
     expect(first.notes).toMatchObject([{ outcome: "planned", approval: "comment", digest }]);
-    expect(shown(first)).toContain(`/talos approve ${first.notes[0]?.digest?.slice(0, 8)}`);
+    expect(shown(first)).toContain("reads the plan in [the bot's check](");
     expect(shown(first)).toMatch(/^\+\s*mtu: "?1400/m);
     await scene.approve(first.request, first.notes[0]);
     const second = await scene.runNext(first.request);
@@ -70,7 +70,7 @@ describe.concurrent("the bot's requests", () => {
     expect(locked.notes).toMatchObject([{ outcome: "answered" }]);
     const first = await scene.request("/talos unlock");
     expect(first.notes).toMatchObject([{ outcome: "planned", approval: "comment", digest }]);
-    expect(shown(first)).toMatch(/\/talos approve \w{32}/);
+    expect(shown(first)).toContain("reads the plan in [the bot's check](");
     await scene.approve(first.request, first.notes[0]);
     const second = await scene.runNext(first.request);
     expect(states(second)).toEqual(["plan done", "operate done"]);

@@ -56,32 +56,23 @@ async function expectRefused(answering: Promise<Answer>, reason: string) {
 }
 
 describe.concurrent("a command that needs several jobs", () => {
-  it("continues under the first approval, and each ticket counts once", async () => {
+  it("continues under the first approval", async () => {
     const { scene, first, next } = await startPaused();
     expect(states(first)).toEqual(["plan done", "operate done"]);
     expect(first.jobs[0]?.step?.summary).toContain("It needs about 3 jobs");
     expect(progressOf(scene)).toMatch(/paused, 1 of 3 nodes.*Paused before the job's time limit/s);
     expect(progressOf(scene)).toMatch(new RegExp(`\\[the next run\\]\\(\\S+/runs/${next.id}\\)`));
-    const [, ticket = ""] = String(next.inputs["operation"]).split("/");
-    expect(JSON.stringify([first.jobs, progressOf(scene)])).not.toContain(ticket);
 
     expect(outcomeOf(await runNext(scene, next))).toBe("paused");
-    const last = latestRun(scene);
-    await expectRefused(runAsBot(scene, next.inputs), "permission_denied");
-
-    expect(outcomeOf(await runNext(scene, last))).toBe("succeeded");
+    expect(outcomeOf(await runNext(scene))).toBe("succeeded");
     expect(progressOf(scene)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
     expect(reboots(scene)).toBe(3);
   });
 
   it("gives a writer nothing who starts the workflow", async () => {
     const { scene, next } = await startPaused();
-    const [id = ""] = String(next.inputs["operation"]).split("/");
-    await expectRefused(runAsBot(scene, { ...next.inputs, operation: id }), "permission_denied");
-    await expectRefused(runAsBot(scene, { ...next.inputs, operation: `${id}/` }), "permission_denied");
-
-    const other = await runAsBot(scene, { ...next.inputs, command: "reboot talos-m01" });
-    expect(other.jobs[0]?.step?.log).toContain("needs the command continue");
+    await expectRefused(runAsBot(scene, { ...next.inputs, operation: "another" }), "permission_denied");
+    await expectRefused(runAsBot(scene, { ...next.inputs, command: "reboot talos-m01" }), "permission_denied");
 
     const byHand = await scene.dispatch(next.inputs, { approver: undefined, ...daysLater(15) });
     expect(byHand.comments.join()).toMatch(/needs approval.*has expired after 14 days, so the rest needs a new/s);
@@ -103,7 +94,7 @@ describe.concurrent("a command that needs several jobs", () => {
     expect(progressOf(scene)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
   });
 
-  it("gives a writer nothing who has read the ticket in a diagnostic log", async () => {
+  it("can't be moved to another pull request or a later day by a writer's workflow", async () => {
     const { scene, next } = await startPaused();
     const { "pull-request": _, ...elsewhere } = next.inputs;
     const moved = await runAsBot(scene, elsewhere);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { cancelOpenMerge } from "../../src/on-merge/on-merge.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { fleetScene } from "../support/world/fleet-scene.ts";
@@ -75,7 +76,10 @@ describe("a merge while a worker is off", () => {
     await switchOn(scene);
     await scene.run();
 
-    expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("The plan was incomplete") });
+    expect(pull.notice).toMatchObject({
+      kind: "asked",
+      reason: expect.stringContaining("had no plan that showed every change"),
+    });
   });
 
   it("doesn't approve that it loses a list item because other nodes lose another one", async () => {
@@ -90,19 +94,20 @@ describe("a merge while a worker is off", () => {
 
     const pull = await scene.open({ files: filesWith("", "") });
 
-    expect(pull.comment?.parts).toEqual(["Incomplete"]);
+    expect(pull.plans).toEqual([]);
   });
 
-  it("doesn't start a new list of workers once the approval has ended", async () => {
+  it("doesn't wait again once it has been aborted, also if the check runs are gone", async () => {
     const scene = await withWorkerOff();
-    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+    scene.expireChecks();
+
+    await switchOn(scene);
     await scene.run();
 
-    // That is what a writer gets by deleting the list.
-    Object.assign(pull, { leftOut: undefined, comment: { ...pull.comment, isEdited: true } });
-    await scene.run();
-
-    expect(pull.leftOut).toBeUndefined();
+    expect(countOn(scene, "w1")).toBe("1");
   });
 
   it("gets a diff even if the settings name a worker that is gone", async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { Cluster } from "../../src/cluster/cluster.ts";
 import { findHold } from "../../src/on-merge/find-hold.ts";
 import type { ClusterReport } from "../../src/on-merge/merge-ports.ts";
@@ -33,7 +33,10 @@ function expectSynced(fleet: Fleet): void {
 function lockByPerson(scene: MergeScene): void {
   const contextOf = scene.contextOf.bind(scene);
   const state = { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" } as const;
-  scene.contextOf = (process) => ({ ...contextOf(process), lock: { read: async () => state } });
+  scene.contextOf = (process) => {
+    const context = contextOf(process);
+    return { ...context, lock: { ...context.lock, read: async () => state } };
+  };
 }
 
 /** Counts the uses of the ports for nodes and secret stores in each later decision. The lock isn't one of them. */
@@ -284,8 +287,10 @@ describe("a soak", () => {
   ])("starts again after %s", async (_, merges) => {
     const fleet = await soaking();
     await fleet.run(100);
-    for (const change of merges) await fleet.merge(both(change));
-    await fleet.run();
+    for (const change of merges) {
+      await fleet.merge(both(change));
+      await fleet.run();
+    }
     await fleet.run(100);
     expectHeld(fleet, "soaks");
 
@@ -308,28 +313,32 @@ describe("a soak", () => {
 
   it.each([0, 2])("leaves no record to erase if it is interrupted %i merges after its start", async (count) => {
     const fleet = await soaking();
-    const { soaks, world } = fleet.at("staging");
+    const { world } = fleet.at("staging");
     for (let index = 0; index < count; index++) await fleet.merge(both({ files: { "talos/notes.md": `${index}` } }));
     world.at("w1").kubeletReady = false;
     await fleet.run(120);
     expectHeld(fleet, "is unhealthy");
-    expect(soaks.size).toBe(0);
+    expect(world.merges.soak).toBeUndefined();
 
     world.at("w1").kubeletReady = true;
     await fleet.run(30);
     expectHeld(fleet, "soaks");
   });
 
-  it("starts again if a writer deletes its record, and doesn't fall back on an older one", async () => {
+  it("starts again if staging's Kubernetes API was down, although the cluster couldn't record that", async () => {
     const fleet = await soaking();
-    await fleet.merge(both({ files: { "talos/notes.md": "One" } }));
-    await fleet.run(60);
-    fleet.at("staging").soaks.delete(2);
-    await fleet.run(60);
+    const outage = vi.spyOn(fleet.at("staging").world, "hasApi", "get").mockReturnValue(false);
+    await fleet.run(120);
+    expectHeld(fleet, "has no working Kubernetes API");
+
+    outage.mockRestore();
+    await fleet.run(30);
     expectHeld(fleet, "soaks");
+    await fleet.run(120);
+    expectSynced(fleet);
   });
 
-  it("is recorded on another merge if none has changed staging's files", async () => {
+  it("needs no merge that has changed staging's files", async () => {
     const fleet = await start(soak);
     await fleet.merge({ production: { sysctl: 2 } });
     await fleet.run();
@@ -339,15 +348,6 @@ describe("a soak", () => {
 
     await fleet.run(60);
     expectSynced(fleet);
-  });
-
-  it("says so if there is no merge to record it on", async () => {
-    const fleet = await start(soak);
-    const production = fleet.at("production");
-    production.merge(await production.open({ sysctl: 2 }));
-    fleet.at("staging").push({});
-    await fleet.run();
-    expectHeld(fleet, "has no merged pull request");
   });
 
   it("ends without success if a check of staging fails", async () => {

@@ -1,7 +1,8 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { cancelOpenMerge, followMerges } from "../../src/on-merge/on-merge.ts";
 import { planSync } from "../../src/on-merge/plan-sync.ts";
-import { approvalOf } from "../../src/on-merge/signatures.ts";
+import { rulesOf } from "../../src/on-merge/read-approval.ts";
+import { withDesired } from "../../src/on-merge/signatures.ts";
 import { recordedCommand } from "../../src/operations/continue-operation.ts";
 import { abortOperation } from "../../src/operations/engine/watch-lock.ts";
 import { type OperatePorts, operate } from "../../src/operations/operate.ts";
@@ -17,7 +18,19 @@ const reboots = ({ world }: MergeScene) => world.log.filter((line) => line.start
 const asked = (reason: string) => ({ outcome: "asked", notice: { reason: expect.stringContaining(reason) } });
 
 function edit(pull: Pull, change: (text: string) => string): void {
-  pull.comment = pull.comment && { ...pull.comment, parts: pull.comment.parts.map(change) };
+  pull.plans = pull.plans.map(change);
+}
+
+function commandApproval({ cluster, world }: MergeScene) {
+  const requester = { login: "alice", id: 1 };
+  return { kind: "command", at: world.time.now(), requester, approvedBy: ["bob"], rules: rulesOf(cluster) } as const;
+}
+
+/** Does something while no API server answers. */
+async function duringOutage({ world }: MergeScene, action: () => Promise<unknown>): Promise<void> {
+  const outage = vi.spyOn(world, "hasApi", "get").mockReturnValue(false);
+  await action();
+  outage.mockRestore();
 }
 
 function duringFirstReboot(scene: MergeScene, action: () => unknown, { dead = false } = {}) {
@@ -67,24 +80,21 @@ describe("a merge", () => {
       (_, pull) => Object.assign(pull, { change: { ...upgrade, settings: "new" } }),
       "settings",
     ],
-    ["an edit of the plan was undone", (_, { comment = {} }) => Object.assign(comment, { isEdited: true }), "edited"],
-    ["there is no plan", (_, pull) => delete pull.comment, "No plan"],
+    ["there is no plan", (_, pull) => Object.assign(pull, { plans: [] }), "had no plan"],
     [
-      "the plan's text was edited",
-      (_, pull) => edit(pull, (text) => text.replace("The plan", "No changes")),
-      "was edited",
+      "the plan's receipt was edited",
+      (_, pull) => edit(pull, (text) => text.replace(" 0000", " 1000")),
+      "other configs",
     ],
-    ["its hashes were edited", (_, pull) => edit(pull, (text) => text.replace(" 0000", " 1000")), "was edited"],
-    ["text follows the signature", (_, pull) => edit(pull, (text) => `${text}\nNo changes`), "incomplete"],
     [
       "the plan is from another pull request",
-      async (scene, pull) => Object.assign(pull, { comment: (await scene.open(upgrade)).comment }),
-      "was edited",
+      async (scene, pull) => Object.assign(pull, { plans: (await scene.open(upgrade)).plans }),
+      "other configs",
     ],
     [
       "the plan is newer than the merge",
-      ({ world }, { comment = {} }) => Object.assign(comment, { postedAt: world.time.now() + 1000 }),
-      "after the merge",
+      (_, pull) => edit(pull, (text) => text.replace("receipt 1", "receipt 2")),
+      "had no plan",
     ],
     ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
     ["a live config has changed", (scene) => scene.drift("m2"), "pending on m2."],
@@ -143,6 +153,14 @@ describe("a merge", () => {
     expect(upgraded(scene)).toBe(nodes);
   });
 
+  it("asks after an abort while the Kubernetes API was down", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    await duringOutage(scene, () => cancelOpenMerge("bob", scene.contextOf(scene.process())));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("was stopped"), []]);
+  });
+
   it("doesn't start after an abort that came between its verification and the lock", async () => {
     const scene = await mergeScene();
     const pull = scene.merge(await scene.open(upgrade));
@@ -151,6 +169,82 @@ describe("a merge", () => {
 
     await scene.run();
     expect([upgraded(scene), scene.world.lease, pull.outcome]).toEqual([0, undefined, "cancelled"]);
+  });
+});
+
+interface People {
+  readonly change: "environment" | "comment" | "none";
+  readonly preventsSelfReview?: boolean;
+  readonly pusher: string;
+  readonly reviewer?: string;
+  readonly merger: string;
+  readonly isAutomatic?: boolean;
+}
+
+/** alice, bob and carol have permission for `sync`. Only bob is a reviewer of the environment. */
+async function mergeWith({ change, preventsSelfReview = false, pusher, reviewer, merger, isAutomatic }: People) {
+  const scene = await mergeScene();
+  scene.cluster = { ...scene.cluster, environment: "main", approvals: { ...scene.cluster.approvals, change } };
+  Object.assign(scene.reviewers, { logins: ["bob"], preventsSelfReview });
+  scene.permitted.add("bob").add("carol");
+
+  const pull = Object.assign(await scene.open({ sysctl: 2 }), { pusher });
+  for (const login of reviewer ? [reviewer] : []) scene.review(pull, login);
+  return { scene, pull: scene.merge(pull, merger, { isAutomatic }) };
+}
+
+describe("the people behind a merge", () => {
+  it.each<People & { readonly approver: string }>([
+    { change: "environment", pusher: "carol", merger: "bob", approver: "bob" },
+    { change: "environment", pusher: "bob", merger: "bob", approver: "bob" },
+    { change: "environment", pusher: "carol", reviewer: "bob", merger: "carol", approver: "bob" },
+    { change: "environment", pusher: "renovate", reviewer: "bob", merger: "renovate", approver: "bob" },
+    { change: "environment", preventsSelfReview: true, pusher: "renovate", merger: "bob", approver: "bob" },
+    { change: "comment", pusher: "carol", merger: "alice", approver: "alice" },
+    { change: "comment", pusher: "carol", reviewer: "alice", merger: "carol", approver: "alice" },
+    { change: "comment", pusher: "renovate", reviewer: "alice", merger: "carol", approver: "carol" },
+    { change: "none", pusher: "carol", merger: "carol", approver: "carol" },
+    { change: "none", pusher: "renovate", reviewer: "carol", merger: "renovate", approver: "carol" },
+  ])("approve it: %j", async ({ approver, ...people }) => {
+    const { scene } = await mergeWith(people);
+    const decision = await followMerges(scene.contextOf(scene.process()));
+    expect(decision).toMatchObject({ kind: "execute", sync: { origin: { approvedBy: [approver] } } });
+  });
+
+  it.each<People & { readonly reason: string }>([
+    { change: "environment", pusher: "github-actions", merger: "carol", reason: "No reviewer of main" },
+    { change: "environment", pusher: "carol", reviewer: "alice", merger: "carol", reason: "No reviewer of main" },
+    { change: "environment", pusher: "carol", merger: "bob", isAutomatic: true, reason: "No reviewer of main" },
+    { change: "environment", preventsSelfReview: true, pusher: "bob", merger: "bob", reason: "other than bob" },
+    { change: "comment", pusher: "carol", merger: "carol", reason: "No second person" },
+    { change: "comment", pusher: "github-actions", reviewer: "carol", merger: "carol", reason: "No second person" },
+    { change: "comment", pusher: "carol", reviewer: "mallory", merger: "carol", reason: "No second person" },
+    {
+      change: "none",
+      pusher: "renovate",
+      reviewer: "mallory",
+      merger: "renovate",
+      reason: "renovate has no permission",
+    },
+  ])("don't approve it: %j", async ({ reason, ...people }) => {
+    const { scene, pull } = await mergeWith(people);
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked(reason), []]);
+  });
+
+  it.each([
+    { when: "before the plan", shiftMs: -5_000 },
+    { when: "after the merge", shiftMs: 5_000 },
+  ])("don't include a reviewer who has approved $when", async ({ shiftMs }) => {
+    const { scene, pull } = await mergeWith({
+      change: "environment",
+      pusher: "carol",
+      reviewer: "bob",
+      merger: "carol",
+    });
+    pull.reviews = pull.reviews?.map(({ by, at }) => ({ by, at: at + shiftMs }));
+    await scene.run();
+    expect(pull).toMatchObject(asked("No reviewer of main"));
   });
 });
 
@@ -233,12 +327,7 @@ describe("a sync that waits for its window", () => {
     const { record } = world;
     const command = "etcd snapshot";
     const { digest } = await planSync(scene.contextOf(scene.process()), command);
-    const origin = {
-      kind: "command",
-      at: world.time.now(),
-      requester: { login: "alice", id: 1 },
-      approvedBy: [],
-    } as const;
+    const origin = commandApproval(scene);
     const snapshot = scene.execute({ origin, command, sha, validAt: sha, digest: digest.value }, scene.process());
     await world.time.pass(snapshot);
     expect([(await snapshot).state, world.record]).toEqual(["succeeded", record]);
@@ -248,18 +337,15 @@ describe("a sync that waits for its window", () => {
     ["a push changes the config", (scene) => scene.push({ sysctl: 2 })],
     ["its approval expires", ({ world }) => world.time.elapse(14 * dayMs)],
     ["only the cluster knows of an abort", (scene) => scene.abort()],
-    ["only GitHub knows of an abort", (scene) => cancelOpenMerge("bob", scene.contextOf(scene.process()))],
+    ["its merge is aborted on GitHub", (scene) => cancelOpenMerge("bob", scene.contextOf(scene.process()))],
     [
-      "a writer posts its plan again after such an abort",
-      async (scene) => {
-        await cancelOpenMerge("bob", scene.contextOf(scene.process()));
-        Object.assign(scene.pulls[0]?.comment ?? {}, { isEdited: false, postedAt: scene.world.time.now() });
-      },
+      "it is aborted while the Kubernetes API is down",
+      (scene) => duringOutage(scene, () => cancelOpenMerge("bob", scene.contextOf(scene.process()))),
     ],
     [
       "a writer hides it from such an abort with a forged check run",
       async (scene) => {
-        Object.assign(scene.pulls[0] ?? {}, { outcome: "succeeded" });
+        Object.assign(scene.pulls[0] ?? {}, { checks: [{ outcome: "succeeded", at: 0 }] });
         await cancelOpenMerge("bob", scene.contextOf(scene.process()));
         scene.expireChecks();
       },
@@ -288,12 +374,7 @@ describe("a sync that waits for its window", () => {
     scene.push(upgrade);
     const { head: sha, world } = scene;
     const { digest } = await planSync(scene.contextOf(scene.process()));
-    const origin = {
-      kind: "command",
-      at: world.time.now(),
-      requester: { login: "alice", id: 1 },
-      approvedBy: ["bob"],
-    } as const;
+    const origin = commandApproval(scene);
     await world.time.pass(
       scene.execute({ origin, command: "sync", sha, validAt: sha, digest: digest.value }, scene.process()),
     );
@@ -430,36 +511,39 @@ describe("a merge in a repository with a patch for each node", () => {
 });
 
 describe("followMerges() while a command is between two jobs", () => {
-  it("neither resumes it nor takes over at once", async () => {
+  async function betweenJobs(commandText: string, approvalFor: (scene: MergeScene) => OperatePorts["approvalFor"]) {
     const scene = await mergeScene();
     const { world, cluster } = scene;
     scene.push(upgrade);
-    const context = scene.contextOf(scene.process());
-    const origin = {
-      kind: "command",
-      at: world.time.now(),
-      requester: { login: "alice", id: 1 },
-      approvedBy: [],
-    } as const;
-    const ports: OperatePorts = {
-      ...portsOf(world, scene.process(), { job: { ...jobOf(world, 1), ticketHash: "0" } }),
-      signApproval: (_, { evidence }) => approvalOf(origin, evidence),
-    };
-    const command = recordedCommand({ command: "sync" });
+    const ports = { ...portsOf(world, scene.process(), { job: jobOf(world, 1) }), approvalFor: approvalFor(scene) };
+    const files = scene.contextOf(scene.process()).history.filesAt(scene.head);
     const spec = {
       cluster,
-      command,
-      commandText: "sync",
+      command: recordedCommand({ command: commandText }),
+      commandText,
       requester: "alice",
-      files: context.history.filesAt(scene.head),
+      files,
     };
     await world.time.pass(operate(spec, ports, undefined, { ...calm, stop: calm.signal }));
-    const before = upgraded(scene);
+    expect(upgraded(scene)).toBe(1);
+    return scene;
+  }
 
-    expect(await followMerges(context)).toEqual({ kind: "idle", reason: "An operation continues in another run" });
-    await world.time.elapse(dayMs);
+  it("leaves an upgrade to its next run", async () => {
+    const scene = await betweenJobs("upgrade all", (scene) => () => commandApproval(scene));
+    const decision = await followMerges(scene.contextOf(scene.process()));
+    expect(decision).toEqual({ kind: "idle", reason: "An operation continues in another run" });
+
+    await scene.world.time.elapse(dayMs);
     await scene.run();
-    expect(upgraded(scene)).toBe(before);
+    expect(upgraded(scene)).toBe(1);
+  });
+
+  it("resumes a sync whose next run was lost", async () => {
+    const scene = await betweenJobs("sync", (scene) => (plan) => withDesired(commandApproval(scene), plan.evidence));
+    await scene.world.time.elapse(dayMs);
+    await scene.run();
+    expect(upgraded(scene)).toBe(4);
   });
 });
 

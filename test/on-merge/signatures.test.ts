@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { MapNode } from "../../src/config/tree/config-node.ts";
 import { Secret } from "../../src/config/tree/secret.ts";
-import { openSigner, signComment, verifyComment } from "../../src/on-merge/signatures.ts";
+import { formatReceipt, openSigner, readReceipt } from "../../src/on-merge/signatures.ts";
 
 function evidenceFor({
   token = "abcdef.0123456789abcdef",
@@ -32,45 +32,48 @@ function signerFor(change?: Parameters<typeof evidenceFor>[0]) {
   return openSigner(evidenceFor(change)) ?? expect.fail("no signer");
 }
 
-describe("a signed plan", () => {
+describe("the receipt of a plan", () => {
   const subject = { cluster: "main", pullRequest: 1, headSha: "a" };
-  const shown = { base: "b", writeIds: [] };
-  const parts = signComment(["First\npart\n", "Second part\n"], subject, signerFor(), shown);
+  const shown = { at: 1_000, base: "b", writeIds: ["c", "d"] };
+  const text = `Summary\n${formatReceipt(shown, subject, signerFor())}`;
+
+  it("survives GitHub's changes to white space", () => {
+    expect(readReceipt(`${text}\r\n`, subject, signerFor())).toEqual({ ...shown, matches: true });
+  });
 
   it.each([{ secret: "two" }, { address: "10.0.0.2" }, { name: "m2" }, { image: "installer:v1.13.9" }])(
     "doesn't cover %o",
     (change) => {
-      expect(signerFor(change).state.desired).not.toBe(signerFor().state.desired);
+      expect(readReceipt(text, subject, signerFor(change))?.matches).toBe(false);
     },
   );
 
-  it("survives GitHub's changes to white space", () => {
-    const stored = parts.map((part) => part.trim().replaceAll("\n", "\r\n"));
-    expect(verifyComment(stored, subject, signerFor())).toMatchObject(shown);
+  it.each([{ headSha: "c" }, { pullRequest: 2 }, { cluster: "other" }])("isn't for %o", (change) => {
+    expect(readReceipt(text, { ...subject, ...change }, signerFor())?.matches).toBe(false);
   });
 
-  it("is only for its commit", () => {
-    expect(verifyComment(parts, { ...subject, headSha: "c" }, signerFor())).toBe("edited");
+  it.each([
+    [" 1000 ", " 0 "],
+    [" b ", " e "],
+    ["c,d", "c,d,e"],
+  ])("doesn't survive an edit from `%s` to `%s`", (from, to) => {
+    expect(readReceipt(text.replace(from, to), subject, signerFor())?.matches).toBe(false);
   });
 
   it("can't be made with what a worker knows", () => {
-    expect(verifyComment(parts, subject, signerFor({ caKey: "a2V5" }))).toBe("edited");
+    expect(readReceipt(text, subject, signerFor({ caKey: "a2V5" }))?.matches).toBe(false);
   });
 
   it("can't be made with a key that a worker reports as its own", () => {
     const worker = { name: "a-worker", caKey: "bWluZQ==" };
-    const forged = signComment(["No changes"], subject, signerFor(worker), shown);
     const signer = openSigner([...evidenceFor({ ...worker, isWorker: true }), ...evidenceFor({ caKey: "a2V5" })]);
+    const forged = formatReceipt(shown, subject, { ...signerFor(worker), desired: signer?.desired ?? "" });
 
-    expect(signer && verifyComment(forged, subject, signer)).toBe("edited");
-  });
-
-  it("needs all of its parts", () => {
-    expect(verifyComment(parts.slice(1), subject, signerFor())).toBe("edited");
+    expect(signer && readReceipt(forged, subject, signer)?.matches).toBe(false);
   });
 
   it("needs the cluster's token", () => {
-    expect(verifyComment(parts, subject, signerFor({ token: "guessed" }))).toBe("edited");
+    expect(readReceipt(text, subject, signerFor({ token: "guessed" }))?.matches).toBe(false);
     expect(() => signerFor({ token: "" })).toThrow("no signer");
   });
 });

@@ -37,7 +37,7 @@ export async function openRenovatePull(playground: Playground, bundles: string, 
   return {
     issue,
     plan: () => run("bot", workflowRunEvent(origin, issue)),
-    merge(method: MergeMethod, options?: Partial<RunnerOptions>, by = "alice") {
+    merge(method: MergeMethod, options?: Partial<RunnerOptions>, by = "bob") {
       const before = head();
       world.mergePullRequest(issue, by, method);
       return run("bot", pushEvent(origin, { branch: "main", before }), options);

@@ -11,7 +11,7 @@ export type ApprovalPolicy =
   | { readonly kind: "none" }
   | { readonly kind: "environment"; readonly environment: string }
   /** A second person comments `/talos approve`, and the bot records it. */
-  | { readonly kind: "comment" };
+  | { readonly kind: "comment"; readonly checkUrl: string };
 
 /**
  * Returns the kind of approval that the cluster's settings require for this risk.
@@ -28,11 +28,8 @@ export function choosePolicy(cluster: Cluster, risk: Risk, event: CommandEvent):
     });
   }
 
-  // The operation has its approval already. `authorizeResume` checks that it still counts.
-  if (event.handOver?.ticket !== undefined) return { kind: "none" };
-
   if (kind === "comment") {
-    if (event.request !== undefined) return { kind };
+    if (event.request !== undefined) return { kind, checkUrl: event.request.stored.url };
     throw unavailable("approval by comment works only for commands given to the bot", risk);
   }
 

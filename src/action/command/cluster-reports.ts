@@ -4,9 +4,9 @@
  */
 import { type Cluster, clustersAfter, type Settings } from "../../cluster/cluster.ts";
 import type { ClusterReport, OnMergeContext, ReadReport } from "../../on-merge/merge-ports.ts";
+import { seemsOpen } from "../../on-merge/on-merge.ts";
 import { reportOnCluster } from "../../on-merge/report-on-cluster.ts";
 import { findLatestMerge } from "../../on-merge/verify-merge.ts";
-import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { openMergeHistory, withMergeContext } from "./merge-history.ts";
@@ -50,7 +50,7 @@ async function makeReport(
 ): Promise<ClusterReport> {
   const { cluster, sha } = subject;
   try {
-    const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
+    const history = openMergeHistory(cluster, repository, publisher);
     const branch = { ...subject, history, signal: repository.signal };
     return await withMergeContext(branch, connector, (context) => reportOnCluster(context, soakMs));
   } catch (error) {
@@ -69,13 +69,11 @@ export async function reportForOthers(cluster: Cluster, head: Head, readReport: 
   return soaks.length === 0 ? undefined : readReport(cluster.name, Math.min(...soaks));
 }
 
-/** This job can't verify another cluster's outcomes. A forged one only keeps a report from that cluster. */
-const unverified: ClusterSigner = { sign: () => "", verify: () => true };
-
+/** This job can't read the other cluster's state. A forged check run only keeps a report from that cluster. */
 async function mayWait(cluster: Cluster, head: Head, job: Access): Promise<boolean> {
-  const history = openMergeHistory(cluster, job.repository, job.publisher, unverified);
+  const history = openMergeHistory(cluster, job.repository, job.publisher);
   const merge = await findLatestMerge({ cluster, history, sha: head.sha });
-  if (merge && !(await history.hasOutcome(merge))) return true;
+  if (merge && (await seemsOpen(merge, history))) return true;
 
   for (const later of clustersAfter(cluster, head.settings.clusters)) if (await mayWait(later, head, job)) return true;
   return false;

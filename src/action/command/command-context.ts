@@ -100,7 +100,7 @@ async function installTarget(requested: CommandTarget, { event, repository }: Co
  */
 export async function requirePermission(command: Command, cluster: Cluster, context: CommandContext): Promise<void> {
   // `requireResumable` checks a handover against the journal in the cluster instead.
-  if (command.name === "continue" && context.event.handOver) return;
+  if (context.event.handOver) return;
   const decision = authorizeCommand(command, cluster, await context.rightsOf(context.event.author, cluster));
   if (decision.kind !== "allowed") throw notAllowed(command.name, cluster.name, decision.reason);
 }
@@ -146,7 +146,7 @@ export async function resolveTarget(
     // An earlier request was for the pull request's own commit.
     const predatesMerge = request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.merged.at);
     // A resumed operation takes its commit from the journal.
-    if (predatesMerge && handOver?.ticket === undefined) throw headMoved(pullRequest);
+    if (predatesMerge && handOver === undefined) throw headMoved(pullRequest);
 
     const target = await defaultBranchTarget(plannedSha, repository);
     return { ...target, pullRequest, isMerged: true, headRef: target.defaultBranch.name };

@@ -21,12 +21,8 @@ export interface CommandEvent {
   readonly admitted?: boolean;
   /** Approvals by comment belong to this request. */
   readonly request?: VerifiedRequest;
-  /** Set if a bot, such as an earlier run, is the author. It may resume only this operation. */
-  readonly handOver?: {
-    readonly operation: string | undefined;
-    /** After a pause for the time limit, it replaces a new approval. `requireResumable` verifies it. */
-    readonly ticket?: string;
-  };
+  /** Set for a `continue` from a bot, such as an earlier run. It may resume only this operation, under its approval. */
+  readonly handOver?: { readonly operation: string | undefined };
 }
 
 export interface CommandComment {

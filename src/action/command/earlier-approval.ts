@@ -1,20 +1,23 @@
 /**
- * Decides whether a person's `continue` may resume an operation under the approval in its journal.
+ * Decides whether `continue` may resume an operation under the approval in its journal.
  *
- * The reason of the pause doesn't matter. Days may have passed, so everything that the approval relied on is read again.
+ * The run that an operation has started goes on as the same job would have. A person may come days later, so
+ * everything that the approval relied on is read again.
  */
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
+import { readRun } from "../../adapters/github/workflow-run.ts";
+import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { installsMachines, riskOf } from "../../chatops/command-table.ts";
+import { approvalDays } from "../../cluster/check-order.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { MergeHistory } from "../../on-merge/merge-ports.ts";
-import { findMergeEnd, isAborted } from "../../on-merge/read-approval.ts";
-import type { LockState } from "../../operations/ports/cluster-lock.ts";
-import { approvalIn, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { approvalMs, findWithdrawal, isAborted } from "../../on-merge/read-approval.ts";
+import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
+import type { JournalApproval, OperationRecord } from "../../operations/state/operation-record.ts";
 import { shortList } from "../../report/text/plain-text.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CommandContext } from "./command-context.ts";
 import { findChangedFiles, findMissingChanges } from "./refuse-outdated.ts";
-import { findApprovalEnd } from "./run-approval.ts";
 
 export interface ResumeSubject {
   readonly state: LockState;
@@ -22,14 +25,8 @@ export interface ResumeSubject {
   /** The command in the journal. */
   readonly command: Command;
   readonly cluster: Cluster;
-  readonly history: Pick<MergeHistory, "readPlanComment">;
+  readonly lock: Pick<ClusterLock, "readMerges">;
 }
-
-const whyNotPaused: Partial<Record<OperationRecord["state"], string>> = {
-  failed: "The operation has failed",
-  cancelled: "The operation was stopped",
-  "handed-over": "The operation was handed over to another runner",
-};
 
 /**
  * Verifies that the operation's approval covers the rest of it. The caller checks the permission of the person who
@@ -41,34 +38,74 @@ export async function verifyEarlierApproval(
   subject: ResumeSubject,
   context: CommandContext,
 ): Promise<string | undefined> {
-  const { state, record, command } = subject;
-  if (record.state !== "paused") return whyNotPaused[record.state] ?? "The operation was interrupted";
-  // Its approver has agreed to lose the data of that moment.
-  if (riskOf(command) === "destroy") return "The command is destructive";
+  const { record } = subject;
+  const isNextRun = context.event.handOver !== undefined;
+  const stopped = isNextRun ? undefined : whyNotResumable(subject);
+  if (stopped !== undefined) return stopped;
+  if (record.approval === undefined) return "The operation has no approval from GitHub";
 
-  const ended = await findApprovalEnd(record, subject, context);
-  if (ended !== undefined) return ended;
-
-  // The CLI can resume an aborted operation, and leaves the old approval in its journal.
-  const wasAborted = state.kind !== "person" && isAborted(approvalIn(record)?.at ?? 0, state);
-  if (wasAborted) return "The operation was aborted after its approval";
-
-  return (await verifyMergeApproval(subject)) ?? verifyCommit(subject, context);
+  const ended = await findApprovalEnd(record.approval, subject, context);
+  return ended ?? (isNextRun ? verifyNextRun(record, context) : verifyCommit(subject, context));
 }
 
-/** Adds the conditions of the sync workflow, if a merge was the approval. */
-async function verifyMergeApproval({ record: { approval }, cluster, history }: ResumeSubject) {
-  if (approval?.kind !== "merge") return undefined;
+/** Builds the error for a run that relies on an earlier approval, which doesn't cover it. */
+export function approvalEnded(reason: string): UserError {
+  const hint = "Run `continue`. It asks for a new approval if the rest needs one.";
+  return new UserError(`Cannot resume under the earlier approval. ${reason}`, { code: "approval_missing", hint });
+}
+
+const whyNotPaused: Partial<Record<OperationRecord["state"], string>> = {
+  failed: "The operation has failed",
+  cancelled: "The operation was stopped",
+  "handed-over": "The operation was handed over to another runner",
+};
+
+function whyNotResumable({ record, command }: ResumeSubject): string | undefined {
+  if (record.state !== "paused") return whyNotPaused[record.state] ?? "The operation was interrupted";
+  // Its approver has agreed to lose the data of that moment.
+  return riskOf(command) === "destroy" ? "The command is destructive" : undefined;
+}
+
+/** Says why an approval no longer counts for any run. */
+async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject, context: CommandContext) {
+  const { state, command, cluster, lock } = subject;
+  const { at, kind, requester } = approval;
+  if (Date.now() - at > approvalMs) return `The approval has expired after ${approvalDays} days`;
+  // The CLI can resume an aborted operation, and leaves the old approval in its journal.
+  if (state.kind !== "person" && isAborted(at, state)) return "The operation was aborted after its approval";
 
   // Only the sync workflow has the reports of those clusters.
-  if (cluster.after?.length) return `A merge reaches ${cluster.name} only after ${cluster.after.join(", ")}`;
-  return findMergeEnd(approval, { cluster, history });
+  const earlier = kind === "merge" && cluster.after?.join(", ");
+  if (earlier) return `A merge reaches ${cluster.name} only after ${earlier}`;
+
+  const withdrawal = findWithdrawal(approval, { cluster, ...(await lock.readMerges(context.repository)) });
+  // A reviewer also approves the merges of those who have no permission, such as Renovate.
+  if (withdrawal !== undefined || kind === "review") return withdrawal;
+
+  const decision = authorizeCommand(command, cluster, await context.rightsOf(requester, cluster));
+  return decision.kind === "allowed" ? undefined : `${requester.login} no longer has permission`;
+}
+
+/** From the pause to the dispatch, with the difference between the runner's clock and GitHub's. */
+const maxDispatchMs = 180_000;
+
+/**
+ * Checks that GitHub created this run when the operation paused. It may have waited for a runner since then.
+ *
+ * Any writer's workflow can start such a run. At that moment, it does only what was about to happen anyway.
+ */
+async function verifyNextRun({ approval, pausedAt = 0 }: OperationRecord, { event, repository }: CommandContext) {
+  const run = await readRun(repository.github, Number(repository.run.id), repository);
+  const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pausedAt + maxDispatchMs;
+  // The run stops if its pull request is closed, so it can't choose another one.
+  const hasSamePullRequest = event.pullRequest === approval?.pullRequest;
+  return startedAtPause && hasSamePullRequest ? undefined : "The operation didn't start this run";
 }
 
 /** Checks that Git still has the cluster's files as the operation applies them. */
 async function verifyCommit({ record, command, cluster }: ResumeSubject, { repository, target }: CommandContext) {
   const { github, signal } = repository;
-  const number = approvalIn(record)?.pullRequest;
+  const number = record.approval?.pullRequest;
   const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
   if (pull && !pull.open && !pull.merged) return `Pull request ${number} was closed`;
 

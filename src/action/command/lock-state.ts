@@ -4,11 +4,10 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { clusterAt } from "../../cluster/discover-nodes.ts";
 import { type ContinueRequest, noJournal, recordedCommand } from "../../operations/continue-operation.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
-import type { OperationRecord } from "../../operations/state/operation-record.ts";
+import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, requirePermission } from "./command-context.ts";
 import type { CommandEvent } from "./command-event.ts";
-import { holdsTicket, requireRunApproval } from "./run-approval.ts";
 import { commandIn } from "./verify-command.ts";
 
 /** Hashes who holds the lock and since when, so that an approved `unlock` can't release a later lock. */
@@ -23,7 +22,7 @@ export function lockDigest(state: LockState): string {
  * @throws UserError `nothing_to_continue`, `permission_denied`, `cancelled`, `lock_held`
  */
 export function requireResumable(state: LockState, { handOver, request }: CommandEvent): OperationRecord {
-  if (state.kind === "person" && handOver?.ticket !== undefined) throw lockedBy(state.holder.name);
+  if (state.kind === "person" && handOver) throw lockedBy(state.holder.name);
 
   const isHeld = state.kind === "person" || (state.kind === "operation" && !state.expired);
   const record = isHeld ? undefined : state.record;
@@ -32,8 +31,8 @@ export function requireResumable(state: LockState, { handOver, request }: Comman
 
   const requested = request?.stored.record.command ?? record.command;
   const matchesRequest = requested === record.command || commandIn(requested)?.name === "continue";
-  const { operation, ticket } = handOver;
-  const isHandedOver = ticket === undefined ? record.state === "handed-over" : holdsTicket(record, ticket);
+  const { operation } = handOver;
+  const isHandedOver = record.state === "handed-over" || isBetweenJobs(record);
   if (record.id === operation && isHandedOver && matchesRequest) return record;
 
   if (record.id === operation && record.state === "cancelled") {
@@ -48,18 +47,17 @@ function lockedBy(name: string): UserError {
 }
 
 /**
- * Checks that the author may run the interrupted command, unless this is a handover. With a ticket, it checks the approval.
+ * Checks that the author may run the interrupted command, unless this is a handover.
  * Returns that command, and the cluster at its commit.
  *
- * @throws UserError `permission_denied`, `nothing_to_continue`, `approval_missing`
+ * @throws UserError `permission_denied`, `nothing_to_continue`
  */
 export async function authorizeResume(record: OperationRecord, current: Cluster, context: CommandContext) {
   const { filesAt, signal } = context.repository;
   // The operation selects its nodes at its own commit, which may not be this pull request's.
   const cluster = await clusterAt(current, filesAt(record.revision), { signal });
   const command = recordedCommand(record);
-  if (context.event.handOver === undefined) await requirePermission(command, cluster, context);
-  if (context.event.handOver?.ticket !== undefined) await requireRunApproval(record, { command, cluster }, context);
+  await requirePermission(command, cluster, context);
   return { command, cluster };
 }
 

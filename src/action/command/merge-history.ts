@@ -1,26 +1,23 @@
 /** Connects the on-merge journey to GitHub. */
 
-import { listCheckSummaries, recordCheckRun } from "../../adapters/github/check-run.ts";
-import { readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
+import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
+import { findPusher, readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
+import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listMerges } from "../../adapters/github/merges.ts";
-import { hasHiddenComment, listOwnComments } from "../../adapters/github/own-comments.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
-import { appendToComment } from "../../adapters/github/sticky-comment.ts";
+import { listApprovingReviews } from "../../adapters/github/reviews.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import type { Merge, MergeHistory, MergeOutcome, OnMergeContext } from "../../on-merge/merge-ports.ts";
+import type { Merge, MergeHistory, MergeOutcome, OnMergeContext, Reviewers } from "../../on-merge/merge-ports.ts";
 import { watchedPaths } from "../../on-merge/watched-paths.ts";
-import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
+import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
-import { limitedLine, openLeftOut } from "./signed-left-out.ts";
-import { hasSignedOutcome, outcomeLine, signOutcome } from "./signed-outcome.ts";
-import { openSoaks } from "./signed-soak.ts";
 import { verifyRun } from "./verify-command.ts";
 
 /**
@@ -50,82 +47,47 @@ const checks = {
   succeeded: { conclusion: "success", title: "The nodes match the default branch" },
   "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
   partial: { conclusion: "neutral", title: "Some workers were left out" },
+  waiting: { conclusion: "neutral", title: "Waiting for workers that are off" },
   asked: { conclusion: "neutral", title: "The merge didn't approve the sync" },
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
   superseded: { conclusion: "neutral", title: "Part of a later merge" },
+  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so the soak starts again" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
-/**
- * Gives access to the merges that affect a cluster, with their plan comments and outcomes.
- *
- * The run must be on the default branch. An outcome is a signed line in a check run.
- * The plan comment gets it too, because GitHub deletes old check runs.
- */
-export function openMergeHistory(
-  cluster: Cluster,
-  repository: JobRepository,
-  publisher: Publisher,
-  signer: ClusterSigner,
-): MergeHistory {
+// `Object.keys` forgets their type.
+const outcomesWith = (title: string | null) =>
+  (Object.keys(checks) as MergeOutcome[]).filter((outcome) => checks[outcome].title === title);
+
+/** Gives access to the merges that affect a cluster. The run must be on the default branch. */
+export function openMergeHistory(cluster: Cluster, repository: JobRepository, publisher: Publisher): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
-  const checkOf = ({ headSha }: Merge) => ({ name: `talos sync / ${cluster.name}`, sha: headSha });
-  const planOf = ({ number }: Pick<Merge, "number">) => ({ number, key: `plan ${cluster.name}` });
-  const listChanging = (pathsAt: PathsAt) =>
-    memoize((sha) => replayable(readMerges(sha, pathsAt, repository, publisher)));
-  const listFrom = listChanging((sha) => watchedPaths(cluster, filesAt(sha), repository.settingsPath));
-  const listAllFrom = listChanging(async () => ["."]);
-  const leftOut = openLeftOut(cluster, repository, publisher, signer);
+  const syncCheck = `talos sync / ${cluster.name}`;
+  const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
 
   return {
-    ...openSoaks(cluster.name, repository, publisher, signer),
     filesAt,
     list: (sha) => listFrom(sha)(),
-    listAll: (sha) => listAllFrom(sha)(),
     expectsSync: (merge) => expectsSync(merge, cluster, repository),
-    async hasOutcome(merge) {
-      const isSigned = (text: string) => hasSignedOutcome(text, { ...merge, cluster: cluster.name }, signer);
-      if ((await listCheckSummaries(github, checkOf(merge), { signal })).some(isSigned)) return true;
-      return (await listOwnComments(github, planOf(merge), { signal })).some(({ body }) => isSigned(body));
+    async showOutcome({ headSha: sha, number }, outcome) {
+      const { conclusion, title } = checks[outcome];
+      const check = { name: syncCheck, sha, conclusion, title, summary: `See the comments on #${number}.` };
+      await recordCheckRun(github, check, { signal: publisher.finalSignal() });
     },
-    async saveOutcome(merge, outcome) {
-      const abortable = { signal: publisher.finalSignal() };
-      const line = signOutcome({ ...merge, cluster: cluster.name }, signer);
-      if (outcome !== "superseded") {
-        await leftOut.remove(merge);
-        await appendToComment(github, planOf(merge), line, abortable);
-      }
-
-      const summary = `See the comments on #${merge.number}.${line}`;
-      await recordCheckRun(github, { ...checkOf(merge), ...checks[outcome], summary }, abortable);
+    async listOutcomes({ headSha: sha }) {
+      const found = await listCheckRuns(github, { name: syncCheck, sha }, { signal });
+      return found.flatMap(({ title, at }) => outcomesWith(title).map((outcome) => ({ outcome, at })));
     },
-    readLeftOut: leftOut.read,
-    async saveLeftOut(merge, names) {
-      const abortable = { signal: publisher.finalSignal() };
-      // In this order, a kill can only end the approval.
-      await appendToComment(github, planOf(merge), limitedLine, abortable);
-      await leftOut.replace(merge, names);
-
-      const summary = `See the comments on #${merge.number}.`;
-      await recordCheckRun(github, { ...checkOf(merge), ...checks.partial, summary }, abortable);
+    async listPlans({ headSha: sha }) {
+      const found = await listCheckRuns(github, { name: `talos plan / ${cluster.name}`, sha }, { signal });
+      return found.map(({ summary }) => summary);
     },
-    async readPlanComment(merge) {
-      const comments = await listOwnComments(github, planOf(merge), { signal });
-      if (comments.length === 0) return undefined;
-
-      const isTouched = comments.some(({ createdAt, updatedAt }) => createdAt !== updatedAt);
-      // The list was signed while the plan was unedited.
-      const isLimited = isTouched && (await leftOut.read(merge)) !== undefined;
-      const bodies = comments.toSorted((a, b) => a.part - b.part).map(({ body }) => body);
-      return {
-        parts: bodies.map((body) => body.slice(body.indexOf("-->") + 3).replace(limitedLine, "")),
-        postedAt: Math.max(...comments.map(({ createdAt }) => Date.parse(createdAt))),
-        isEdited: (isTouched && !isLimited) || bodies.some((body) => outcomeLine.test(body)),
-      };
+    async listReviews({ number, headSha: sha }) {
+      const reviews = await listApprovingReviews(github, { number, sha }, { signal });
+      return reviews.map(({ by, at }) => ({ by, at: Date.parse(at) }));
     },
-    async isPlanHidden(merge) {
-      return hasHiddenComment(github, await listOwnComments(github, planOf(merge), { signal }), { signal });
-    },
+    findPusher: ({ headRef: branch, headSha: sha }) => findPusher(github, { branch, sha }, { signal }),
+    readReviewers: () => readReviewers(cluster, repository),
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {
       const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
@@ -138,19 +100,35 @@ export function openMergeHistory(
       });
       return authorizeCommand(command, cluster, rights).kind === "allowed";
     },
-    notify: (pull, notice, plan) => postMergeNotice({ cluster, pull, notice, plan, signer }, repository, publisher),
+    notify: (pull, notice, plan) => postMergeNotice({ cluster, pull, notice, plan }, repository, publisher),
   };
 }
 
-type PathsAt = (sha: string) => Promise<readonly string[]>;
-
-async function* readMerges(sha: string, pathsAt: PathsAt, { github, signal }: JobRepository, { log }: Publisher) {
-  const paths = await pathsAt(sha);
+async function* readMerges(sha: string, cluster: Cluster, repository: JobRepository, { log }: Publisher) {
+  const { github, filesAt, settingsPath, signal } = repository;
+  const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
 
   for await (const merge of listMerges(github, { sha, paths, warn: log.warn }, { signal })) {
-    const { headSha, merged } = await readPullRequest(github, merge.number, { signal });
-    if (merged) yield { ...merge, headSha, by: merged.by };
+    const { headSha, headRef, merged } = await readPullRequest(github, merge.number, { signal });
+    if (merged) yield { ...merge, headSha, headRef, by: merged.by, isAutomatic: merged.isAutomatic };
   }
+}
+
+async function readReviewers({ environment }: Cluster, repository: JobRepository): Promise<Reviewers | undefined> {
+  const { github, teams, signal } = repository;
+  if (environment === undefined) return undefined;
+
+  const protection = await readEnvironment(github, environment, { signal });
+  if (protection.kind === "unknown") throw environmentUnreadable(environment);
+  if (protection.kind === "missing") return undefined;
+
+  const people = connectPeople(github, { teams });
+  const includes: Reviewers["includes"] = async (person) => {
+    if (protection.userIds.includes(person.id)) return true;
+    for (const team of protection.teams) if (await people.isTeamMember(team, person, { signal })) return true;
+    return false;
+  };
+  return { preventsSelfReview: protection.preventsSelfReview, includes };
 }
 
 async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: JobRepository): Promise<boolean> {

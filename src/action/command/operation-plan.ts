@@ -2,17 +2,18 @@
 
 import type { OperationCommand } from "../../chatops/command.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
+import { hashPlan } from "../../chatops/run-note.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { OperationSpec } from "../../operations/engine/planning/operation-spec.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { planIn } from "../../report/operation/command-status.ts";
 import type { OperationPlanView } from "../../report/operation/operation-plan.ts";
 import { renderOperationPlan, renderOperationPlanSummary } from "../../report/operation/render-operation-plan.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
-import type { JobRepository } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
-import { type PlanSubject, planUnseen, postSignedPlan } from "./signed-plan.ts";
 
 /** Collects what the engine needs to plan a command at the event's commit. */
 export async function specOf(
@@ -33,41 +34,41 @@ export async function specOf(
 }
 
 /**
- * Posts a plan that may be executed. Returns it as a job summary, with the id of its last comment.
+ * Checks that the job summary can show all of a plan. Approvers read it there, because no writer can edit it.
  *
- * @throws UserError `plan_unseen` unless all of it can be shown
+ * @throws UserError `plan_unseen`
  */
-export async function offerPlan(
-  view: OperationPlanView,
-  { place, redactor, signer }: Omit<PlanSubject, "digest"> & { readonly redactor: Redactor },
-  repository: JobRepository,
-  { isClean, links }: Publisher,
-) {
-  const parts = renderOperationPlan(view, links);
+export function requireWholePlan(view: OperationPlanView, redactor: Redactor, { isClean, links }: Publisher): void {
   const summary = renderOperationPlanSummary(view, links);
-  const { digest, nodes } = view.plan;
 
-  const hasWithheldNode = nodes.some(({ kind }) => kind === "withheld");
-  if (hasWithheldNode || !isClean([...parts, summary], redactor)) {
+  const hasWithheldNode = view.plan.nodes.some(({ kind }) => kind === "withheld");
+  if (hasWithheldNode || !isClean([summary], redactor)) {
     throw planUnseen("can't be shown without a secret", "Run the command with the CLI, and report this problem.");
   }
-
-  const shownTexts = place === undefined ? [summary] : parts;
-  if (isCutOff(shownTexts)) {
+  if (isCutOff([summary]))
     throw planUnseen("is too long to show", "Select fewer nodes, split the change, or use the CLI.");
-  }
-  return { summary, lastComment: await postSignedPlan(parts, { place, digest, signer }, repository) };
 }
 
-/** Posts a plan that nobody can approve, and returns it as a job summary. */
+function planUnseen(problem: string, hint: string): UserError {
+  return new UserError(`Command not run: its plan ${problem}`, { code: "plan_unseen", hint });
+}
+
+/** Posts a plan as a comment. Returns it as a job summary too, and what the bot needs to copy the comment. */
 export async function publishPlan(
   view: OperationPlanView,
   { place, redactor }: { readonly place: CommentPlace | undefined; readonly redactor: Redactor },
   publisher: Publisher,
-): Promise<string> {
+) {
   const parts = renderOperationPlan(view, publisher.links);
   const summary = renderOperationPlanSummary(view, publisher.links);
   const isClean = publisher.isClean([...parts, summary], redactor);
-  await publisher.comment(place, isClean ? parts : [redactionFailed]);
-  return isClean ? summary : redactionFailed;
+  const copy = await postPlan(place, isClean ? parts : [redactionFailed], publisher);
+  return { summary: isClean ? summary : redactionFailed, copy };
+}
+
+/** Posts a plan's comments. The bot can show the plan only if it fits into one. */
+export async function postPlan(place: CommentPlace | undefined, parts: readonly string[], publisher: Publisher) {
+  const comment = await publisher.comment(place, parts);
+  const plan = parts.length === 1 ? planIn(parts.join()) : undefined;
+  return comment === undefined || plan === undefined ? undefined : { comment, hash: hashPlan(plan) };
 }

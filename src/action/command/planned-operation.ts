@@ -26,8 +26,6 @@ const schema = z.object({
   pullRequest: z.optional(z.int()),
   /** For `continue`: it relies on the approval in the journal, which the operate job verifies again. */
   keepsApproval: z.optional(z.boolean()),
-  /** The plan's comments have this id at most. */
-  lastComment: z.optional(z.int()),
   /** From the clusters under `after`. The operate job may be unable to reach them. */
   reports: z.optional(z.array(reportSchema)),
   /** Lets a refusal name what changed. Omitted if the output would be too long. */

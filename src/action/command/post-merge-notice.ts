@@ -7,20 +7,18 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { withConsents } from "../../health/require-consent.ts";
 import type { Merge } from "../../on-merge/merge-ports.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
-import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import { describeNotice, type MergeNotice, renderMergeNotice } from "../../report/operation/render-merge-notice.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
-import { offerPlan, publishPlan } from "./operation-plan.ts";
+import { publishPlan, requireWholePlan } from "./operation-plan.ts";
 
 interface Post {
   readonly cluster: Cluster;
   readonly pull: Pick<Merge, "number" | "by">;
   readonly notice: MergeNotice;
   readonly plan: OperationPlan | undefined;
-  readonly signer: ClusterSigner;
 }
 
 /** The ends of a sync that open the drift issue. */
@@ -32,7 +30,7 @@ const driftResults: Partial<Record<MergeNotice["kind"], string>> = { failed: "fa
  * @throws UserError if a call for approval wasn't posted, so that the next run tries again
  */
 export async function postMergeNotice(post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
-  const { cluster, pull, notice, plan, signer } = post;
+  const { cluster, pull, notice, plan } = post;
   const { kind } = notice;
   const { links, problems } = publisher;
   const redactor = plan?.redactor ?? publisher.redactor;
@@ -57,12 +55,8 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   } else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;
     const view = describePreparation(plan, { commandText: "sync", requester: pull.by.login, risk: "change", next });
-    if (environment) {
-      const { summary } = await offerPlan(view, { place, redactor, signer }, repository, publisher);
-      await writeSummary(summary);
-    } else {
-      await writeSummary(await publishPlan(view, { place, redactor }, publisher));
-    }
+    if (environment) requireWholePlan(view, redactor, publisher);
+    await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
   }
   // A failed sync must get its outcome in any case, or it would be retried.
   if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);

@@ -114,9 +114,7 @@ async function requireReview(environment: string, risk: Risk, { event, repositor
   const approvers = reviews.filter(({ state }) => state === "approved");
   if (approvers.length === 0) throw approvalMissing(`no reviewer of ${environment} approved it`);
 
-  // After a handover, the author is the earlier run.
-  const requester = event.request?.stored.record.requester ?? event.author;
-  const isSelfReview = approvers.every(({ id }) => id === requester.id);
+  const isSelfReview = approvers.every(({ id }) => id === event.author.id);
   if (isSelfReview) {
     const isAllowed = risk !== "destroy" && (await allowsSelfReview(environment, repository));
     if (!isAllowed) throw approvalMissing("only its requester approved it");

@@ -1,6 +1,6 @@
 /** Updates a command's comment while no operation shows its progress there. */
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
-import { approvalIn, isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isScheduled, isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
 import { approvalText, commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
@@ -55,9 +55,9 @@ export async function showApproval(subject: StatusSubject, publisher: Publisher)
  */
 export async function showDiscarded(record: OperationRecord, text: string, publisher: Publisher): Promise<void> {
   const { links, redactor } = publisher;
-  const { id, command, cluster } = record;
-  const approval = record.state === "paused" ? approvalIn(record) : record.approval;
-  if (approval?.pullRequest === undefined || isStopped(record)) return;
+  const { id, command, cluster, approval } = record;
+  const wasWaiting = record.state === "paused" || (isScheduled(record) && !isStopped(record));
+  if (approval?.pullRequest === undefined || !wasWaiting) return;
 
   const title = commandTitle(redactor.data({ command, cluster }));
   const footer = footerLine([`Operation ${codeSpan(redactor.text(id))}`], links);

@@ -10,7 +10,6 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import type { ClusterOptions } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
-import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { type SecretScope, withSecretScope } from "../../redaction/secret-scope.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Inputs } from "./inputs.ts";
@@ -22,8 +21,6 @@ export interface Connector {
   readonly isPublished: boolean;
   /** @throws UserError `talosconfig_invalid` */
   optionsFor(cluster: Cluster): ClusterOptions;
-  /** Signs with the talosconfig. It contacts no node. */
-  signerFor(cluster: Cluster): Promise<ClusterSigner>;
   /**
    * Opens the cluster, and closes it when `work` ends. The resolved secrets are removed from an error that it throws.
    * The run's log and the runner never learn them: a mask would confirm a right guess, or hide a change.
@@ -80,12 +77,6 @@ export function createConnector(
     hasTalosconfig: talosconfig !== undefined,
     isPublished,
     optionsFor,
-    async signerFor(cluster) {
-      const { openTalos } = await import("../../open-cluster.ts");
-      const { signer, close } = await openTalos(cluster, optionsFor(cluster));
-      close();
-      return signer;
-    },
     withCluster: (cluster, files, work) => withSecretScope((scope) => runInScope(cluster, files, work, scope)),
   };
 }

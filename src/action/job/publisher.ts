@@ -17,8 +17,8 @@ export interface Publisher {
   readonly problems: readonly UserError[];
   /** @returns undefined after a `UserError` */
   post<T>(write: (github: GitHub, abortable: Abortable) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
-  /** Creates or updates a comment. Does nothing without a place. */
-  comment(place: CommentPlace | undefined, parts: readonly string[], signal?: AbortSignal): Promise<void>;
+  /** Creates or updates a comment. Does nothing without a place. @returns its id */
+  comment(place: CommentPlace | undefined, parts: readonly string[], signal?: AbortSignal): Promise<number | undefined>;
   react(commentId: number | undefined, content: "eyes" | "rocket" | "+1" | "-1", signal?: AbortSignal): Promise<void>;
   /** For posts that must also be made in the last seconds of a cancelled run. */
   finalSignal(): AbortSignal;
@@ -73,9 +73,10 @@ export function createPublisher(github: GitHub, links: Publisher["links"], optio
     problems,
     post,
     async comment(place, parts, signal) {
-      if (place === undefined) return;
+      if (place === undefined) return undefined;
       const posted = await post((_, abortable) => publishStickyComment(github, { ...place, parts }, abortable), signal);
       if (posted) log.info(`Comment: ${posted.url}`);
+      return posted?.id;
     },
     async react(commentId, content, signal) {
       if (commentId === undefined) return;

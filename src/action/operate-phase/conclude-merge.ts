@@ -1,7 +1,8 @@
 /** `continue` can finish the sync of a merge. That merge then gets its outcome, as it does from the sync workflow. */
 
 import { concludeSync } from "../../on-merge/on-merge.ts";
-import { openMergeHistory } from "../command/merge-history.ts";
+import { givenReports } from "../command/cluster-reports.ts";
+import { openMergeHistory, withMergeContext } from "../command/merge-history.ts";
 import type { Job } from "../job/open-job.ts";
 import type { OperateOutcome } from "./report-outcome.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -15,8 +16,11 @@ export async function concludeMerge(
   if (progress === undefined || origin === undefined || origin.kind === "command") return;
 
   await publisher.post(async () => {
-    const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
+    const history = openMergeHistory(cluster, repository, publisher);
     const { settingsSha: sha } = await context.target();
-    await concludeSync({ origin, resumes: progress.id }, progress, { cluster, history, sha });
+    const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
+    await withMergeContext(branch, connector, (opened) =>
+      concludeSync({ origin, resumes: progress.id }, progress, opened),
+    );
   });
 }

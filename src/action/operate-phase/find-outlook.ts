@@ -6,7 +6,7 @@ import { approvalMs } from "../../on-merge/read-approval.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
-import { approvalIn, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";
+import { isScheduled, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { UserError } from "../../shared/errors.ts";
 
@@ -29,12 +29,12 @@ export async function findOutlook(
 
 /** Applies the rules of the sync workflow and of `verifyEarlierApproval` to a journal that has just paused. */
 export function outlookOf(
-  record: Pick<OperationRecord, "command" | "approval" | "runApproval">,
+  record: Pick<OperationRecord, "command" | "approval">,
   cluster: Pick<Cluster, "onMerge" | "windows">,
 ): PauseOutlook {
-  const approval = approvalIn(record);
+  const { approval } = record;
   if (approval === undefined || riskOf(recordedCommand(record)) === "destroy") return { kind: "needs-approval" };
 
-  const isScheduled = record.approval !== undefined && usesSyncWorkflow(cluster);
-  return { kind: isScheduled ? "scheduled" : "by-command", approvedUntil: approval.at + approvalMs };
+  const kind = isScheduled(record) && usesSyncWorkflow(cluster) ? "scheduled" : "by-command";
+  return { kind, approvedUntil: approval.at + approvalMs };
 }

@@ -4,12 +4,13 @@ import { type DispatchedRun, dispatchWorkflow } from "../../adapters/github/disp
 import { listJobs } from "../../adapters/github/workflow-run.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import { UserError } from "../../shared/errors.ts";
-import { createTicket, runApprovalOf } from "../command/run-approval.ts";
 import type { JobRepository } from "../job/repository.ts";
-import { hasOwnApproval, type VerifiedOperation } from "./verify-operation.ts";
+import type { VerifiedOperation } from "./verify-operation.ts";
 
 interface NextRunOptions {
   readonly jobSeconds: number;
+  /** An earlier run has handed its own node over to this one. */
+  readonly tookOverNode: boolean;
   /** Older servers don't name the run. */
   readonly onStarted: (run: DispatchedRun | undefined) => void;
 }
@@ -17,27 +18,17 @@ interface NextRunOptions {
 /** Builds the ports that start the next run. There are none outside a workflow. */
 export async function nextRunPorts(
   verified: VerifiedOperation,
-  { jobSeconds, onStarted }: NextRunOptions,
+  { jobSeconds, tookOverNode, onStarted }: NextRunOptions,
 ): Promise<Pick<OperatePorts, "handOver" | "job">> {
-  const { approvedBy, cluster, context, runAgain } = verified;
-  const { event, repository } = context;
-  const { workflow } = repository.run;
+  const { context, runAgain } = verified;
+  const { workflow } = context.repository.run;
   if (workflow === undefined) return {};
 
-  const endsAt = (await findJobStart(repository)) + jobSeconds * 1000;
-  if (runAgain !== undefined) {
-    const startNextRun = () => runAgain().then(onStarted);
-    return { handOver: startNextRun, job: { endsAt, startNextRun } };
-  }
-
-  const dispatch = (operation: string) => dispatchContinue(workflow, operation, verified).then(onStarted);
-  const { ticket, ticketHash } = createTicket();
-  const runApproval = hasOwnApproval(verified) ? runApprovalOf(event, cluster, approvedBy) : undefined;
-  const job = { endsAt, ticketHash, runApproval, startNextRun: (id: string) => dispatch(`${id}/${ticket}`) };
-
+  const endsAt = (await findJobStart(context.repository)) + jobSeconds * 1000;
+  const startNextRun = (operation: string) =>
+    (runAgain?.() ?? dispatchContinue(workflow, operation, verified)).then(onStarted);
   // If the second runner is on the same node, a third would be too.
-  const tookOverNode = event.handOver !== undefined && event.handOver.ticket === undefined;
-  return { job, handOver: tookOverNode ? undefined : dispatch };
+  return { job: { endsAt, startNextRun }, handOver: tookOverNode ? undefined : startNextRun };
 }
 
 /**

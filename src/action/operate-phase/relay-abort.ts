@@ -17,7 +17,7 @@ interface Relay {
   readonly lock: Pick<ClusterLock, "requestAbort">;
   readonly publisher: Pick<Publisher, "log" | "react">;
   /** The journal, if the job continues the operation of an earlier one. */
-  readonly paused?: Pick<OperationRecord, "pausedAt" | "approval" | "runApproval">;
+  readonly paused?: Pick<OperationRecord, "pausedAt" | "approval">;
 }
 
 /** A workflow's token has 1,000 API calls per hour. */
@@ -46,9 +46,9 @@ export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promi
 }
 
 /** Finds since when no job has read the comments. An abort from before the approval doesn't count. */
-function findGapStart({ pausedAt = 0, approval, runApproval }: NonNullable<Relay["paused"]>): string {
+function findGapStart({ pausedAt = 0, approval }: NonNullable<Relay["paused"]>): string {
   const lastReadAt = pausedAt - 4 * pollEveryMs;
-  return new Date(Math.max(lastReadAt, approval?.at ?? 0, runApproval?.at ?? 0)).toISOString();
+  return new Date(Math.max(lastReadAt, approval?.at ?? 0)).toISOString();
 }
 
 /** Reads when the running job started, by GitHub's clock, which also dates the comments. */

@@ -62,7 +62,7 @@ export async function reportResult(
   if (reason?.code === "plan_changed") {
     // The command's comment keeps the plan that was approved.
     const place = replyPlace(context, "new plan", operation.number);
-    await writeSummary(await publishPlan(view, { place, redactor }, publisher));
+    await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
   }
 
   const extras = { snapshot: snapshot && redactor.data(snapshot), suggestedChange };

@@ -1,13 +1,19 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
 import { reasonToYield } from "../../on-merge/on-merge.ts";
-import { approvalOf } from "../../on-merge/signatures.ts";
+import { rulesOf } from "../../on-merge/read-approval.ts";
+import { withDesired } from "../../on-merge/signatures.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
 import type { OperateOptions, OperatePorts, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { operate } from "../../operations/operate.ts";
 import type { ClusterLock, LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
-import { approvalIn, isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";
+import {
+  isBetweenJobs,
+  isScheduled,
+  type JournalApproval,
+  type OperationRecord,
+} from "../../operations/state/operation-record.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { commandPlace, openCommand } from "../command/command-context.ts";
@@ -40,12 +46,10 @@ import {
 import { showProgress } from "./show-progress.ts";
 import {
   appliesHead,
-  hasOwnApproval,
   keepsApproval,
   type VerifiedOperation,
   verifyOperation,
   verifyResume,
-  verifyShownPlan,
 } from "./verify-operation.ts";
 
 /**
@@ -67,11 +71,10 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
 
   try {
     const verified = await verifyOperation(operation, open);
-    await verifyShownPlan(verified, connector);
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
     outcome = await executeCommand(verified, connector, publisher, { signal: cancel.signal, stop: cancel.stop });
-    const hasOwnComment = !appliesHead(verified.command) && event.handOver?.ticket === undefined;
+    const hasOwnComment = !appliesHead(verified.command) && event.handOver === undefined;
     if (hasOwnComment) await reportLockCommand(outcome, verified, publisher);
     await concludeMerge(outcome, verified, job);
   } catch (error) {
@@ -124,7 +127,7 @@ export async function executeCommand(
 
     const holder = holderOf(verified, publisher.links.runUrl);
     const lockState = command.name === "continue" ? await readLock() : undefined;
-    const continued = findContinued(lockState, verified);
+    const { record, continued, tookOverNode } = describeResumed(lockState, verified);
     const approved = withEarlierApproval(verified, continued);
     const display = showProgress(approved, holder, publisher);
     const place = pullRequest === undefined ? "" : ` on #${pullRequest}`;
@@ -133,9 +136,13 @@ export async function executeCommand(
       holder,
       onOperation: display.update,
       onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
-      ...(await nextRunPorts(approved, { jobSeconds: opened.jobSeconds, onStarted: display.showNextRun })),
+      ...(await nextRunPorts(approved, {
+        jobSeconds: opened.jobSeconds,
+        tookOverNode,
+        onStarted: display.showNextRun,
+      })),
       ...queuePorts(verified, publisher),
-      ...(verified.ports ?? (await commandPorts(approved, connector, publisher))),
+      ...(verified.ports ?? (await commandPorts(approved, record, publisher))),
     };
 
     const ended = new AbortController();
@@ -144,7 +151,7 @@ export async function executeCommand(
 
     try {
       let result: OperationResult;
-      if (lockState !== undefined) result = await resume(lockState, verified, ports, { connector, publisher }, options);
+      if (lockState !== undefined) result = await resume(lockState, verified, ports, options);
       else result = await start(verified, ports, options);
 
       const outlook = await findOutlook(result.progress, lock, cluster);
@@ -172,11 +179,11 @@ async function unlock(lock: ClusterLock, state: LockState, { digest }: PlannedOp
   return { state: "succeeded" } as const;
 }
 
-/** Returns the journal if this run goes on under its approval. */
-function findContinued(state: LockState | undefined, verified: VerifiedOperation) {
-  const isUnattended = verified.resumes !== undefined || verified.context.event.handOver?.ticket !== undefined;
+/** Returns the journal that `continue` resumes. It is `continued` too if this run goes on under its approval. */
+function describeResumed(state: LockState | undefined, verified: VerifiedOperation) {
   const record = state?.kind === "person" ? undefined : state?.record;
-  return isUnattended || keepsApproval(verified) ? record : undefined;
+  const continued = verified.resumes !== undefined || keepsApproval(verified) ? record : undefined;
+  return { record, continued, tookOverNode: continued?.state === "handed-over" };
 }
 
 /**
@@ -184,7 +191,7 @@ function findContinued(state: LockState | undefined, verified: VerifiedOperation
  * and the comment on that pull request.
  */
 function withEarlierApproval(verified: VerifiedOperation, continued: OperationRecord | undefined): VerifiedOperation {
-  const approval = approvalIn(continued);
+  const approval = continued?.approval;
   if (approval === undefined) return verified;
 
   const { approvedBy, pullRequest } = approval;
@@ -206,22 +213,14 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
   return operate(spec, ports, { digest, parts }, options);
 }
 
-async function resume(
-  state: LockState,
-  verified: VerifiedOperation,
-  ports: OperatePorts,
-  { connector, publisher }: Pick<Job, "connector" | "publisher">,
-  options: OperateOptions,
-) {
+async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {
   const { cluster, context } = verified;
   const request = await resumeRequest(cluster, context);
   if (verified.resumes) return continueOperation({ ...request, id: verified.resumes }, ports, options);
 
-  const history = openMergeHistory(cluster, context.repository, publisher, await connector.signerFor(cluster));
-  const record = await verifyResume(state, verified, history);
-  // An approval by comment also covers a handover, and any approval covers the run with the ticket.
-  const inheritsApproval = context.event.handOver !== undefined && verified.operation.digest === record.digest;
-  const approval = inheritsApproval ? undefined : verified.operation;
+  const record = await verifyResume(state, verified, ports.write.lock);
+  // The next run has shown no plan of its own.
+  const approval = context.event.handOver ? undefined : verified.operation;
   return continueOperation({ ...request, id: record.id, approval }, ports, options);
 }
 
@@ -242,44 +241,37 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
 }
 
 /** Builds the ports of an operation that a command started. The sync workflow brings its own. */
-async function commandPorts(verified: VerifiedOperation, connector: Connector, publisher: Publisher) {
-  const signing = await signingPort(verified);
-  const newerMerge = await newerMergePort(verified, connector, publisher);
-  return { ...signing, ...newerMerge };
+async function commandPorts(verified: VerifiedOperation, record: OperationRecord | undefined, publisher: Publisher) {
+  return { ...approvalPort(verified, record), ...(await newerMergePort(verified, publisher)) };
 }
 
-/** Signs the approval, so that the sync workflow can resume a sync in the next window. */
-async function signingPort(verified: VerifiedOperation): Promise<Pick<OperatePorts, "signApproval">> {
-  const { command, approvedBy } = verified;
-  const { event } = verified.context;
-  const isRenewed = command.name === "continue" && hasOwnApproval(verified);
-  const followsWindows = command.name === "sync" && !command.now;
-  if (!isRenewed && !followsWindows) return {};
+/** Stores a new approval in the journal, for the runs that resume the operation. */
+function approvalPort(verified: VerifiedOperation, resumed: OperationRecord | undefined): Partial<OperatePorts> {
+  if (keepsApproval(verified)) return {};
 
-  const origin = {
-    kind: "command",
-    at: Date.now(),
-    pullRequest: event.pullRequest,
-    requester: event.author,
-    approvedBy,
-  } as const;
-  return { signApproval: (_, { evidence }) => approvalOf(origin, evidence) };
+  const { cluster, command, approvedBy } = verified;
+  const { author: requester, pullRequest } = verified.context.event;
+  const rules = rulesOf(cluster);
+  const approval: JournalApproval = { kind: "command", at: Date.now(), pullRequest, requester, approvedBy, rules };
+
+  // The sync workflow resumes it in the next window.
+  const followsWindows = command.name === "sync" ? !command.now : isScheduled(resumed);
+  return { approvalFor: ({ evidence }) => (followsWindows ? withDesired(approval, evidence) : approval) };
 }
 
 /** Lets a sync of the default branch pause for a newer merge. */
 async function newerMergePort(
   { cluster, command, context, operation }: VerifiedOperation,
-  connector: Connector,
   publisher: Publisher,
 ): Promise<Pick<OperatePorts, "reasonToPause">> {
   const { sha: requested, settingsSha, pullRequest, isMerged } = await context.target();
   // A merge between two jobs counts too.
-  const isNextJob = context.event.handOver?.ticket !== undefined;
+  const isNextJob = context.event.handOver !== undefined;
   const sha = isNextJob ? operation.sha : requested;
   const isDefaultBranch = isNextJob ? pullRequest === undefined || isMerged : sha === settingsSha;
   const maySyncDefaultBranch = isDefaultBranch && ["sync", "continue"].includes(command.name);
   if (cluster.onMerge === "plan" || !maySyncDefaultBranch) return {};
 
-  const history = openMergeHistory(cluster, context.repository, publisher, await connector.signerFor(cluster));
+  const history = openMergeHistory(cluster, context.repository, publisher);
   return { reasonToPause: () => reasonToYield({ cluster, history, sha }) };
 }

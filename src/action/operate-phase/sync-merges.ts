@@ -9,15 +9,15 @@ import { clustersAfter } from "../../cluster/cluster.ts";
 import type { ApprovedSync } from "../../on-merge/decide-sync.ts";
 import { isCurrent } from "../../on-merge/find-hold.ts";
 import { type Branch, concludeSync, findApprovedSync, findLatestMerge, syncPorts } from "../../on-merge/on-merge.ts";
+import { rulesOf } from "../../on-merge/read-approval.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
-import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";
+import { findReviewers } from "../command/post-merge-notice.ts";
 import { requireApproval } from "../command/require-approval.ts";
-import { requireSignedPlan } from "../command/signed-plan.ts";
 import { planChangedError } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
@@ -32,7 +32,7 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   const planned = parseOperation(inputs.operation);
   const { sha, settings } = await readBranch(repository);
   const cluster = chooseCluster(settings, { name: planned.cluster });
-  const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
+  const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport: givenReports(planned.reports), signal: repository.signal };
   const isReviewed = planned.environment !== "";
   let sync: ApprovedSync | undefined;
@@ -45,7 +45,6 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
     if (needsNewReports) await runAgain(repository);
     return;
   }
-  if (isReviewed) await verifyNotice(planned, sync, branch, job);
 
   const ports = syncPorts(sync, branch);
   const verified = { ...toOperation(sync, planned, branch, repository), ports, runAgain: () => runAgain(repository) };
@@ -55,7 +54,8 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   writeOperateOutputs(outcome, publisher);
 
   const { state, progress, error } = outcome;
-  const needsAnotherRun = await concludeSync(sync, progress ?? { state, nodes: [], reason: error }, branch);
+  const end = progress ?? { state, nodes: [], reason: error };
+  const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, end, opened));
   const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
   if (needsAnotherRun || releasesOthers) await runAgain(repository);
 }
@@ -80,36 +80,14 @@ async function verifyReview(
   const context = openCommand({ author: merge.by, lines: [] }, repository);
   const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
 
+  const { number: pullRequest, by: requester } = merge;
   return {
-    origin: { kind: "review", at: Date.now(), pullRequest: merge.number, requester: merge.by, approvedBy },
+    origin: { kind: "review", at: Date.now(), pullRequest, requester, approvedBy, rules: rulesOf(cluster) },
     command: "sync",
     sha,
     validAt: sha,
     digest,
   };
-}
-
-/**
- * Checks that the reviewed plan is still shown. If not, it tells the pull request.
- *
- * @throws UserError `plan_unseen`
- */
-async function verifyNotice(
-  planned: PlannedOperation,
-  { origin }: ApprovedSync,
-  { cluster, history }: Branch,
-  job: Job,
-) {
-  const { digest, lastComment, pullRequest: number = 0 } = planned;
-  const subject = { place: mergeNoticePlace(number, cluster), digest, signer: await job.connector.signerFor(cluster) };
-
-  try {
-    await requireSignedPlan(subject, lastComment, job.repository);
-  } catch (error) {
-    const pull = { number, by: origin.requester };
-    if (error instanceof UserError) await history.notify(pull, { kind: "outdated", reason: error.message });
-    throw error;
-  }
 }
 
 function toOperation(

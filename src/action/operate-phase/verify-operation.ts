@@ -11,14 +11,12 @@ import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { type ApprovalPolicy, choosePolicy, environmentOf } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
-import { commandPlace, requirePermission } from "../command/command-context.ts";
-import { type ResumeSubject, verifyEarlierApproval } from "../command/earlier-approval.ts";
+import { requirePermission } from "../command/command-context.ts";
+import { approvalEnded, type ResumeSubject, verifyEarlierApproval } from "../command/earlier-approval.ts";
 import { authorizeResume, requireResumable } from "../command/lock-state.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { requireApproval } from "../command/require-approval.ts";
-import { approvalEnded } from "../command/run-approval.ts";
-import { requireSignedPlan } from "../command/signed-plan.ts";
 import {
   planChangedError,
   refuseFork,
@@ -26,7 +24,6 @@ import {
   verifyCommand,
   verifyRun,
 } from "../command/verify-command.ts";
-import type { Connector } from "../job/connector.ts";
 
 export interface VerifiedOperation {
   readonly operation: PlannedOperation;
@@ -82,20 +79,6 @@ export async function verifyOperation(
   return { operation, context, command, cluster, approvedBy, verifyAgain };
 }
 
-/**
- * Checks the plan's comment. Call it before the status replaces that.
- *
- * @throws UserError `plan_unseen`
- */
-export async function verifyShownPlan({ cluster, context, operation }: VerifiedOperation, connector: Connector) {
-  // The earlier run has checked the plan, and nobody approves again.
-  if (context.event.handOver && operation.environment === "") return;
-
-  const { digest, lastComment, number } = operation;
-  const subject = { place: commandPlace(context, number), digest, signer: await connector.signerFor(cluster) };
-  await requireSignedPlan(subject, lastComment, context.repository);
-}
-
 /** Checks whether a command uses the event's commit. `unlock` uses none, and `continue` uses the journal's. */
 export function appliesHead({ name }: Command): boolean {
   return name !== "unlock" && name !== "continue";
@@ -109,7 +92,7 @@ export function appliesHead({ name }: Command): boolean {
 export async function verifyResume(
   state: LockState,
   verified: VerifiedOperation,
-  history: ResumeSubject["history"],
+  lock: ResumeSubject["lock"],
 ): Promise<OperationRecord> {
   const { context, operation } = verified;
   const record = requireResumable(state, context.event);
@@ -119,7 +102,7 @@ export async function verifyResume(
 
   const { command, cluster } = await authorizeResume(record, verified.cluster, context);
   if (keepsApproval(verified)) {
-    const obstacle = await verifyEarlierApproval({ state, record, command, cluster, history }, context);
+    const obstacle = await verifyEarlierApproval({ state, record, command, cluster, lock }, context);
     if (obstacle !== undefined) throw approvalEnded(obstacle);
   }
 
@@ -131,14 +114,9 @@ export async function verifyResume(
 
 type Subject = Pick<VerifiedOperation, "operation" | "command" | "context">;
 
-/** Checks whether a person's `continue` relies on the approval in the journal. No other command gets to `verifyResume`. */
-export function keepsApproval({ operation, command }: Subject): boolean {
-  return command.name === "continue" && operation.keepsApproval === true;
-}
-
-/** Checks whether this run's command was approved anew. Only that may renew the approval in the journal. */
-export function hasOwnApproval(subject: Subject): boolean {
-  return subject.context.event.handOver === undefined && !keepsApproval(subject);
+/** Checks whether `continue` relies on the approval in the journal. No other command gets to `verifyResume`. */
+export function keepsApproval({ operation, command, context }: Subject): boolean {
+  return command.name === "continue" && (operation.keepsApproval === true || context.event.handOver !== undefined);
 }
 
 /** Infers the risk of `continue` from its environment. `verifyResume` checks the real one in the journal. */

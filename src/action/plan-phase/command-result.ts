@@ -33,8 +33,8 @@ export function scheduled(operation: Omit<PlannedOperation, "environment">, poli
  *
  * This run ends. The bot starts another one after `/talos approve`.
  */
-export function awaitingComment(digest: string): CommandResult {
-  return { outcome: { outcome: "planned", approval: "comment", digest } };
+export function awaitingComment(digest: string, copy: PhaseOutcome["copy"]): CommandResult {
+  return { outcome: { outcome: "planned", approval: "comment", digest, copy } };
 }
 
 /**

@@ -85,7 +85,7 @@ export async function diffCommand(selection: Selection, job: Job): Promise<Comma
     const places = defaultPlaces(target, cluster, { check: job.inputs.check, comment: true, isDrift: false });
     if (!target.isMerged && selectors.every((selector) => selector === "all")) return places;
 
-    // It must replace neither the diff of all nodes, nor the plan that a merge approved.
+    // It must not replace the diff of all nodes.
     const key = `diff ${cluster} ${selectors.toSorted().join(" ")}`;
     return places.comment ? { comment: { ...places.comment, key } } : {};
   };
@@ -146,8 +146,8 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
         if (cluster.onMerge !== "sync" || !isPlanComment) return shown;
 
-        const { signPlan } = await import("./sign-plan.ts");
-        return signPlan(shown, selection.target, review.forecast?.writeIds);
+        const { addReceipt } = await import("./add-receipt.ts");
+        return addReceipt(shown, selection.target, review.forecast?.writeIds);
       } catch (error) {
         repository.signal.throwIfAborted();
         return presentFailure(error, publisher, cluster.name);

@@ -15,7 +15,7 @@ import { isBlocking } from "../../report/render-findings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import type { Selection } from "../job/repository.ts";
-import { findUncompared } from "./sign-plan.ts";
+import { findUncompared } from "./add-receipt.ts";
 
 /** The diff is worth posting without a forecast, especially if the cluster is in trouble. */
 const timeoutMs = 30_000;
@@ -36,6 +36,7 @@ export async function forecastSync(
   const known = {
     command: commandText,
     onMerge,
+    approver: describeApprover(cluster),
     blockers,
     delays: [],
     after: cluster.after,
@@ -57,6 +58,11 @@ export async function forecastSync(
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
   return diff.redactor.data({ ...known, ...planned });
+}
+
+function describeApprover({ approvals, environment = "the environment" }: Cluster): string | undefined {
+  const approvers = { environment: `a reviewer of ${environment}`, comment: "a second person", none: undefined };
+  return approvers[approvals.change];
 }
 
 async function planSync(spec: OperationSpec, { connector, repository }: Job): Promise<Partial<SyncForecast>> {

@@ -2,21 +2,21 @@
 
 import type { Command, LockCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
-import { formatCommand, shortDigest } from "../../chatops/format-command.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import { formatCommand } from "../../chatops/format-command.ts";
+import type { StoredBranch } from "../../on-merge/merge-ports.ts";
 import { abortOperation, watchLock } from "../../operations/engine/watch-lock.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
-import { planMarker } from "../../report/operation/command-status.ts";
+import { commentApprovalText, planMarker, reviewText } from "../../report/operation/command-status.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type ApprovalPolicy, choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { lockDigest } from "../command/lock-state.ts";
+import { postPlan } from "../command/operation-plan.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
 import { composeStatusReply, showDiscarded } from "../command/show-status.ts";
-import { postSignedPlan } from "../command/signed-plan.ts";
 import { refuseFork, refuseLaterPush, verifyRun } from "../command/verify-command.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -47,7 +47,7 @@ export async function answerLockCommand(
     if (command.name === "abort") {
       const onCancel = (record: OperationRecord) => showDiscarded(record, "It was aborted while it waited.", publisher);
       const [abort] = await Promise.allSettled([abortOperation(lock, login, { ...watching, onCancel })]);
-      const cancelled = cluster.onMerge !== "plan" && (await cancelMerge(cluster, context, connector, publisher));
+      const cancelled = cluster.onMerge !== "plan" && (await cancelMerge({ cluster, lock }, context, publisher));
       if (abort.status === "fulfilled") return answer(`${abort.value}.`);
       if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
       return answer(`The sync for #${cancelled} won't start.`);
@@ -61,19 +61,18 @@ export async function answerLockCommand(
     await refuseLaterPush(context);
     const state = await watchLock(lock, watching);
     const line = { number, command: formatCommand(command), cluster: cluster.name, runner: cluster.runner };
-    const signer = await connector.signerFor(cluster);
     if (command.name === "continue") {
       const { proposeResume } = await import("./propose-resume.ts");
-      return proposeResume({ line, cluster, state, signer }, ports, context, publisher);
+      return proposeResume({ line, cluster, state, lock }, ports, context, publisher);
     }
 
-    return proposeUnlock(command, { line, cluster, state, signer }, context, publisher);
+    return proposeUnlock(command, { line, cluster, state }, context, publisher);
   });
 }
 
 async function proposeUnlock(
   command: Command,
-  { line, cluster, state, signer }: LockSubject,
+  { line, cluster, state }: LockSubject,
   context: CommandContext,
   publisher: Publisher,
 ): Promise<CommandResult> {
@@ -83,28 +82,25 @@ async function proposeUnlock(
   const operation = { ...line, sha: "0".repeat(40), digest };
   const policy = choosePolicy(cluster, riskOf(command), context.event);
   const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster, digest }, context));
-  if (approval) return scheduled({ ...operation, lastComment: approval.commentId }, policy);
+  if (approval) return scheduled(operation, policy);
   if (policy.kind === "environment") await requireReviewers(policy.environment, riskOf(command), context.repository);
 
-  redactor.allow(shortDigest(digest));
-  const safe = (text: string) => hintText(redactor.text(text));
-  const text = [safe(describeApproval(policy, digest)), planMarker, safe(description)].join("\n\n");
+  const text = [describeApproval(policy, publisher), planMarker, hintText(redactor.text(description))].join("\n\n");
   const title = policy.kind === "none" ? "🚀 starts now" : "✋ needs approval";
   const summary = composeStatusReply({ operation, approvedBy: [] }, title, text, publisher);
 
-  const subject = { place: commandPlace(context, line.number), digest, signer };
-  const lastComment = await postSignedPlan([summary], subject, context.repository);
-  const result = policy.kind === "comment" ? awaitingComment(digest) : scheduled({ ...operation, lastComment }, policy);
+  const copy = await postPlan(commandPlace(context, line.number), [summary], publisher);
+  const result = policy.kind === "comment" ? awaitingComment(digest, copy) : scheduled(operation, policy);
   return { ...result, summary };
 }
 
 /** Ends the approval of a merge whose sync hasn't started, and returns its pull request. */
-async function cancelMerge(cluster: Cluster, context: CommandContext, connector: Connector, publisher: Publisher) {
+async function cancelMerge(own: Pick<StoredBranch, "cluster" | "lock">, context: CommandContext, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");
   const { cancelOpenMerge } = await import("../../on-merge/on-merge.ts");
-  const history = openMergeHistory(cluster, context.repository, publisher, await connector.signerFor(cluster));
-  return cancelOpenMerge(context.event.author.login, { cluster, sha, history });
+  const history = openMergeHistory(own.cluster, context.repository, publisher);
+  return cancelOpenMerge(context.event.author.login, { ...own, sha, history, signal: context.repository.signal });
 }
 
 function describeLock(state: LockState): string {
@@ -113,10 +109,8 @@ function describeLock(state: LockState): string {
   return `${state.holder.name} has held the lock since ${state.since}${reason}.`;
 }
 
-function describeApproval(policy: ApprovalPolicy, digest: string): string {
+function describeApproval(policy: ApprovalPolicy, { links }: Publisher): string {
   if (policy.kind === "none") return "No approval is required.";
-  if (policy.kind === "environment") {
-    return `This needs approval in the environment ${policy.environment}: open the workflow run and select Review deployments.`;
-  }
-  return `A second person must comment \`/talos approve ${shortDigest(digest)}\` or \`/talos reject\`.`;
+  const text = policy.kind === "comment" ? commentApprovalText(policy.checkUrl) : reviewText(policy.environment, links);
+  return `**To approve:** ${text}`;
 }

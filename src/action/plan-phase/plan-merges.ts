@@ -2,7 +2,6 @@
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
-import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../cluster/cluster.ts";
 import type { ClusterReport, ReadReport } from "../../on-merge/merge-ports.ts";
@@ -11,7 +10,7 @@ import { UserError } from "../../shared/errors.ts";
 import { givenReports, type Head, openReports, reportForOthers } from "../command/cluster-reports.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, encodeReport, type PlannedOperation, parseReports } from "../command/planned-operation.ts";
-import { findReviewers, mergeNoticePlace } from "../command/post-merge-notice.ts";
+import { findReviewers } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 
@@ -80,7 +79,7 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
     return report;
   };
 
-  const history = openMergeHistory(cluster, repository, publisher, await connector.signerFor(cluster));
+  const history = openMergeHistory(cluster, repository, publisher);
   const branch = { cluster, sha, history, readReport, signal: repository.signal };
   const decision = await withMergeContext(branch, connector, followMerges);
   if (decision.kind === "idle") {
@@ -97,8 +96,6 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
   if (!environment || plan === undefined) return undefined;
 
-  const posted = await listOwnComments(repository.github, mergeNoticePlace(pull.number, cluster), repository);
-  const lastComment = posted.at(-1)?.id ?? 0;
   const { value: digest, parts } = plan.digest;
-  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number, lastComment };
+  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number };
 }

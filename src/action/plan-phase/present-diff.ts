@@ -21,8 +21,6 @@ import { redactionFailed } from "../job/publisher.ts";
 export type ClusterDiff = DiffTexts & {
   /** Unknown if a node couldn't be compared. */
   readonly drift: "clean" | "drifted" | "unknown";
-  /** A merge can approve the comment, unless it is ever edited. */
-  readonly isSigned?: boolean;
   /** Why the step must fail. */
   readonly failure?: string;
 } & (

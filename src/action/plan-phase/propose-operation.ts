@@ -2,18 +2,17 @@
 
 import type { OperationCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
-import { formatCommand, shortDigest } from "../../chatops/format-command.ts";
+import { formatCommand } from "../../chatops/format-command.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import { prepareOperation } from "../../operations/operate.ts";
-import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { NextStep } from "../../report/operation/operation-plan.ts";
 import { describePreparation, hasWork } from "../../report/operation/operation-plan.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
 import type { CommandContext, CommandTarget } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
-import { offerPlan, publishPlan, specOf } from "../command/operation-plan.ts";
+import { publishPlan, requireWholePlan, specOf } from "../command/operation-plan.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
 import { refuseOutdated } from "../command/refuse-outdated.ts";
 import { findCommentApproval } from "../command/require-approval.ts";
@@ -45,7 +44,7 @@ export async function proposeOperation(
   if (approval) {
     // The operate phase plans again and compares the digests.
     publisher.log.info(`Approved by ${approval.person.login}`);
-    return scheduled({ ...operation, digest: approval.digest, lastComment: approval.commentId }, policy);
+    return scheduled({ ...operation, digest: approval.digest }, policy);
   }
 
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);
@@ -57,8 +56,7 @@ export async function proposeOperation(
     ...noteDefaultBranch(await context.target()),
     ...(await warnOfOrder(spec, context, { connector, publisher })),
   ];
-  const signer = await connector.signerFor(cluster);
-  return proposePlan({ ...plan, findings }, { operation, policy, signer }, context, publisher);
+  return proposePlan({ ...plan, findings }, { operation, policy }, context, publisher);
 }
 
 function noteDefaultBranch({ ignoredSha }: CommandTarget): readonly GateFinding[] {
@@ -79,7 +77,6 @@ function noteDefaultBranch({ ignoredSha }: CommandTarget): readonly GateFinding[
 export interface Proposal {
   readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster" | "runner" | "sha" | "keepsApproval">;
   readonly policy: ApprovalPolicy;
-  readonly signer: ClusterSigner;
   /** As `OperationPlanView.approvalNote`. */
   readonly approvalNote?: string;
 }
@@ -87,7 +84,7 @@ export interface Proposal {
 /** Posts the plan, and schedules the operation unless something has to happen first. */
 export async function proposePlan(
   plan: OperationPlan,
-  { operation, policy, signer, approvalNote }: Proposal,
+  { operation, policy, approvalNote }: Proposal,
   context: CommandContext,
   publisher: Publisher,
 ): Promise<CommandResult> {
@@ -96,18 +93,14 @@ export async function proposePlan(
   const requester = context.event.author.login;
   const next = await chooseNextStep(plan, policy, context.repository);
   const view = describePreparation(plan, { commandText, requester, risk: riskOf(command), next, approvalNote });
-  const place = commandPlace(context, operation.number);
-  const subject = { place, redactor: plan.redactor, signer };
-
   const isScheduled = next.kind === "approval" || next.kind === "starts";
-  if (!isScheduled && next.kind !== "comment-approval") {
-    return { summary: await publishPlan(view, subject, publisher), ...unscheduled(plan, next) };
-  }
+  if (isScheduled || next.kind === "comment-approval") requireWholePlan(view, plan.redactor, publisher);
 
-  const { summary, lastComment } = await offerPlan(view, subject, context.repository, publisher);
+  const place = commandPlace(context, operation.number);
+  const { summary, copy } = await publishPlan(view, { place, redactor: plan.redactor }, publisher);
   const { value: digest, parts } = plan.digest;
-  if (!isScheduled) return { summary, ...awaitingComment(digest) };
-  return { summary, ...scheduled({ ...operation, digest, parts, lastComment }, policy) };
+  if (isScheduled) return { summary, ...scheduled({ ...operation, digest, parts }, policy) };
+  return { summary, ...(next.kind === "comment-approval" ? awaitingComment(digest, copy) : unscheduled(plan, next)) };
 }
 
 /** Checks that the command may be planned, and returns its cluster, approval policy and commit. */
@@ -134,13 +127,12 @@ async function chooseNextStep(
   policy: ApprovalPolicy,
   repository: JobRepository,
 ): Promise<NextStep> {
-  const { command, digest, findings, redactor } = plan;
+  const { command, findings, redactor } = plan;
   if (command.dryRun) return { kind: "dry-run" };
   if (findings.some(({ severity }) => severity === "error")) return { kind: "refused" };
   if (!hasWork(plan)) return { kind: "nothing-to-do" };
 
-  redactor.allow(shortDigest(digest.value));
-  if (policy.kind === "comment") return { kind: "comment-approval", plan: redactor.text(shortDigest(digest.value)) };
+  if (policy.kind === "comment") return { kind: "comment-approval", checkUrl: policy.checkUrl };
   if (policy.kind === "none") return { kind: "starts" };
 
   const warnings = await requireReviewers(policy.environment, riskOf(command), repository);

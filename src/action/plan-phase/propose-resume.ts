@@ -4,14 +4,12 @@ import { riskOf } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { prepareResume } from "../../operations/continue-operation.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
-import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import { choosePolicy } from "../command/approval-policy.ts";
 import type { CommandContext } from "../command/command-context.ts";
-import { verifyEarlierApproval } from "../command/earlier-approval.ts";
+import { approvalEnded, type ResumeSubject, verifyEarlierApproval } from "../command/earlier-approval.ts";
 import { authorizeResume, requireResumable, resumeRequest } from "../command/lock-state.ts";
-import { openMergeHistory } from "../command/merge-history.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
-import { approvalMissing, findCommentApproval } from "../command/require-approval.ts";
+import { findCommentApproval } from "../command/require-approval.ts";
 import type { ClusterPorts } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { type CommandResult, scheduled } from "./command-result.ts";
@@ -21,7 +19,6 @@ export interface LockSubject {
   readonly line: Pick<PlannedOperation, "number" | "command" | "cluster">;
   readonly cluster: Cluster;
   readonly state: LockState;
-  readonly signer: ClusterSigner;
 }
 
 /**
@@ -31,7 +28,7 @@ export interface LockSubject {
  * @throws UserError if there is no plan
  */
 export async function proposeResume(
-  { line, cluster, state, signer }: LockSubject,
+  { line, cluster, state, lock }: LockSubject & Pick<ResumeSubject, "lock">,
   ports: Omit<ClusterPorts, "write">,
   context: CommandContext,
   publisher: Publisher,
@@ -40,15 +37,16 @@ export async function proposeResume(
   const record = requireResumable(state, event);
   const resumed = await authorizeResume(record, cluster, context);
   const operation = { ...line, sha: record.revision };
-  const propose = async (proposal: Omit<Proposal, "signer">) => {
+  const propose = async (proposal: Proposal) => {
     const plan = await prepareResume(record, await resumeRequest(cluster, context), ports, repository);
-    return proposePlan(plan, { ...proposal, signer }, context, publisher);
+    return proposePlan(plan, proposal, context, publisher);
   };
 
-  if (event.handOver?.ticket !== undefined) return scheduled({ ...operation, digest: record.digest }, noApproval);
-
-  const history = openMergeHistory(cluster, repository, publisher, signer);
-  const obstacle = await verifyEarlierApproval({ ...resumed, state, record, history }, context);
+  const obstacle = await verifyEarlierApproval({ ...resumed, state, record, lock }, context);
+  if (event.handOver) {
+    if (obstacle !== undefined) throw approvalEnded(obstacle);
+    return scheduled({ ...operation, digest: record.digest }, noApproval);
+  }
   if (obstacle === undefined) {
     const approvalNote = "The operation's approval still counts, so it goes on now.";
     return propose({ operation: { ...operation, keepsApproval: true }, policy: noApproval, approvalNote });
@@ -57,14 +55,10 @@ export async function proposeResume(
   const { command } = resumed;
   const policy = choosePolicy(cluster, riskOf(command), event);
   if (policy.kind === "none") return propose({ operation, policy });
-  if (policy.kind === "comment") {
-    const approval = await findCommentApproval({ command, cluster }, context);
-    if (approval) {
-      // The operate phase compares the digests.
-      return scheduled({ ...operation, digest: approval.digest, lastComment: approval.commentId }, policy);
-    }
-    if (event.handOver) throw approvalMissing("nobody has approved it");
-  }
+
+  const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster }, context));
+  // The operate phase compares the digests.
+  if (approval) return scheduled({ ...operation, digest: approval.digest }, policy);
   return propose({ operation, policy, approvalNote: `${obstacle}, so the rest needs a new approval.` });
 }
 

@@ -4,7 +4,6 @@ import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
 import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
-import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -47,7 +46,7 @@ export async function publishDiff(
   try {
     const diff = await compute(start);
     start();
-    if (await needsComment(diff, places, publisher)) await postComment(diff, places, publisher);
+    if (await needsComment(diff, places, publisher)) await publisher.comment(places.comment, diff.comment);
     if (places.driftIssue !== undefined) await updateDriftIssue(diff, places.driftIssue, publisher);
     await finish(diff.check, signal);
     return diff;
@@ -75,12 +74,6 @@ async function needsComment(
 
   const earlier = await post((github, abortable) => listOwnComments(github, comment, abortable));
   return earlier?.length !== 0;
-}
-
-async function postComment(diff: ClusterDiff, { comment: place }: DiffPlaces, { comment, post }: Publisher) {
-  // GitHub doesn't tell our edits from those of a branch's workflow, so a signed plan is always a new comment.
-  if (place && diff.isSigned) await post((github, abortable) => removeStickyComment(github, place, abortable));
-  await comment(place, diff.comment);
 }
 
 async function updateDriftIssue({ drift, issue }: ClusterDiff, key: string, { log, post }: Publisher): Promise<void> {

@@ -120,15 +120,14 @@ async function createAll(github: GitHub, inputs: readonly object[], options: Git
   return (await call?.catch(() => options.signal?.throwIfAborted())) !== undefined;
 }
 
-/** Lists the summaries of all the commit's check runs with this name, from any App. */
-export async function listCheckSummaries(
-  github: GitHub,
-  { name, sha }: CheckPlace,
-  options: GitHubCallOptions,
-): Promise<readonly string[]> {
+/** Lists all the commit's finished check runs with this name, from any App. `at` is in Unix milliseconds. */
+export async function listCheckRuns(github: GitHub, { name, sha }: CheckPlace, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, check_name: name, filter: "all", per_page: 100 });
-  return (await awaitApi(call, "read the check runs", "checks: read")).map(({ output }) => output.summary ?? "");
+  const checks = await awaitApi(call, "read the check runs", "checks: read");
+  return checks.flatMap(({ completed_at: at, output: { title, summary } }) =>
+    at ? { at: Date.parse(at), title, summary: summary ?? "" } : [],
+  );
 }
 
 function toApi(annotation: CheckAnnotation) {

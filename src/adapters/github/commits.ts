@@ -112,6 +112,20 @@ export async function readLastPush(github: GitHub, branch: string, options: GitH
   return last && { at: last.timestamp, sha: last.after, isMerge: last.activity_type.endsWith("_merge") };
 }
 
+/** Finds the account that first pushed a commit to the branch. Undefined if GitHub doesn't list that push. */
+export async function findPusher(
+  github: GitHub,
+  { branch, sha }: { readonly branch: string; readonly sha: string },
+  options: GitHubCallOptions,
+) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 100 });
+  const response = await awaitApi(call.catch(ignoreStatus(404)), "list the branch's pushes", "contents: read");
+
+  const actor = response?.data.findLast(({ after }) => after === sha)?.actor;
+  return actor ? { login: actor.login, id: actor.id } : undefined;
+}
+
 /** Lists the heads before and after each push in that second or later. Empty if the server has no activity API. */
 export async function readHeadsSince(
   github: GitHub,

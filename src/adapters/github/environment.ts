@@ -6,6 +6,10 @@ export type EnvironmentProtection =
   | {
       readonly kind: "found";
       readonly reviewers: number;
+      /** The reviewers that are people. */
+      readonly userIds: readonly number[];
+      /** `organization/team`. */
+      readonly teams: readonly string[];
       readonly preventsSelfReview: boolean;
       readonly limitsBranches: boolean;
     }
@@ -24,7 +28,10 @@ export async function readEnvironment(
   if (found.kind !== "found") return { kind: found.kind === "missing" ? "missing" : "unknown" };
 
   const { reviewers, preventsSelfReview, policy } = found.value;
-  return { kind: "found", reviewers: reviewers.length, preventsSelfReview, limitsBranches: Boolean(policy) };
+  const userIds = reviewers.flatMap((reviewer) => ("login" in reviewer ? reviewer.id : []));
+  const teams = reviewers.flatMap((reviewer) => ("slug" in reviewer ? reviewerName(reviewer) : []));
+  const limitsBranches = Boolean(policy);
+  return { kind: "found", reviewers: reviewers.length, userIds, teams, preventsSelfReview, limitsBranches };
 }
 
 export interface EnvironmentRules {
@@ -45,11 +52,11 @@ export async function readEnvironmentRules(
   const found = await lookUpEnvironment(github, name, options);
   if (found.kind !== "found") return found;
 
-  const { policy, ...rules } = found.value;
+  const { policy, reviewers, ...rules } = found.value;
   let branches: EnvironmentRules["branches"] = "all";
   if (policy?.protected_branches) branches = "protected";
   else if (policy) branches = await readPatterns(github, name, options);
-  return { kind: "found", value: { ...rules, branches } };
+  return { kind: "found", value: { ...rules, reviewers: reviewers.map(nameOf), branches } };
 }
 
 async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCallOptions) {
@@ -58,7 +65,7 @@ async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCa
   return lookUp(call, `read the environment ${name}`, (data) => {
     const reviews = (data.protection_rules ?? []).flatMap((rule) => ("reviewers" in rule ? [rule] : []));
     return {
-      reviewers: reviews.flatMap(({ reviewers = [] }) => reviewers.map(({ reviewer }) => nameOf(reviewer))),
+      reviewers: reviews.flatMap(({ reviewers = [] }) => reviewers.flatMap(({ reviewer }) => reviewer ?? [])),
       preventsSelfReview: reviews.some((rule) => rule.prevent_self_review === true),
       policy: data.deployment_branch_policy,
       // Octokit's types don't have this field yet.
@@ -67,10 +74,8 @@ async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCa
   });
 }
 
-function nameOf(reviewer: object | undefined): string {
-  if (reviewer === undefined) return "?";
-  if ("login" in reviewer) return String(reviewer.login);
-  return "slug" in reviewer ? `team ${String(reviewer.slug)}` : "?";
+function nameOf(reviewer: { readonly login: string } | { readonly slug: string }): string {
+  return "login" in reviewer ? reviewer.login : `team ${reviewer.slug}`;
 }
 
 async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions): Promise<readonly string[]> {

@@ -3,19 +3,14 @@ import { awaitApi } from "./github-error.ts";
 
 export interface OwnComment {
   readonly id: number;
-  /** Its id in the GraphQL API. */
-  readonly nodeId: string;
   readonly body: string;
   readonly url: string;
-  /** ISO 8601. */
-  readonly createdAt: string;
-  readonly updatedAt: string;
   /** Counts from 1. */
   readonly part: number;
 }
 
 /**
- * Returns the first line of our comments. It counts only there and only from our own account, so it can't be forged.
+ * Returns the first line of our comments. It counts only there and only from our own account.
  */
 export function commentMarker(key: string, part: number): string {
   return `${markerStart(key)}${part} -->`;
@@ -27,47 +22,12 @@ export async function listOwnComments(github: GitHub, { number, key }: CommentTa
   const identity = await readIdentity(github, options);
 
   const call = paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
-    data.flatMap(
-      ({
-        id,
-        node_id: nodeId,
-        body = "",
-        html_url: url,
-        created_at: createdAt,
-        updated_at: updatedAt,
-        user,
-      }): OwnComment[] => {
-        const part = markedPart(body, key);
-        if (part === undefined || !isAuthor(identity, user)) return [];
-        return [{ id, nodeId, body, url, createdAt, updatedAt, part }];
-      },
-    ),
+    data.flatMap(({ id, body = "", html_url: url, user }): OwnComment[] => {
+      const part = markedPart(body, key);
+      return part !== undefined && isAuthor(identity, user) ? [{ id, body, url, part }] : [];
+    }),
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
-}
-
-interface HiddenAnswer {
-  readonly nodes?: readonly ({ readonly isMinimized?: boolean } | null)[];
-}
-
-/**
- * Tells whether one of the comments is hidden (minimized), which any writer can do without an edit.
- *
- * It asks GraphQL, because REST's field `minimized` is optional: its absence doesn't say that a comment is visible.
- */
-export async function hasHiddenComment(
-  github: GitHub,
-  comments: readonly OwnComment[],
-  options: GitHubCallOptions,
-): Promise<boolean> {
-  const { graphql } = await github.octokit();
-  const { request } = await openApi(github, options);
-  const ids = comments.map(({ nodeId }) => nodeId);
-
-  const query = "query ($ids: [ID!]!) { nodes(ids: $ids) { ... on IssueComment { isMinimized } } }";
-  const call = graphql<HiddenAnswer>(query, { ids, request });
-  const { nodes } = await awaitApi(call, "check that the plan is visible", "pull-requests: read");
-  return ids.some((_, index) => nodes?.[index]?.isMinimized !== false);
 }
 
 /** Returns the key in a comment's marker. That says nothing about who wrote the comment. */

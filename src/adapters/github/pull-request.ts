@@ -11,7 +11,7 @@ export interface PullRequest {
   /** False after a merge, because commands then use the default branch. */
   readonly fork: boolean;
   /** Only for a merge into the default branch. */
-  readonly merged?: { readonly by: Identity; readonly at: string };
+  readonly merged?: { readonly by: Identity; readonly at: string; readonly isAutomatic: boolean };
 }
 
 /** Reads a pull request. The head can move at any time. Read it once per command and keep the result. */
@@ -28,7 +28,9 @@ export async function readPullRequest(
   const pull = { number, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
   const isMergedIntoDefault = at !== null && base.ref === base.repo.default_branch;
   if (!isMergedIntoDefault) return { ...pull, fork: isFork(head.repo?.id, base.repo.id) };
-  return { ...pull, fork: false, merged: { by: { login: by?.login ?? "ghost", id: by?.id ?? 0 }, at } };
+
+  const merger = { login: by?.login ?? "ghost", id: by?.id ?? 0 };
+  return { ...pull, fork: false, merged: { by: merger, at, isAutomatic: Boolean(data.auto_merge) } };
 }
 
 /** Lists the open pull requests from a branch of this repository, never from a fork's branch of that name. */

@@ -12,8 +12,8 @@ export interface StickyComment extends CommentTarget {
 export interface PublishedComment {
   /** Web address of the first part. */
   readonly url: string;
-  /** The id of the last part. */
-  readonly lastId: number | undefined;
+  /** The id of the first part. */
+  readonly id: number | undefined;
   readonly created: number;
   readonly updated: number;
   readonly deleted: number;
@@ -49,7 +49,7 @@ export async function publishStickyComment(
 
   return {
     url: kept[0]?.url ?? "",
-    lastId: kept.at(-1)?.id,
+    id: kept[0]?.id,
     created: missing.length,
     updated: stale.length,
     deleted: surplus.length,
@@ -63,14 +63,6 @@ export async function removeStickyComment(
   options: GitHubCallOptions,
 ): Promise<void> {
   for (const posted of await listOwnComments(github, target, options)) await remove(github, posted, options);
-}
-
-/** Makes each part of the comment end with this text. */
-export async function appendToComment(github: GitHub, target: CommentTarget, text: string, options: GitHubCallOptions) {
-  for (const { id, body } of await listOwnComments(github, target, options)) {
-    if (body.endsWith(text)) continue;
-    await awaitApi(update(github, id, `${body}${text}`, options), "update the comment", "pull-requests: write");
-  }
 }
 
 /** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */

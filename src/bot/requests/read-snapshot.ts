@@ -1,9 +1,12 @@
+import { readComment } from "../../adapters/github/comments.ts";
 import { readDeploymentReviews, readPendingDeployments } from "../../adapters/github/environment.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
 import { listApprovals } from "../../adapters/github/request-store.ts";
 import { isPlanJob, listJobs, readRun, readRunNotes, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
+import { hashPlan } from "../../chatops/run-note.ts";
+import { planIn } from "../../report/operation/command-status.ts";
 import type { BotRepository } from "../github/repository.ts";
 
 /** Reads a request's run, jobs, notes, reviews and approval. `run` is missing if none is bound or it was deleted. */
@@ -23,7 +26,17 @@ export async function readSnapshot(
   const details = await readDetails(repo, run, id);
   const isPlanned = details.notes.some(({ outcome }) => outcome === "planned");
   const [first] = isPlanned ? await listApprovals(repo.github, { sha, appId, request: id }, repo) : [];
-  return { snapshot: { ...empty, ...details, approval: first?.record }, run };
+  const plan = first ? undefined : await readPlan(repo, details.notes);
+  return { snapshot: { ...empty, ...details, approval: first?.record, plan }, run };
+}
+
+/** Reads the plan from its comment, unless that was changed. GitHub has no API for the job summary. */
+async function readPlan(repo: BotRepository, notes: RequestSnapshot["notes"]): Promise<string | undefined> {
+  const copy = notes.find(({ phase }) => phase === "plan")?.copy;
+  if (copy === undefined) return undefined;
+
+  const plan = planIn((await readComment(repo.github, copy.comment, repo))?.body ?? "");
+  return plan !== undefined && hashPlan(plan) === copy.hash ? plan : undefined;
 }
 
 async function readDetails(

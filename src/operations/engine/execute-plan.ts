@@ -133,7 +133,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   const { plan, ports, progress, id } = context;
   const { write, access, runner, holder, clock } = ports;
   const controlPlanes = plan.nodes.filter(({ role }) => role === "controlplane");
-  const journal = openJournal(withApproval(recordOf(context, held?.previous), context), {
+  const journal = openJournal(recordOf(context, held?.previous), {
     held,
     lock: write.lock,
     holder,
@@ -238,18 +238,8 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     digest: previous?.digest ?? digest.value,
     digestParts: shortParts(previous?.digestParts ?? digest.parts),
     raftIndex: previous?.raftIndex ?? leaderIndex(plan.prepared.observation.nodes),
-    runApproval: context.ports.job?.runApproval ?? previous?.runApproval,
-    ticketHash: context.ports.job?.ticketHash,
+    approval: context.ports.approvalFor?.(plan.prepared) ?? previous?.approval,
   };
-}
-
-/** Adds the approval that lets the sync workflow resume the operation, if there is one. */
-function withApproval(record: OperationRecord, { plan, ports, previous }: OperationContext): OperationRecord {
-  if (previous && previous.approval === undefined) return record;
-
-  // A person's `continue` renews an approval that has expired or was aborted.
-  const approval = ports.signApproval?.(record, plan.prepared) ?? previous?.approval;
-  return approval ? { ...record, approval } : record;
 }
 
 /** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */

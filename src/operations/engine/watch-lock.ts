@@ -2,7 +2,7 @@
 import { UserError } from "../../shared/errors.ts";
 import type { Timing } from "../execution/poll.ts";
 import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
-import { isStopped, type OperationRecord } from "../state/operation-record.ts";
+import { isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
 
 export interface WatchOptions extends Timing {
   /** Receives the countdown, one line every 10 seconds. */
@@ -49,7 +49,11 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
 
   const isIdle = before.kind === "free" || (before.kind === "operation" && before.expired);
   const waiting = isIdle ? before.record : undefined;
-  if (waiting && !isStopped(waiting) && (waiting.approval || waiting.state === "paused")) {
+  if (
+    waiting &&
+    !isStopped(waiting) &&
+    (isScheduled(waiting) || waiting.state === "paused" || waiting.state === "handed-over")
+  ) {
     // Another run would resume it, or `continue` without a new approval.
     const held = await lock.acquire({ name: requester, identity: `abort-${waiting.id}` }, { signal });
     await held.release(held.previous ? { keep: { ...held.previous, state: "cancelled" } } : {});

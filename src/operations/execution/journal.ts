@@ -247,7 +247,8 @@ export function openJournal(
     abortedBy: () => abortedBy ?? whoAborted(held),
     close: async (state, keepsRecord, reasonCode, durations) => {
       record = { ...record, state };
-      if (state === "paused") record = { ...record, pausedFor: reasonCode, pausedAt: clock.now() };
+      if (state === "paused") record = { ...record, pausedFor: reasonCode };
+      if (state === "paused" || state === "handed-over") record = { ...record, pausedAt: clock.now() };
 
       const last = keepsRecord ? { keep: record } : { durations };
       await releaseWith(last);

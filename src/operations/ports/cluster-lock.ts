@@ -2,6 +2,7 @@
 
 import type { Abortable } from "../../health/probes.ts";
 import type { Durations } from "../state/durations.ts";
+import type { MergeState, MergeStateChange } from "../state/merge-state.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 
 export interface LockHolder {
@@ -57,6 +58,10 @@ export interface ClusterLock {
   read(abortable: Abortable): Promise<LockState>;
   /** What earlier operations passed to `release`. @throws UserError `kubernetes_unreachable` */
   readDurations(abortable: Abortable): Promise<Durations>;
+  /** It is authentic, or else empty. @throws UserError `kubernetes_unreachable` */
+  readMerges(abortable: Abortable): Promise<MergeState>;
+  /** It needs no lock. @throws UserError `kubernetes_unreachable` */
+  saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void>;
   /**
    * Acquires a lock that is free, expired or held by the same identity. Renews it until it is released.
    * @throws UserError `lock_held`, `kubernetes_unreachable`

@@ -37,35 +37,28 @@ export interface OperationRecord {
   readonly firstRestartAt?: number;
   /** The code of the reason, while the state is `paused`. */
   readonly pausedFor?: string;
-  /** Unix milliseconds, while the state is `paused`. */
+  /** Unix milliseconds, while the state is `paused` or `handed-over`. */
   readonly pausedAt?: number;
+  /** Missing for an operation from the CLI. */
   readonly approval?: JournalApproval;
-  /** Who stands behind a command from GitHub. The runs that continue it have no approval of their own. */
-  readonly runApproval?: RunApproval;
-  /** SHA-256 of the ticket that the next run gets after a pause for the time limit. Each run replaces it. */
-  readonly ticketHash?: string;
 }
 
-export interface RunApproval extends Pick<JournalApproval, "at" | "pullRequest" | "requester" | "approvedBy"> {
-  /** The cluster's settings for approvals at that time. */
-  readonly rules: string;
-}
-
-/** A keyed hash of what a plan asks for. Unlike a digest, it doesn't depend on the commit. */
-export interface PlanState {
-  /** The nodes, with their configs, secrets and images. */
-  readonly desired: string;
-}
-
-/** Lets the sync workflow resume a sync without a new approval. */
-export interface JournalApproval extends PlanState {
-  /** `review`: the merge wasn't an approval, and a reviewer gave one. */
+/** Who stands behind an operation from GitHub. The runs that resume it have no approval of their own. */
+export interface JournalApproval {
+  /** `review`: a merge wasn't an approval, and a reviewer gave one. */
   readonly kind: "merge" | "review" | "command";
   /** When it was given, in Unix milliseconds. It expires, and a later `abort` ends it. */
   readonly at: number;
   readonly pullRequest?: number;
   readonly requester: { readonly login: string; readonly id: number };
   readonly approvedBy: readonly string[];
+  /** The cluster's settings for approvals at that time. */
+  readonly rules: string;
+  /**
+   * Set if the sync workflow may resume the operation: a keyed hash of the nodes with their configs, secrets and
+   * images. Unlike a digest, it doesn't depend on the commit.
+   */
+  readonly desired?: string;
 }
 
 /** One pass of a sync over some nodes. */
@@ -256,11 +249,9 @@ export function isWaiting(record: OperationRecord | undefined): boolean {
   return record?.state === "paused" && record.pausedFor === waitingCode;
 }
 
-/** Returns the approval from GitHub that the operation runs under: that of its command, or else that of its merge. */
-export function approvalIn(
-  record: Pick<OperationRecord, "approval" | "runApproval"> | undefined,
-): RunApproval | JournalApproval | undefined {
-  return record?.runApproval ?? record?.approval;
+/** Checks whether the sync workflow may resume the operation. */
+export function isScheduled(record: Pick<OperationRecord, "approval"> | undefined): boolean {
+  return record?.approval?.desired !== undefined;
 }
 
 /** Time for the next run to get a runner, and to plan. */

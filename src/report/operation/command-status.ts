@@ -1,6 +1,8 @@
 /** A command has one comment. Its status is replaced as the command proceeds, and its plan stays below. */
+
 import type { SafeText } from "../../redaction/redacted.ts";
 import { bold, codeSpan } from "../text/escape-markdown.ts";
+import { link, type ReportContext } from "../text/markdown.ts";
 
 /** In a plan's comment, what follows this line outlives the status. */
 export const planMarker = "<!-- plan -->";
@@ -12,14 +14,22 @@ const maxLength = 65_000;
 
 /** Replaces the status of a command's comment. Its plan is collapsed below, if both fit. */
 export function replaceStatus(comment: string, status: string): string {
-  const text = comment.replaceAll("\r\n", "\n").trimEnd();
-  const start = text.indexOf(`\n${planMarker}\n`);
-  if (start < 0) return status;
+  const plan = planIn(comment);
+  if (plan === undefined) return status;
 
-  const end = text.endsWith(collapsed.close) ? -collapsed.close.length : undefined;
-  const plan = text.slice(start + 1 + planMarker.length, end);
   const compose = (kept: string) => `${status.trimEnd()}\n\n${collapsed.open}${kept}${collapsed.close}`;
   return compose(compose(plan).length <= maxLength ? plan : "\n\nToo long to keep. See this comment's edit history.");
+}
+
+/** Returns the plan in a command's comment, without the status. Undefined if it has none. */
+export function planIn(comment: string): string | undefined {
+  // GitHub may change line endings and surrounding white space.
+  const text = comment.replaceAll("\r\n", "\n").trimEnd();
+  const start = text.indexOf(`\n${planMarker}\n`);
+  if (start < 0) return undefined;
+
+  const end = text.endsWith(collapsed.close) ? -collapsed.close.length : undefined;
+  return text.slice(start + 1 + planMarker.length, end);
 }
 
 /** Names a command and its cluster, for a heading. */
@@ -30,4 +40,16 @@ export function commandTitle({ command, cluster }: { readonly command: string; r
 /** Names the approvers. Empty if there are none. */
 export function approvalText(approvedBy: readonly SafeText[]): string {
   return approvedBy.length === 0 ? "" : `approved by ${approvedBy.map(bold).join(", ")}`;
+}
+
+const copyNote = "This comment is only a copy, which every writer can edit.";
+
+/** Tells a reviewer where to read and approve a plan. */
+export function reviewText(environment: string, { runUrl }: ReportContext): string {
+  return `read the plan in ${link("the summary of the workflow run", runUrl)}. There, choose *Review deployments*, select ${codeSpan(environment)} and approve. ${copyNote}`;
+}
+
+/** Tells a second person where to read a plan. The line that approves it is only there, so that they go there. */
+export function commentApprovalText(checkUrl: string): string {
+  return `a second person with permission for this command reads the plan in ${link("the bot's check", checkUrl)}, and comments the \`/talos approve\` line from there. ${copyNote}`;
 }

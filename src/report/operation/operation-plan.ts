@@ -59,7 +59,7 @@ export type NextStep =
       readonly warnings: readonly string[];
     }
   /** A second person approves by comment. `plan` is the start of the digest. */
-  | { readonly kind: "comment-approval"; readonly plan: SafeText }
+  | { readonly kind: "comment-approval"; readonly checkUrl: string }
   /** After a merge. Both are Markdown from `describeNotice`. */
   | { readonly kind: "notice"; readonly state: string; readonly text: string }
   /** No approval is required. */

@@ -4,7 +4,8 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { codeBlock, footerLine, link, type ReportContext, tableText } from "../text/markdown.ts";
+import { codeBlock, footerLine, type ReportContext, tableText } from "../text/markdown.ts";
+import { reviewText } from "./command-status.ts";
 
 export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
@@ -58,7 +59,7 @@ export function describeNotice(notice: MergeNotice, context: NoticeContext) {
 }
 
 function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (string | undefined)[] {
-  const { environment, mention, redactor, runUrl } = context;
+  const { environment, mention, redactor } = context;
   // Mentioning `renovate[bot]` would notify the user `renovate`.
   const person = /^[\w-]+$/.test(mention) ? `@${mention} ` : "";
   const reason = "reason" in notice && notice.reason ? `${hintText(redactor.text(notice.reason))}.` : "";
@@ -98,9 +99,7 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
     case "outdated":
       return [`${person}${reason} To request a new plan, comment:`, command];
     case "asked": {
-      const review =
-        environment &&
-        `**To approve:** open ${link("the workflow run", runUrl)}, choose *Review deployments*, select ${codeSpan(environment)} and approve.`;
+      const review = environment && `**To approve:** ${reviewText(environment, context)}`;
       const request = `To request ${review ? "a new plan" : "the sync"}, comment:`;
       return [`${person}The merge didn't approve this sync. ${reason}`, review, request, command];
     }

@@ -18,7 +18,7 @@ import {
 } from "../text/markdown.ts";
 import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
-import { commandTitle, planMarker } from "./command-status.ts";
+import { commandTitle, commentApprovalText, planMarker, reviewText } from "./command-status.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
@@ -75,15 +75,15 @@ function nextText({ command, next, approvalNote }: OperationPlanView, context: R
   const note = approvalNote === undefined ? [] : [hintText(approvalNote)];
   switch (next.kind) {
     case "approval": {
-      const approve = `**To approve:** open ${link("the workflow run", context.runUrl)}, choose *Review deployments*, select ${codeSpan(next.environment)} and approve.`;
+      const approve = `**To approve:** ${reviewText(next.environment, context)}`;
       const cancel = "To cancel, reject it or delete the command's comment.";
       const warnings = next.warnings.map((warning) => `⚠️ ${escapeMarkdown(warning)}`);
       return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, onlyThisPlan, ...warnings);
     }
     case "comment-approval": {
-      const approve = "**To approve:** a second person with permission for this command comments the line below.";
-      const cancel = "To cancel, use `/talos reject` instead or delete the command's comment.";
-      return `${alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, onlyThisPlan)}\n\n${codeBlock(`/talos approve ${next.plan}`)}`;
+      const approve = `**To approve:** ${commentApprovalText(next.checkUrl)}`;
+      const cancel = "To cancel, comment `/talos reject` or delete the command's comment.";
+      return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, onlyThisPlan);
     }
     case "dry-run":
       return `Nothing was changed. To run it, comment:\n\n${codeBlock(`/talos ${command.replace(/ --dry-run\b/, "")}`)}`;

@@ -7,7 +7,7 @@ import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { estimateText } from "../describe-time.ts";
 import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
-import { bulletList, codeBlock, paragraph } from "../text/markdown.ts";
+import { bulletList, codeBlock, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
@@ -16,6 +16,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly command: string;
   /** What a merge does with this plan. */
   readonly onMerge: Cluster["onMerge"];
+  /** Who has to merge or review, such as `a reviewer of talos-main`. Missing if any person with permission will do. */
+  readonly approver?: string;
   /** Missing if the sync couldn't be planned. */
   readonly work?: {
     /** The nodes that change, in order. */
@@ -48,7 +50,11 @@ const behindText =
 const pendingText = "Unless earlier merges have approved the pending changes, the sync asks for approval first.";
 
 /** Says what a sync of the pull request would do, and how it starts. */
-export function composeForecast(forecast: Safe<SyncForecast>, { hasPending, isBehind }: BranchState): Piece {
+export function composeForecast(
+  forecast: Safe<SyncForecast>,
+  { hasPending, isBehind }: BranchState,
+  { runUrl }: ReportContext,
+): Piece {
   if (isBehind) return paragraph(behindText, "the forecast");
 
   const { command, onMerge, work, blockers, delays, unknown } = forecast;
@@ -66,7 +72,13 @@ export function composeForecast(forecast: Safe<SyncForecast>, { hasPending, isBe
   if (line.length === 1) line.push("Nothing blocks it now.");
   line.push(...orderText(forecast));
   if (hasPending && onMerge === "sync") line.push(pendingText);
-  return paragraph(`${line.join(" ")}\n\n${nextText(forecast)}`, "the forecast");
+  const paragraphs = [line.join(" "), approverText(forecast, runUrl), nextText(forecast)];
+  return paragraph(paragraphs.filter(Boolean).join("\n\n"), "the forecast");
+}
+
+function approverText({ onMerge, approver }: SyncForecast, runUrl: string): string | undefined {
+  if (onMerge !== "sync" || approver === undefined) return undefined;
+  return `The merge counts only if ${escapeMarkdown(approver)} approves or merges this commit. Read the plan in ${link("the job summary", runUrl)} first, because every writer can edit a comment.`;
 }
 
 /** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */

@@ -29,9 +29,9 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
   const { maxParts = commentLimits.maxParts, runUrl, forecast } = context;
   const layout = { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) };
   const parts = renderPages(plan, context, layout);
-  if (forecast?.onMerge !== "sync" || !isCutOff(parts)) return parts;
+  if (forecast?.onMerge !== "sync" || !isCutOff(parts) || !isCutOff([renderSummary(plan, context)])) return parts;
 
-  // A merge can't approve what the comment doesn't show.
+  // A merge can't approve what the job summary doesn't show.
   return renderPages(plan, { ...context, forecast: { ...forecast, onMerge: "ask" } }, layout);
 }
 
@@ -60,7 +60,7 @@ function renderPages(
   const compose = (part: SafePlan) => [...composeOverview(part, context, pending), ...composeDiffs(part, context)];
 
   const pieces = [
-    ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind })] : []),
+    ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind }, context)] : []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),

@@ -12,7 +12,19 @@ import { isUnderway, nameAll, nextStep, type RequestState, runnerOf } from "./re
 export function composeSummary(state: RequestState): string {
   const table = tableText(["", "Step", "Details"], [...stepRows(state), endRow(state)]);
   const next = nextStep(state);
-  return [lead(state.record), table, ...(next === undefined ? [] : [`**Next:** ${next}`])].join("\n\n");
+  return [lead(state.record), table, next && `**Next:** ${next}`, planSection(state)].filter(Boolean).join("\n\n");
+}
+
+/** GitHub allows 65,535 bytes. The rest is for the steps. */
+const maxPlanBytes = 60_000;
+
+/** Shows the plan that waits for a comment. Only the bot can write here, but every writer can edit a comment. */
+function planSection({ progress, snapshot: { plan, run } }: RequestState): string | undefined {
+  if (progress.kind !== "awaits-approval") return undefined;
+
+  const fits = plan !== undefined && Buffer.byteLength(plan) <= maxPlanBytes;
+  const elsewhere = `Read it in ${safeLink("the job summary", run?.url)}. It is too long for this page, or its comment was changed.`;
+  return `## Plan\n\n${fits ? plan.trim() : elsewhere}`;
 }
 
 /** Writes the first line about a request, with its command and commit. */

@@ -49,11 +49,11 @@ export function nextStep({ record, snapshot, progress }: RequestState): string |
     case "queued":
       return `wait. If the job doesn't start, check that ${runnerOf(snapshot, progress.phase, codeSpan)} is online and idle.`;
     case "in-review":
-      return `read the plan on the pull request, then open ${run}, choose *Review deployments*, and approve or reject.`;
+      return `open ${run} and read the plan in its summary. Then choose *Review deployments*, and approve or reject.`;
     case "awaits-approval": {
       const plan = shortDigest(progress.digest);
       const { login } = record.requester;
-      return `someone other than ${bold(login)} with permission for this command reviews the plan, then comments ${codeSpan(`/talos approve ${plan}`)} or ${codeSpan(`/talos reject ${plan}`)}.`;
+      return `someone other than ${bold(login)} with permission for this command reads the plan below, then comments ${codeSpan(`/talos approve ${plan}`)} or ${codeSpan(`/talos reject ${plan}`)}.`;
     }
     case "ended":
       return afterEnd(progress, run);

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { openCommand } from "../../../src/action/command/command-context.ts";
 import { verifyEarlierApproval } from "../../../src/action/command/earlier-approval.ts";
-import type { PlanComment } from "../../../src/on-merge/merge-ports.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
@@ -14,13 +13,13 @@ async function paused() {
   const scene = await startRequestScene();
   const { world, repository, issue, comment, request } = scene;
   const given = { at: Date.now() - dayMs, pullRequest: issue.number, requester: comment.user, approvedBy: ["bob"] };
-  const runApproval = { ...given, rules: "environment environment talos-main" };
-  const facts: { record: OperationRecord; abortedAt?: number; plan?: PlanComment; after?: readonly string[] } = {
+  const approval = { ...given, kind: "command", rules: "environment environment talos-main" } as const;
+  const facts: { record: OperationRecord; abortedAt?: number; handled?: number; after?: readonly string[] } = {
     record: {
       ...{ version: 1, id: "1", command: "reboot all", cluster: "main", requester: "alice", startedAt: given.at },
       ...{ state: "paused", pausedFor: "waiting", digest: "", digestParts: {}, nodes: [] },
       revision: request.record.headSha,
-      runApproval,
+      approval,
     },
   };
   const edit = (change: Partial<OperationRecord>) => Object.assign(facts.record, change);
@@ -29,22 +28,21 @@ async function paused() {
     ...scene,
     facts,
     edit,
-    runApproval,
+    approval,
     /** Makes it the sync of the merged pull request instead. */
     merge(kind: "merge" | "review" = "merge") {
       scene.settle(`${clusterSettings}    onMerge: sync\n`);
       world.mergePullRequest(issue, "alice", "squash");
-      facts.plan = { parts: [], postedAt: given.at - 1, isEdited: false };
       const revision = repository.branches.get("main");
-      edit({ command: "sync", revision, runApproval: undefined, approval: { ...given, kind, desired: "" } });
+      edit({ command: "sync", revision, approval: { ...approval, kind, desired: "" } });
     },
     async verify() {
-      const { record, abortedAt, plan, after } = facts;
+      const { record, abortedAt, handled = 0, after } = facts;
       const context = openCommand({ author: world.addUser("bob"), lines: ["continue"] }, scene.run().repository);
       const command = recordedCommand(record);
       const cluster = { ...(await context.clusterOf({ name: "continue" })), after };
-      const history = { readPlanComment: async () => plan };
-      return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, history }, context);
+      const lock = { readMerges: async () => ({ handled: { latest: { number: handled, at: 0 }, absent: {} } }) };
+      return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
     },
   };
 }
@@ -71,8 +69,8 @@ describe("verifyEarlierApproval() for a command", () => {
     ["was interrupted", ({ edit }) => edit({ state: "running" })],
     ["was handed over", ({ edit }) => edit({ state: "handed-over" })],
     ["is destructive", ({ edit }) => edit({ command: "reset talos-m02 --confirm talos-m02" })],
-    ["has no approval from GitHub", ({ edit }) => edit({ runApproval: undefined })],
-    ["has expired", ({ runApproval }) => Object.assign(runApproval, { at: Date.now() - 15 * dayMs })],
+    ["has no approval from GitHub", ({ edit }) => edit({ approval: undefined })],
+    ["has expired", ({ approval }) => Object.assign(approval, { at: Date.now() - 15 * dayMs })],
     ["was aborted after its approval", ({ facts }) => Object.assign(facts, { abortedAt: Date.now() })],
     ["settings for approvals", ({ settle }) => settle(clusterSettings.replace("talos-main", "stricter"))],
     ["alice no longer has permission", ({ world, repository }) => world.setRole(repository, "alice", "read")],
@@ -110,7 +108,7 @@ describe("verifyEarlierApproval() for a merge", () => {
   it.each<[string, Change]>([
     ["alice no longer has permission", ({ world, repository }) => world.setRole(repository, "alice", "read")],
     ["`onMerge` has changed", ({ settle }) => settle(clusterSettings)],
-    ["The merge's approval has ended", ({ facts }) => Object.assign(facts.plan ?? {}, { isEdited: true })],
+    ["The merge's approval has ended", ({ facts, issue }) => Object.assign(facts, { handled: issue.number })],
     ["only after staging", ({ facts }) => Object.assign(facts, { after: ["staging"] })],
     [`changes to ${patch}`, ({ world, repository }) => world.push(repository, "main", { [patch]: "other: 1\n" })],
   ])("ends the approval with the reason: %s", async (reason, change) => {

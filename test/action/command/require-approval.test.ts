@@ -10,7 +10,7 @@ import { type RequestScene, startRequestScene } from "../../support/request-scen
 
 const digest = "3fa9c1d2".padEnd(64, "0");
 const other = "ffffffff".padEnd(64, "0");
-const comment: ApprovalPolicy = { kind: "comment" };
+const comment: ApprovalPolicy = { kind: "comment", checkUrl: "" };
 const environment: ApprovalPolicy = { kind: "environment", environment: "talos-main" };
 
 /** Posts a comment and lets the bot record it as a decision. */

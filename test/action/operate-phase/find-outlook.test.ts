@@ -3,8 +3,8 @@ import { outlookOf } from "../../../src/action/operate-phase/find-outlook.ts";
 import { describeOutlook } from "../../../src/report/operation/describe-outlook.ts";
 
 const given = { at: Date.parse("2026-11-01T08:30:00Z"), requester: { login: "alice", id: 1 }, approvedBy: ["bob"] };
-const runApproval = { ...given, rules: "" };
-const approval = { ...given, kind: "command", desired: "" } as const;
+const unscheduled = { ...given, kind: "command", rules: "" } as const;
+const approval = { ...unscheduled, desired: "" };
 
 const scheduled = "The next scheduled run tries again. To try now, comment `/talos continue`.";
 const byCommand = "This operation doesn't resume by itself. When the cause is gone, comment `/talos continue`.";
@@ -17,7 +17,7 @@ describe("outlookOf()", () => {
     { command: "upgrade all", onMerge: "sync", next: `${byCommand} ${valid}` },
     { command: "reset w1 --confirm w1", onMerge: "sync", next: `${byCommand} The rest needs a new approval.` },
   ] as const)("says how $command goes on with onMerge: $onMerge", ({ onMerge, next, ...record }) => {
-    const outlook = outlookOf({ ...record, runApproval }, { onMerge, windows: [] });
+    const outlook = outlookOf({ approval: unscheduled, ...record }, { onMerge, windows: [] });
     expect(describeOutlook(outlook)).toBe(`**Next:** ${next} To cancel, comment \`/talos abort\`.`);
   });
 });

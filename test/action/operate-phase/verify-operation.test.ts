@@ -4,7 +4,7 @@ import { verifyOperation, verifyResume } from "../../../src/action/operate-phase
 import { clusterSettings, startRequestScene } from "../../support/request-scene.ts";
 
 const reboot = "reboot talos-m02";
-const noHistory = { readPlanComment: async () => undefined };
+const noMerges = { readMerges: async () => ({ handled: { latest: { number: 0, at: 0 }, absent: {} } }) };
 const digest = "0".repeat(64);
 
 /** Plans a command on a pull request, for a cluster whose changes need no approval. */
@@ -67,7 +67,7 @@ describe("verifyResume()", () => {
 
   it("doesn't trust the plan job that the earlier approval still counts", async () => {
     const { sha, verify } = await planned("continue", { change: "environment", keepsApproval: true });
-    const resuming = verifyResume({ kind: "free", record: { ...record, revision: sha } }, await verify(), noHistory);
+    const resuming = verifyResume({ kind: "free", record: { ...record, revision: sha } }, await verify(), noMerges);
     await expect(resuming).rejects.toMatchObject({ code: "approval_missing" });
   });
 
@@ -75,7 +75,7 @@ describe("verifyResume()", () => {
     const { world, repository, sha, verify } = await planned("continue");
     const verified = await verify();
     const resume = (revision: string) =>
-      verifyResume({ kind: "free", record: { ...record, revision } }, verified, noHistory);
+      verifyResume({ kind: "free", record: { ...record, revision } }, verified, noMerges);
 
     const other = world.push(repository, "other", { "x.yaml": "1" });
 

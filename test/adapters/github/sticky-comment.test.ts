@@ -23,7 +23,7 @@ describe("publishStickyComment()", () => {
     const first = await publish(["one"]);
     expect(await publish(["one"])).toEqual({
       url: first.url,
-      lastId: first.lastId,
+      id: first.id,
       created: 0,
       updated: 0,
       deleted: 0,

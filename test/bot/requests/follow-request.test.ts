@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { hashPlan } from "../../../src/chatops/run-note.ts";
 import { type FollowScene, startFollowScene } from "../../support/follow-scene.ts";
 
 const digest = "d".repeat(64);
@@ -211,6 +212,22 @@ describe("Follower.follow()", () => {
       expect(checkRun.shown.status).toBe("in_progress");
       current = next;
     }
+  });
+
+  it.each([
+    { name: "shows the plan that waits for a comment", text: "+ planted: yes", shown: "## Plan\n\n+ planted: yes" },
+    { name: "never shows a plan that a writer has edited", text: "No changes", shown: "Read it in [the job summary](" },
+  ])("$name", async ({ text, shown }) => {
+    const scene = await startFollowScene();
+    const { request, checkRun } = await scene.ask();
+    const { id } = scene.world.comment(scene.issue, { author: "mallory", body: `Status\n<!-- plan -->\n${text}` });
+    const play = await scene.dispatch(request);
+    play.plan({ ...forComment, copy: { comment: id, hash: hashPlan("\n+ planted: yes") } });
+    play.complete();
+    await deliverAll(scene);
+
+    expect(checkRun.shown.output.summary).toContain(shown);
+    expect(checkRun.shown.output.summary).not.toContain("No changes");
   });
 
   it("uses the first attempt of a run", async () => {

@@ -29,7 +29,9 @@ describe("renderOperationPlan()", () => {
     },
     {
       name: "waits for a comment",
-      operation: operationPlan({ next: { kind: "comment-approval", plan: safe("3fa9c1d2") } }),
+      operation: operationPlan({
+        next: { kind: "comment-approval", checkUrl: "https://github.com/acme/home-ops/runs/7" },
+      }),
     },
     {
       name: "a configuration",

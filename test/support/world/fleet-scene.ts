@@ -60,7 +60,7 @@ export class FleetScene<Name extends string = string> {
     for (const scene of this.scenes) {
       const pull = pulls.get(scene);
       if (pull) scene.merge(pull);
-      else scene.mergeOther();
+      else scene.push({});
     }
   }
 

@@ -1,6 +1,7 @@
 /** The on-merge journey and the engine on an in-memory world, with a default branch and its pull requests. */
 
-import { findUncompared } from "../../../src/action/plan-phase/sign-plan.ts";
+import { findUncompared } from "../../../src/action/plan-phase/add-receipt.ts";
+import type { Identity } from "../../../src/chatops/permission.ts";
 import type { Cluster } from "../../../src/cluster/cluster.ts";
 import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
 import type {
@@ -8,12 +9,10 @@ import type {
   MergeHistory,
   MergeOutcome,
   OnMergeContext,
-  PlanComment,
   ReadReport,
-  Soak,
 } from "../../../src/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge/on-merge.ts";
-import { openSigner, signComment } from "../../../src/on-merge/signatures.ts";
+import { formatReceipt, openSigner } from "../../../src/on-merge/signatures.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
@@ -46,10 +45,16 @@ export interface Pull {
   readonly change: Values;
   /** The config at its head. */
   readonly config: string;
-  comment?: PlanComment;
+  /** The summaries of its plans' check runs. */
+  plans: readonly string[];
+  reviews?: readonly { readonly by: Identity; readonly at: number }[];
+  /** Default: carol. */
+  pusher?: string;
   merge?: Merge;
+  /** Its check runs for the sync. */
+  checks: readonly { readonly outcome: MergeOutcome; readonly at: number }[];
+  /** The latest of them that is final. */
   outcome?: MergeOutcome;
-  leftOut?: readonly string[];
   notice?: MergeNotice;
 }
 
@@ -58,6 +63,8 @@ function configOf({ sysctl = 1, names, breaksApi, ...versions }: Values): string
   const config = versionedConfig({ ...versions, machine: names ? `${machine}  certSANs: [${names}]\n` : machine });
   return breaksApi ? config.replace("  apiServer:\n", "$&    extraArgs: { no-such-flag: x }\n") : config;
 }
+
+const personOf = (login: string): Identity => ({ login, id: Buffer.from(login).readUIntBE(0, 3) });
 
 const { signal } = new AbortController();
 const never = new Promise<never>(() => undefined);
@@ -72,13 +79,12 @@ export class MergeScene {
   cluster: Cluster;
   readonly pulls: Pull[] = [];
   readonly permitted = new Set(["alice"]);
-  /** By the number of the pull request. */
-  readonly soaks = new Map<number, Soak>();
+  /** The required reviewers of the environment. */
+  readonly reviewers = { logins: ["alice"], preventsSelfReview: false };
   /** Reports on the clusters under `after`. */
   readReport: ReadReport = async () => undefined;
   /** The default branch. A commit's SHA is its position. */
   readonly #commits: Values[] = [{}];
-  readonly #otherMerges: Merge[] = [];
   #runs = 0;
 
   constructor(world: World, cluster: Cluster) {
@@ -104,6 +110,8 @@ export class MergeScene {
     const pull: Pull = {
       number: this.pulls.length + 1,
       change,
+      plans: [],
+      checks: [],
       config: configOf({ ...this.#commits.at(-1), ...change }),
     };
     this.pulls.push(pull);
@@ -129,28 +137,22 @@ export class MergeScene {
     // The short configs of this world aren't valid for Talos.
     const isComplete = findUncompared(diff.safe).every(({ kind }) => kind === "changed");
     const signer = isComplete && openSigner(evidence);
-    const parts = signer
-      ? signComment(["The plan"], { cluster: cluster.name, pullRequest: pull.number, headSha: "" }, signer, {
-          base,
-          writeIds: writeIds(objects),
-        })
-      : ["Incomplete"];
-    pull.comment = { parts, postedAt: world.time.now(), isEdited: false };
+    const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: String(pull.number) };
+    const receipt = { at: world.time.now(), base, writeIds: writeIds(objects) };
+    pull.plans = signer ? [formatReceipt(receipt, subject, signer)] : [];
     return pull;
   }
 
-  merge(pull: Pull, login = "alice"): Pull {
+  review(pull: Pull, login: string): void {
+    pull.reviews = [...(pull.reviews ?? []), { by: personOf(login), at: this.world.time.now() }];
+  }
+
+  merge(pull: Pull, login = "alice", { isAutomatic = false } = {}): Pull {
     this.push(pull.change);
-    pull.merge = { number: pull.number, headSha: "", sha: this.head, by: { login, id: 1 }, at: this.world.time.now() };
+    const { number } = pull;
+    const head = { headSha: String(number), headRef: "change" };
+    pull.merge = { number, ...head, sha: this.head, by: personOf(login), isAutomatic, at: this.world.time.now() };
     return pull;
-  }
-
-  /** Merges a pull request that changes none of the cluster's files. */
-  mergeOther(): void {
-    this.push({});
-    const number = 1000 + this.#otherMerges.length;
-    const by = { login: "alice", id: 1 };
-    this.#otherMerges.push({ number, headSha: "", sha: this.head, by, at: this.world.time.now() });
   }
 
   /** Changes a node's config by hand. */
@@ -170,7 +172,7 @@ export class MergeScene {
 
   /** Loses all outcomes, as GitHub does with old check runs. */
   expireChecks(): void {
-    for (const pull of this.pulls) delete pull.outcome;
+    for (const pull of this.pulls) Object.assign(pull, { checks: [], outcome: undefined });
   }
 
   process(kill?: Parameters<World["process"]>[1]): Process {
@@ -235,28 +237,26 @@ export class MergeScene {
       process.dead ||= ++process.writes === process.killAt;
       return process.dead ? never : void Object.assign(pulls[number - 1] ?? {}, change);
     };
-    async function* list(head: string, others: readonly Merge[] = []) {
-      const merges = [...pulls.flatMap(({ merge }) => merge ?? []), ...others];
+    async function* list(head: string) {
+      const merges = pulls.flatMap(({ merge }) => merge ?? []);
       yield* merges.filter(({ sha }) => sha <= head).sort((a, b) => b.sha.localeCompare(a.sha));
     }
     return {
       list,
-      listAll: (head) => list(head, this.#otherMerges),
       expectsSync: async () => true,
-      hasOutcome: async ({ number }) => pulls[number - 1]?.outcome !== undefined,
-      saveOutcome({ number }, outcome) {
-        const { comment } = pulls[number - 1] ?? {};
-        if (outcome === "superseded") return write(number, { outcome });
-        return write(number, { outcome, leftOut: undefined, comment: comment && { ...comment, isEdited: true } });
+      showOutcome: ({ number }, outcome) => {
+        const checks = [...(pulls[number - 1]?.checks ?? []), { outcome, at: this.world.time.now() }];
+        return write(number, outcome === "waiting" || outcome === "outage" ? { checks } : { checks, outcome });
       },
-      readSoak: async ({ number }) => this.soaks.get(number),
-      saveSoak: async ({ number }, soak) => void this.soaks.set(number, soak),
-      removeSoak: async ({ number }) => void this.soaks.delete(number),
-      readLeftOut: async ({ number }) => pulls[number - 1]?.leftOut,
-      saveLeftOut: ({ number }, leftOut) => write(number, { leftOut }),
+      listOutcomes: async ({ headSha }) => pulls[Number(headSha) - 1]?.checks ?? [],
+      listPlans: async ({ number }) => pulls[number - 1]?.plans ?? [],
+      listReviews: async ({ number }) => pulls[number - 1]?.reviews ?? [],
+      findPusher: async ({ number }) => personOf(pulls[number - 1]?.pusher ?? "carol"),
+      readReviewers: async () => ({
+        preventsSelfReview: this.reviewers.preventsSelfReview,
+        includes: async ({ login }) => this.reviewers.logins.includes(login),
+      }),
       readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
-      readPlanComment: async ({ number }) => pulls[number - 1]?.comment,
-      isPlanHidden: async () => false,
       readHead: async () => this.head,
       filesAt: (sha) =>
         memoryFiles({ ...this.#commits[Number(sha)]?.files, "talos/base.yaml": this.configAt(sha) }, sha),

@@ -636,6 +636,14 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
           };
         }),
       ),
+    readMerges: () => read(() => ask(() => world.merges)),
+    saveMerges: ({ handled, soak }) =>
+      read(() =>
+        ask(() => {
+          const kept = soak === null ? undefined : (soak ?? world.merges.soak);
+          world.merges = { handled: handled ?? world.merges.handled, soak: kept };
+        }),
+      ),
     readDurations: async () => world.durations,
     acquire: () =>
       write("acquire", () =>

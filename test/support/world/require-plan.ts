@@ -11,6 +11,7 @@ import type { Process, World } from "./world.ts";
 
 export function requirePlan(ports: OperatePorts, world: World, process: Process): OperatePorts {
   let operation = "";
+  let command = "";
   const check = (write: Write) => {
     if (process.dead) return;
     const plan = world.plans.get(operation);
@@ -21,15 +22,16 @@ export function requirePlan(ports: OperatePorts, world: World, process: Process)
   return {
     ...ports,
     // Each new operation passes its plan to this port before the first write. A resumed one passes what is left.
-    signApproval: (record, plan) => {
-      const details = { commandText: record.command, requester: "", risk: "change", next: { kind: "starts" } } as const;
+    approvalFor: (plan) => {
+      const details = { commandText: command, requester: "", risk: "change", next: { kind: "starts" } } as const;
       // On the virtual clock, two operations can start in the same millisecond, and then get the same id.
-      const isResumed = world.plans.get(record.id)?.command === record.command;
-      if (!isResumed) world.plans.set(record.id, plannedJson(describePreparation(plan, details)));
-      return ports.signApproval?.(record, plan);
+      const isResumed = world.plans.get(operation)?.command === command;
+      if (!isResumed) world.plans.set(operation, plannedJson(describePreparation(plan, details)));
+      return ports.approvalFor?.(plan);
     },
     onOperation: (progress) => {
       operation = progress.id;
+      command = progress.command;
       ports.onOperation(progress);
     },
     write: {

@@ -19,6 +19,7 @@ import type {
 } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { Durations } from "../../../src/operations/state/durations.ts";
+import type { MergeState } from "../../../src/operations/state/merge-state.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -177,6 +178,7 @@ export class World {
   members: ReadonlyMap<string, string>;
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   abortedAt: number | undefined;
+  merges: MergeState = { handled: { latest: { number: 0, at: 0 }, absent: {} } };
   #record: OperationRecord | undefined;
   #apiBackAt = 0;
   #isSerialized = true;

@@ -1,5 +1,5 @@
 /**
- * The checkpoint says which version of the journal is current, and when `abort` last ran. A signature can't show that.
+ * The checkpoint says which version of the journal is current, when `abort` last ran, and which merges are handled.
  * It is in annotations of the Namespace itself, because many controllers may write every Lease and ConfigMap of a cluster.
  */
 import type { V1Namespace } from "@kubernetes/client-node";
@@ -8,30 +8,30 @@ import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { mergePatch, readJson, requestJson } from "../connection/rest.ts";
 import { createInNamespace } from "./create-in-namespace.ts";
 
-export interface Checkpoint {
+const keys = {
   /** A random id. */
-  readonly version?: string;
+  version: "talos-chatops/journal-version",
   /** ISO 8601. */
-  readonly abortedAt?: string;
-  readonly abortedBy?: string;
-}
+  abortedAt: "talos-chatops/aborted-at",
+  abortedBy: "talos-chatops/aborted-by",
+  handled: "talos-chatops/handled-merges",
+  soak: "talos-chatops/soak",
+} as const;
+
+type Field = keyof typeof keys;
+
+export type Checkpoint = Readonly<Partial<Record<Field, string>>>;
 
 export interface CheckpointStore {
   read(options: CallOptions): Promise<Checkpoint>;
-  /** Changes only the given fields. */
-  update(fields: Checkpoint, options: CallOptions): Promise<void>;
+  /** Changes only the given fields. `null` removes one. */
+  update(fields: Partial<Record<Field, string | null>>, options: CallOptions): Promise<void>;
 }
 
 /** If a bootstrap manifest has this Namespace, its update removes the annotations of our usual manager. */
 const fieldManager = "talos-chatops-lock";
 
-const keys = {
-  version: "talos-chatops/journal-version",
-  abortedAt: "talos-chatops/aborted-at",
-  abortedBy: "talos-chatops/aborted-by",
-} as const;
-
-/** Creates the store for the checkpoint: the journal's current version and the last abort. */
+/** Creates the store for the checkpoint. */
 export function createCheckpointStore(call: CallApi, namespace: string): CheckpointStore {
   const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
 
@@ -39,10 +39,11 @@ export function createCheckpointStore(call: CallApi, namespace: string): Checkpo
     async read(options) {
       const found = await requestJson<V1Namespace>(call, { path }, options).catch(ignoreNotFound);
       const notes = found?.metadata?.annotations ?? {};
-      return { version: notes[keys.version], abortedAt: notes[keys.abortedAt], abortedBy: notes[keys.abortedBy] };
+      return Object.fromEntries(Object.entries(keys).map(([field, key]) => [field, notes[key]]));
     },
-    async update({ version, abortedAt, abortedBy }, options) {
-      const annotations = { [keys.version]: version, [keys.abortedAt]: abortedAt, [keys.abortedBy]: abortedBy };
+    async update(fields, options) {
+      const values = new Map(Object.entries(fields));
+      const annotations = Object.fromEntries(Object.entries(keys).map(([field, key]) => [key, values.get(field)]));
       const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
       readJson(await createInNamespace(call, namespace, request, options), request);
     },

@@ -5,6 +5,7 @@ import type { Abortable } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
 import type { Durations } from "../../../operations/state/durations.ts";
+import type { MergeState, MergeStateChange } from "../../../operations/state/merge-state.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
@@ -17,6 +18,7 @@ import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
 import { createPermitStore, type PermitStore } from "./permit-store.ts";
 import { hasEnded, verifyJournal, withPermit } from "./signed-journal.ts";
+import { signMergeState, verifyMergeState } from "./signed-merge-state.ts";
 
 export interface LockOptions {
   readonly namespace: string;
@@ -31,6 +33,8 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
   return {
     read: (abortable) => attempt("read the cluster lock", () => lock.read(abortable)),
     readDurations: (abortable) => attempt("read the cluster lock", () => lock.readDurations(abortable)),
+    readMerges: (abortable) => attempt("read which merges are handled", () => lock.readMerges(abortable)),
+    saveMerges: (change, abortable) => attempt("record the merge", () => lock.saveMerges(change, abortable)),
     acquire: (holder, abortable) => attempt("acquire the cluster lock", () => lock.acquire(holder, abortable)),
     lockFor: (holder, reason, abortable) => attempt("lock the cluster", () => lock.lockFor(holder, reason, abortable)),
     unlock: (abortable) => attempt("unlock the cluster", () => lock.unlock(abortable)),
@@ -73,6 +77,14 @@ class LeaseLock {
 
   async readDurations(abortable: Abortable): Promise<Durations> {
     return (await this.#readLease(abortable))?.durations ?? {};
+  }
+
+  async readMerges(abortable: Abortable): Promise<MergeState> {
+    return verifyMergeState(await this.#checkpoints.read(abortable), this.#signer);
+  }
+
+  saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void> {
+    return this.#checkpoints.update(signMergeState(change, this.#now().getTime(), this.#signer), abortable);
   }
 
   async acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock> {

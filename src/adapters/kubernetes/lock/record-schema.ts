@@ -47,18 +47,16 @@ export const recordSchema = z.looseObject({
   digestParts: z.record(z.string(), z.string()),
   raftIndex: z.optional(z.number()),
   approval: z.optional(
-    z.looseObject({ pullRequest: z.optional(z.int()), requester: z.object({ login: z.string(), id: z.int() }) }),
-  ),
-  runApproval: z.optional(
     z.object({
+      kind: z.enum(["merge", "review", "command"]),
       at: z.number(),
       pullRequest: z.optional(z.int()),
       requester: z.object({ login: z.string(), id: z.int() }),
       approvedBy: z.array(z.string()),
       rules: z.string(),
+      desired: z.optional(z.string()),
     }),
   ),
-  ticketHash: z.optional(z.string()),
   pausedAt: z.optional(z.number()),
   verifiedKinds: z.optional(z.record(z.string(), z.int())),
   knownFailures: z.optional(z.array(z.string())),

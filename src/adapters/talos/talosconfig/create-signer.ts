@@ -12,11 +12,8 @@ type Keys = Pick<TalosContext, "authorities" | "certificate" | "key">;
 /** The roles that Talos lets do the same. Workers get certificates from this CA too, but without a role. */
 const signingRoles: Readonly<Record<Statement["purpose"], readonly string[]>> = {
   journal: ["os:admin"],
-  "left-out": ["os:admin"],
-  outcome: ["os:admin"],
-  plan: ["os:admin"],
+  merges: ["os:admin"],
   snapshot: ["os:admin", "os:operator", "os:etcd:backup"],
-  soak: ["os:admin"],
 };
 
 /**

@@ -27,7 +27,7 @@ import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from
 import type { TaskKind, TimeEstimate } from "../../state/durations.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
-import type { JournalApproval, OperationRecord, RunApproval } from "../../state/operation-record.ts";
+import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatches } from "../../state/planned-batches.ts";
 import type { PlannedStage } from "../../state/planned-stage.ts";
 
@@ -162,8 +162,8 @@ export interface OperatePorts extends PreparePorts {
   readonly onReplace?: (record: OperationRecord) => Promise<void>;
   /** Asked before each node that a sync changes. With a reason, the operation ends as `paused`. */
   readonly reasonToPause?: () => Promise<Reason | undefined>;
-  /** The result is stored in the journal of a new operation. */
-  readonly signApproval?: (record: OperationRecord, plan: OperationPlan) => JournalApproval | undefined;
+  /** The result is stored in the journal. Without one, a resumed operation keeps the approval that it has. */
+  readonly approvalFor?: (plan: OperationPlan) => JournalApproval | undefined;
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
   /** Set if this process is ended at a certain time. The operation then pauses before that. */
@@ -173,10 +173,6 @@ export interface OperatePorts extends PreparePorts {
 export interface JobLimit {
   /** Unix milliseconds. */
   readonly endsAt: number;
-  /** Stored in the journal. Without one, a resumed operation keeps the one it has. */
-  readonly runApproval?: RunApproval;
-  /** Stored in the journal. The sync workflow needs no ticket. */
-  readonly ticketHash?: string;
   /** Called after the lock is released. */
   startNextRun(operationId: string): Promise<void>;
 }

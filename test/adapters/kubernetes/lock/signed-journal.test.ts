@@ -42,7 +42,7 @@ describe("the journal", () => {
   });
 
   test.each([
-    { approval: { kind: "review", at: 1, requester: { login: "alice", id: 1 }, approvedBy: ["bob"], desired: "" } },
+    { approval: { kind: "review", at: 1, requester: { login: "alice", id: 1 }, approvedBy: ["bob"], rules: "" } },
     { rounds: [{ kind: "talos", version: "v1.11.0", nodes: ["m1"] }] },
     { revision: "fork" },
     { command: "upgrade m1" },
@@ -73,7 +73,7 @@ describe("the journal", () => {
     const at = Date.parse("2091-01-01");
     const requester = { login: "alice", id: 1 };
 
-    await leave({ ...paused, approval: { kind: "review", at, requester, approvedBy: ["bob"], desired: "" } });
+    await leave({ ...paused, approval: { kind: "review", at, requester, approvedBy: ["bob"], rules: "" } });
     expect(await read()).toEqual(ignored);
   });
 
@@ -199,4 +199,36 @@ test("a forged lock expires within ten minutes", async () => {
   const { api, read } = scene();
   api.patch({ spec: { holderIdentity: "mallory", leaseDurationSeconds: 2 ** 30 } });
   expect(await read()).toMatchObject({ expiresInMs: 600_000 });
+});
+
+describe("the state of merges", () => {
+  const handled = { latest: { number: 7, at: 5 }, absent: { gpu: { number: 6, at: 4 } } };
+  const soak = { state: "abc", since: 1_000 };
+  const empty = { handled: { latest: { number: 0, at: 0 }, absent: {} } };
+
+  test("is changed field by field, and read by another admin", async () => {
+    const { lock } = scene();
+    await lock().saveMerges({ handled }, abortable);
+    await lock().saveMerges({ soak }, abortable);
+    expect(await lock().readMerges(abortable)).toEqual({ handled, soak });
+
+    await lock().saveMerges({ soak: null }, abortable);
+    expect(await lock().readMerges(abortable)).toEqual({ handled });
+  });
+
+  test("is ignored unless an admin has signed it", async () => {
+    const { lock } = scene();
+    await lock(signerFor(["os:operator"])).saveMerges({ handled, soak }, abortable);
+    expect(await lock().readMerges(abortable)).toEqual(empty);
+  });
+
+  test("loses a soak whose start was moved back", async () => {
+    const { api, lock } = scene();
+    await lock().saveMerges({ soak }, abortable);
+    const path = "/api/v1/namespaces/lock";
+    const body = JSON.parse((await api.call({ path }, abortable)).text.replace(":1000}", ":1}"));
+    await api.call({ method: "PATCH", path, body }, abortable);
+
+    expect(await lock().readMerges(abortable)).toEqual(empty);
+  });
 });

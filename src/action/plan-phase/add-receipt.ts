@@ -1,23 +1,24 @@
 import { coveredCode } from "../../diff/note-absent.ts";
-import { openSigner, signComment } from "../../on-merge/signatures.ts";
+import { formatReceipt, openSigner } from "../../on-merge/signatures.ts";
 import type { SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
 import { isInvalid } from "../../report/plan/summarize-plan.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { Target } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 
-/** Signs a diff's comment so that a merge can approve it, if it shows the changes of every node. */
-export function signPlan(diff: ClusterDiff, target: Target, writeIds: readonly string[] = []): ClusterDiff {
+/** Adds a receipt to a diff's check run, so that a merge can approve it, if it shows the changes of every node. */
+export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly string[] = []): ClusterDiff {
   const { pullRequest, sha: headSha, settingsSha: base } = target;
   if (diff.kind !== "planned" || pullRequest === undefined) return diff;
 
   const { safe, evidence } = diff.result;
-  const isComplete = findUncompared(safe).length === 0 && diff.showsDetails && !isCutOff(diff.comment);
+  const isComplete = findUncompared(safe).length === 0 && diff.showsDetails && !isCutOff([diff.summary]);
   const signer = isComplete && openSigner(evidence);
   if (!signer) return diff;
 
   const subject = { cluster: safe.cluster, pullRequest, headSha };
-  return { ...diff, isSigned: true, comment: signComment(diff.comment, subject, signer, { base, writeIds }) };
+  const receipt = formatReceipt({ at: Date.now(), base, writeIds }, subject, signer);
+  return { ...diff, check: { ...diff.check, summary: `${diff.check.summary}\n${receipt}` } };
 }
 
 /**
