@@ -146,8 +146,8 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Ask a repository admin. Access for people is set under [`permissions`](settings.md#permissions).",
   ],
   plan_unseen: [
-    "The plan can't be shown in full, or its comment was edited, hidden or deleted.",
-    "Comment the command again. For a long plan, select fewer nodes.",
+    "The job summary can't show the plan in full.",
+    "Select fewer nodes, split the change, or use the CLI.",
   ],
   plan_changed: [
     "The commit, nodes, configs, images or settings differ from the approved plan.",

@@ -104,7 +104,8 @@ function renderedTexts(result: Desired): readonly string[] {
  * Renders the default branch, and teaches the redactor where it has secret references.
  *
  * Removing a reference from a template must not reveal the live value in its place.
- * All nodes of the default branch count, because a node may have been renamed.
+ * All nodes of the default branch count, because a node may have been renamed. If one doesn't render, a reference
+ * may be anywhere.
  */
 async function learnDefaultBranch(
   { defaultBranch, ...request }: PlanRequest,
@@ -119,10 +120,12 @@ async function learnDefaultBranch(
     const { cluster, nodes, context } = await openBase(request.cluster, defaultBranch, ports, signal);
     const built = await desireNodes(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), "trusted");
+    if (!built.every(isBuilt)) redactor.hideUnknown();
     return { cluster, nodes, context, built };
   } catch (error) {
     // A broken default branch must not block the plan that fixes it.
     if (!(error instanceof UserError)) throw error;
+    redactor.hideUnknown();
     return undefined;
   }
 }

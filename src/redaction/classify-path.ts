@@ -2,6 +2,7 @@ import type { Field, Visibility } from "../config/fields/field.ts";
 import { childField, findField } from "../config/fields/find-field.ts";
 import type { ConfigNode } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
+import type { PlaceholderKind } from "./placeholders.ts";
 
 /** A place in a document, and how the field table says to show it. */
 export interface Place {
@@ -37,9 +38,13 @@ export function visitPlaces(node: ConfigNode, place: Place, visit: (node: Config
 }
 
 /** Checks whether text at this place is never shown. */
-export function isHidden(place: Place): boolean {
-  if (place.class === "opaque") return !namingKeys.has(place.key);
-  return place.class === "secret" || place.class === "certificate" || place.class === "hidden";
+export function isForSecrets(place: Place): boolean {
+  return place.class === "secret" || place.class === "certificate";
+}
+
+/** Chooses the placeholder. It depends only on the place, so that both sides of a diff get the same. */
+export function placeholderKind(place: Place): PlaceholderKind {
+  return place.class === "certificate" ? "certificate" : "secret";
 }
 
 /** In an opaque structure, these keys still say what it is. */

@@ -1,21 +1,16 @@
-/** Finds the places of the field table in a file as it is written. Whatever the table doesn't cover is unknown. */
+/** Finds the places of the field table in a file as it is written. */
 import { type MapNode, scalarAt } from "../config/tree/config-node.ts";
-import { documentPlace, isHidden, type Place, placeBelow } from "./classify-path.ts";
-import { namesSecret } from "./looks-secret.ts";
+import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
 
 export const unknownPlace: Place = { class: undefined, key: "", path: "", field: undefined };
 export const secretPlace: Place = { ...unknownPlace, class: "secret" };
 
-/** Checks whether the table says nothing about a single value at this place, and nothing above it hides it. */
-export function isUnknown(place: Place): boolean {
-  const expectsValue = place.field !== undefined && !["object", "list", "map"].includes(place.field.kind);
-  return !expectsValue && !isHidden(place) && place.class !== "opaque";
-}
+const mayStartConfig = (place: Place) => place.field === undefined && place.class !== "opaque" && !isForSecrets(place);
 
 /** Returns the place of a map. A Talos document can start anywhere, such as among the patches in talconfig.yaml. */
 export function placeOfMap(map: MapNode, place: Place): Place {
   const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map, key)?.text);
-  if (place.field !== undefined || !isUnknown(place)) return place;
+  if (!mayStartConfig(place)) return place;
   if (scalarAt(map, "version")?.text === "v1alpha1" && map.entries.has("machine") && kind === undefined)
     return documentPlace({});
   if (apiVersion === undefined || kind === undefined) return place;
@@ -25,24 +20,15 @@ export function placeOfMap(map: MapNode, place: Place): Place {
   return kind === "Secret" ? secretPlace : unknownPlace;
 }
 
-/** Keys of schematics, talconfig.yaml and topf.yaml whose values end up in these fields, or are as public. */
+/** Keys of schematics, talconfig.yaml and topf.yaml whose values end up in these fields, which are secret or look random. */
 const aliases: ReadonlyMap<string, string> = new Map([
   ["machine", "/machine"],
   ["cluster", "/cluster"],
-  ["extraKernelArgs", "/machine/install/extraKernelArgs"],
-  ["endpoint", "/cluster/controlPlane/endpoint"],
-  ["clusterEndpoint", "/cluster/controlPlane/endpoint"],
-  ["match", "/machine/install/disk"],
   ["installDisk", "/machine/install/disk"],
   ["installDiskSelector", "/machine/install/diskSelector"],
   ["talosImageURL", "/machine/install/image"],
   ["schematicId", "/machine/install/image"],
   ["networkInterfaces", "/machine/network/interfaces"],
-  ["kernelModules", "/machine/kernel/modules"],
-  ["machineFiles", "/machine/files"],
-  ["nodeAnnotations", "/machine/nodeAnnotations"],
-  ["nodeLabels", "/machine/nodeLabels"],
-  ["nodeTaints", "/machine/nodeTaints"],
 ]);
 
 /** Returns the place of a map's key or a list's item. A key may be numbered, or an operation of a JSON patch. */
@@ -50,8 +36,7 @@ export function placeInFile(place: Place, step: string | number): Place {
   if (typeof step === "number") return placeBelow(place, step);
 
   const key = step.replace(/ \(\d+\)$/, "");
-  const mayStartConfig = place.field === undefined && isUnknown(place);
-  const pointer = mayStartConfig ? (aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1]) : undefined;
+  const pointer = mayStartConfig(place) ? (aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1]) : undefined;
   if (pointer === undefined) return placeOfKey(place, key);
 
   const steps = pointer.split("/").slice(1);
@@ -63,7 +48,5 @@ export function placeInFile(place: Place, step: string | number): Place {
 
 function placeOfKey(place: Place, key: string): Place {
   // A list that is written as a map would pass its items' fields on to any key.
-  const below = placeBelow(place.field?.kind === "list" ? { ...place, field: undefined } : place, key);
-  const isUnchecked = below.field === undefined || below.class === "opaque";
-  return isUnchecked && namesSecret(key) ? secretPlace : below;
+  return placeBelow(place.field?.kind === "list" ? { ...place, field: undefined } : place, key);
 }

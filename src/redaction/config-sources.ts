@@ -9,7 +9,7 @@ import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import { SubtreeCache } from "../config/tree/subtree-cache.ts";
 import { normaliseDocument } from "../diff/compare-configs.ts";
-import { documentPlace, isHidden, type Place, placeBelow } from "./classify-path.ts";
+import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
 import { writtenText } from "./placeholders.ts";
 
 /** `proposed`: by a pull request. Its text may be a guess, so it never decides what is shown of a node's config. */
@@ -46,9 +46,9 @@ export class ConfigSourceIndex {
     return this.trustedValues.has(valueKey(text, place));
   }
 
-  /** Checks that a trusted revision has this line in a file. */
-  hasLine(line: string): boolean {
-    return this.trustedLines.has(line);
+  /** Checks that a trusted revision has this line in a text at this place. */
+  hasLine(line: string, place: Place): boolean {
+    return this.trustedLines.has(valueKey(line, place));
   }
 
   hasReferenceAt({ path }: Place): boolean {
@@ -84,11 +84,11 @@ export class ConfigSourceIndex {
     const text = writtenText(node);
     const hasReference = node.value instanceof Secret;
     if (hasReference) this.referencePlaces.add(place.path);
-    if (hasReference || !isHidden(place)) this.addVisible(text, source);
+    if (hasReference || !isForSecrets(place)) this.addVisible(text, source);
     if (source === "proposed") return;
 
     this.trustedValues.add(valueKey(text, place));
-    if (place.class === "file") for (const line of text.split("\n")) this.trustedLines.add(line);
+    if (place.class === "text") for (const line of text.split("\n")) this.trustedLines.add(valueKey(line, place));
   }
 }
 

@@ -17,6 +17,8 @@ import type { SafeError, SafePlan, SafeText, SafeTree } from "./redacted.ts";
 export interface Redactor {
   /** Records a config from Git, before `learn`. Only its references are read, never their values. */
   addSource(config: MachineConfig, source: ConfigSource): void;
+  /** Hides every live value that Git lacks. Call it if a revision that may have references wasn't read. */
+  hideUnknown(): void;
   /** Records text that was made without any secret, such as node names. No learned value hides it. */
   addVisible(texts: readonly string[]): void;
   /** Learns the secrets of a live or approved config. Learn all configs before you show anything. */
@@ -62,6 +64,9 @@ export function createRedactor({ isPublished = false, onVisible }: RedactorOptio
     addSource(config, source) {
       secrets.addSource(config, source);
       allowImageDigests(config, secrets);
+    },
+    hideUnknown() {
+      secrets.hidesUnknown = true;
     },
     addVisible: (texts) => secrets.addVisible(texts),
     learn: (config) => learnConfig(config, secrets),

@@ -8,8 +8,8 @@ export interface Shape {
 }
 
 export interface ShapeOptions {
-  /** In a setting, UUIDs identify hardware and stay visible. */
-  readonly context: "setting" | "text";
+  /** Except in `text`, UUIDs identify hardware and stay visible. `written`: in Git, where a shape must not hide code. */
+  readonly context: "written" | "setting" | "text";
   readonly isPublic: (token: string) => boolean;
 }
 
@@ -19,7 +19,7 @@ const shortestShape = "a://b@";
 export function findShapes(text: string, options: ShapeOptions): readonly Shape[] {
   if (text.length < shortestShape.length) return [];
 
-  const shapes = [...findPem(text), ...findFormats(text), ...findRandom(text, options)];
+  const shapes = [...findPem(text, options), ...findFormats(text), ...findRandom(text, options)];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
 
   // Shapes may overlap: one that ends inside a key must not uncover its rest.
@@ -32,10 +32,13 @@ export function findShapes(text: string, options: ShapeOptions): readonly Shape[
 }
 
 const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
+/** Ends where the base64 does. */
+const strictPem =
+  /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
 
-function findPem(text: string): Shape[] {
+function findPem(text: string, { context }: ShapeOptions): Shape[] {
   if (!text.includes("-----BEGIN")) return [];
-  return [...text.matchAll(pem)].map((match) => ({
+  return [...text.matchAll(context === "written" ? strictPem : pem)].map((match) => ({
     start: match.index,
     end: match.index + match[0].length,
     kind: match[1] === "CERTIFICATE" ? "certificate" : "secret",
@@ -84,7 +87,7 @@ function findRandom(text: string, options: ShapeOptions): Shape[] {
     const [found] = match;
     const before = text.slice(Math.max(0, match.index - 200), match.index);
     if (before.endsWith("sha256:") || reference.test(before)) return [];
-    if (uuid.test(found)) return options.context === "setting" ? [] : [shapeAt(match.index, found)];
+    if (uuid.test(found)) return options.context === "text" ? [shapeAt(match.index, found)] : [];
     return randomPieces(found, options).map(([offset, piece]) => shapeAt(match.index + offset, piece));
   });
 }

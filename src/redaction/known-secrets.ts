@@ -2,14 +2,14 @@ import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { SubtreeCache } from "../config/tree/subtree-cache.ts";
 import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
 import { byteForms, decodedBytes, encodedForms } from "./encoded-forms.ts";
-import { findShapes, type ShapeOptions } from "./find-shapes.ts";
+import { findShapes } from "./find-shapes.ts";
 import { isOrdinary } from "./looks-secret.ts";
 import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
-import { type PlaceholderKind, placeholder } from "./placeholders.ts";
+import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 
 type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
-type Context = ShapeOptions["context"] | "public";
+type Context = "setting" | "text" | "public";
 
 const maxCachedTexts = 1000;
 const maxCachedLength = 1000;
@@ -27,7 +27,8 @@ export class KnownSecrets implements Scrubber {
   /** The subtrees whose secrets were learned, and those that were searched for image digests. */
   readonly learnedTrees = new SubtreeCache<void>();
   readonly searchedTrees = new SubtreeCache<void>();
-  readonly isPublished: boolean;
+  /** Live values that Git lacks are hidden even in ordinary fields. */
+  hidesUnknown: boolean;
   private readonly index = new ValueIndex();
   private readonly proposed = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */
@@ -39,9 +40,9 @@ export class KnownSecrets implements Scrubber {
   private readonly publicTokens = new Set<string>();
   private readonly learned = new Map<string, Set<string>>();
 
-  constructor(isPublished: boolean, onVisible?: (text: string) => void) {
+  constructor(hidesUnknown: boolean, onVisible?: (text: string) => void) {
     this.sources = new ConfigSourceIndex(onVisible);
-    this.isPublished = isPublished;
+    this.hidesUnknown = hidesUnknown;
   }
 
   /** Records a value under a rule, and returns true only the first time. */
@@ -118,7 +119,7 @@ export class KnownSecrets implements Scrubber {
   }
 
   /** Knows no value, and finds only what looks like a secret. */
-  readonly byShape: Scrubber = {
+  private readonly byShape: Scrubber = {
     replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
   };
 
@@ -164,24 +165,6 @@ export class KnownSecrets implements Scrubber {
       if (short.length >= 6) index.add(short, value);
     }
   }
-}
-
-/** Overlapping ranges share one placeholder, so that the result doesn't show how many matched. */
-function replaceRanges(text: string, ranges: readonly SecretRange[]): string {
-  const merged: { start: number; end: number; kind: PlaceholderKind | undefined }[] = [];
-  for (const { start, end, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
-    const last = merged.at(-1);
-    if (last && start <= last.end) last.end = Math.max(last.end, end);
-    else merged.push({ start, end, kind });
-  }
-
-  let result = "";
-  let from = 0;
-  for (const { start, end, kind } of merged) {
-    result += text.slice(from, start) + placeholder(text.slice(start, end), kind);
-    from = end;
-  }
-  return result + text.slice(from);
 }
 
 function decodedForms(part: string): readonly string[] {

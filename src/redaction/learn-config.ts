@@ -3,12 +3,12 @@ import { type ConfigNode, childrenOf, type ScalarNode } from "../config/tree/con
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { Secret } from "../config/tree/secret.ts";
 import type { SubtreeCache } from "../config/tree/subtree-cache.ts";
-import { documentPlace, namingKeys, type Place, placeBelow, visitPlaces } from "./classify-path.ts";
+import { documentPlace, namingKeys, type Place, placeBelow, placeholderKind, visitPlaces } from "./classify-path.ts";
 import { valueKey } from "./config-sources.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { isNamedSecret } from "./looks-secret.ts";
 import { piecesOf, scalarText, writtenText } from "./placeholders.ts";
-import { argumentSecrets, placeholderKind } from "./redact-scalar.ts";
+import { argumentSecrets } from "./redact-unknown.ts";
 import { urlSecrets } from "./redact-url.ts";
 
 /** Learns the values of a live or approved config that must not appear anywhere else. */
@@ -86,8 +86,7 @@ const imageDigest = /\b[0-9a-f]{64}\b/g;
 
 function suspects(text: string, place: Place): readonly string[] {
   switch (place.class) {
-    case "hidden":
-    case "file":
+    case "text":
       return [text];
     case "opaque":
       return namingKeys.has(place.key) ? [] : [text];

@@ -61,6 +61,14 @@ export function isNamedSecret(name: string, value: string): boolean {
   return namesSecret(name) && (!isHarmless(value) || (passwordName.test(name) && /^[0-9]{4}/.test(value)));
 }
 
+/** A name such as `secretName` or `token-file` only points to a secret, and a toleration has a `key` too. */
+const pointsElsewhere = /^key$|secrets$|(?:name|ref|file|path|url|uri|endpoint|dir|mode|type|provider)s?$/i;
+
+/** As `isNamedSecret`, but only for names that mean the secret itself. An approver has to see the others. */
+export function isPassword(name: string, value: string): boolean {
+  return isNamedSecret(name, value) && !pointsElsewhere.test(name);
+}
+
 const harmless: readonly RegExp[] = [
   /^(true|false|yes|no|on|off|none|null|enabled|disabled|always|never|auto)$/i,
   // numbers, versions, sizes, durations

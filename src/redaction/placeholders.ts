@@ -14,6 +14,30 @@ export function placeholder(hidden = "", kind: PlaceholderKind = "secret"): stri
   return `<${kind}${hidden.match(marks)?.join("") ?? ""}>`;
 }
 
+interface Range {
+  readonly start: number;
+  readonly end: number;
+  readonly kind?: PlaceholderKind;
+}
+
+/** Puts placeholders in place of the ranges. Overlapping ones share one, so that the result doesn't show how many matched. */
+export function replaceRanges(text: string, ranges: readonly Range[]): string {
+  const merged: { start: number; end: number; kind: PlaceholderKind | undefined }[] = [];
+  for (const { start, end, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    const last = merged.at(-1);
+    if (last && start <= last.end) last.end = Math.max(last.end, end);
+    else merged.push({ start, end, kind });
+  }
+
+  let result = "";
+  let from = 0;
+  for (const { start, end, kind } of merged) {
+    result += text.slice(from, start) + placeholder(text.slice(start, end), kind);
+    from = end;
+  }
+  return result + text.slice(from);
+}
+
 /** Relabels the placeholders of a value that goes away, so that the diff shows a change. */
 export function asOld(text: string): string {
   return text.replace(/<(secret|certificate)>/g, "<old $1>");
@@ -26,12 +50,6 @@ const encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./
 /** Shows each value that an offline diff doesn't know as `<unknown NAME>` or `<encrypted KEY in FILE, version HASH>`. */
 export function showUnknown(text: string): string {
   return text.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
-}
-
-/** Overwrites those values with as many letters, so that they don't pass for the path or query of a URL around them. */
-export function blankUnknown(text: string): string {
-  const blank = (reference: string) => "x".repeat(reference.length);
-  return text.replace(unknownValue, blank).replace(encryptedValue, blank);
 }
 
 /** Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value. */

@@ -1,10 +1,11 @@
 /** Decides what is shown of a live value that differs from the desired one. */
 import type { ScalarNode } from "../config/tree/config-node.ts";
 import { joinPieces, Secret, type SecretPiece } from "../config/tree/secret.ts";
-import { isHidden, type Place } from "./classify-path.ts";
+import { type Place, placeholderKind } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
-import { isAlwaysShown, placeholderKind, redactText, redactUnknown, redactWritten } from "./redact-scalar.ts";
+import { isHidden, redactUnknown } from "./redact-unknown.ts";
+import { redactWritten, redactWrittenText } from "./redact-written.ts";
 
 /** Returns the text that a diff shows for the live value. */
 export function redactLive(
@@ -16,14 +17,13 @@ export function redactLive(
   const { sources } = secrets;
   const text = scalarText(live);
   if (text === "" || sources.hasValue(text, place)) return asOld(redactWritten(live, place, secrets));
-  if (place.class === "file") return redactFile(text, desired, place, secrets);
+  if (place.class === "text") return redactLines(text, desired, place, secrets);
 
   const hidden = asOld(placeholder("", placeholderKind(place)));
   if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
 
   // It may come from a reference that has left Git.
-  const isHiddenAnyway = isHidden(place) && !isAlwaysShown(live, place);
-  const mayBePrivate = secrets.isPublished && !isHiddenAnyway && !isPlainSetting(live, desired);
+  const mayBePrivate = secrets.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
 
   const shown = redactUnknown(live, place, secrets);
@@ -43,15 +43,17 @@ function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undef
 }
 
 /** Shows the lines that a trusted revision has. Adjacent other lines share a placeholder, which hides their number. */
-function redactFile(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
-  const { sources, byShape } = secrets;
-  const trusted = splitLines(desired ? piecesOf(desired) : []).filter((line) => sources.hasLine(joinWritten(line)));
+function redactLines(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
+  const { sources } = secrets;
+  const trusted = splitLines(desired ? piecesOf(desired) : []).filter((line) =>
+    sources.hasLine(joinWritten(line), place),
+  );
   const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
   const hidden = [{ text: placeholder() }];
 
   const lines: (readonly SecretPiece[])[] = [];
   for (const line of text.replace(/\n$/, "").split("\n")) {
-    const pieces = sources.hasLine(line) ? [{ text: line }] : (unchanged.get(line) ?? hidden);
+    const pieces = sources.hasLine(line, place) ? [{ text: line }] : (unchanged.get(line) ?? hidden);
     const continuesHidden = lines.at(-1) === hidden && (pieces === hidden || line === "");
     if (!continuesHidden) lines.push(pieces);
   }
@@ -59,7 +61,7 @@ function redactFile(text: string, desired: ScalarNode | undefined, place: Place,
 
   const pieces = lines.flatMap((line) => [...line, { text: "\n" }]);
   if (!text.endsWith("\n")) pieces.pop();
-  return asOld(showPieces(pieces, (marked) => redactText(marked, place, byShape)));
+  return asOld(showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)));
 }
 
 /** Splits at the line breaks that are written in Git. */

@@ -19,7 +19,6 @@ import type {
   SafePlan,
   SafeText,
 } from "./redacted.ts";
-import { warnOfHidden } from "./warn-of-hidden.ts";
 
 type RedactText = KnownSecrets["text"];
 
@@ -83,12 +82,11 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
     return { kind: "invalid", name, code: node.error.code, ...redactMessage(node.error, text), notes: [] };
   }
 
-  const hidden = documentsOf(node).flatMap((document) => warnOfHidden(document, secrets));
   const base = {
     name,
     role: node.node.role,
     address: text(node.node.address),
-    notes: [...node.notes, ...hidden].map((note) => redactNote(note, text)),
+    notes: node.notes.map((note) => redactNote(note, text)),
   };
   if (node.kind === "unreachable") {
     return { kind: "unreachable", ...base, reason: node.problem.kind, ...redactMessage(node.problem, text) };

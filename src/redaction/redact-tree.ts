@@ -8,7 +8,8 @@ import { documentPlace, type Place, placeBelow } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { asOld, scalarText, showUnknown } from "./placeholders.ts";
 import { redactLive } from "./redact-live.ts";
-import { redactUnknown, redactWritten } from "./redact-scalar.ts";
+import { redactUnknown } from "./redact-unknown.ts";
+import { redactWritten } from "./redact-written.ts";
 import type { SafeText, SafeTree } from "./redacted.ts";
 
 /** Redacts a desired document. If it comes from Git, the result depends only on what is written there. */

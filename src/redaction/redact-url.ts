@@ -1,6 +1,5 @@
 import type { Scrubber } from "./known-secrets.ts";
 import type { ValueMatch } from "./match-values.ts";
-import { blankUnknown } from "./placeholders.ts";
 
 const url = /^[a-z][a-z0-9+.-]*:\/\/(?:([^/?#]*)@)?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/dis;
 
@@ -15,7 +14,7 @@ export function urlSecrets(text: string): readonly string[] {
 
 /** Redacts a setting that may be a URL. */
 export function redactUrl(text: string, secrets: Scrubber): string {
-  return secrets.replace(text, "setting", findCredentials(blankUnknown(text)));
+  return secrets.replace(text, "setting", findCredentials(text));
 }
 
 /** Finds user and password, tokens in the path, query values and the fragment. */
@@ -39,7 +38,7 @@ const wordWithDigits = /^(?:v\d+(?:alpha|beta|rc)\d*|(?:alpha|beta|sha|aarch|ris
 
 /** Judges a path segment; the first of `segments` is the host. Long tokens are found by their shape instead. */
 function isToken({ value: segment }: ValueMatch, index: number, segments: readonly ValueMatch[]): boolean {
-  // A reviewer has to see whose repository a manifest comes from.
+  // The owner and the name of a repository are public.
   const isRepository = index <= 2 && /^(?:github|raw\.githubusercontent|gitlab)\.com$/.test(segments[0]?.value ?? "");
   if (index === 0 || isRepository || /\.(?:ya?ml|json)$/.test(segment)) return false;
   if (index > 1 && beforeToken.test(segments[index - 1]?.value ?? "")) return true;

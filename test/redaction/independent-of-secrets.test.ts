@@ -189,6 +189,27 @@ describe("planChanges()", () => {
     expect((await publish(scene)).text).toContain("family-name");
   });
 
+  it("hides a live value in private too if the default branch doesn't render", async () => {
+    const broken = { sysctls: { a: sops("a") }, type: "{% endfi %}" };
+    const { text } = await publish({ head: {}, main: broken, live: { sysctls: { a: "correct-horse" } } });
+    expect(text).not.toContain("correct-horse");
+  });
+
+  it.each(["live", "offline"])("shows the lines that change in a static pod and a file, %s", async (mode) => {
+    const machine = (name: string) => ({
+      pods: [{ spec: { containers: [{ image: `example.net/${name}:1` }] } }],
+      env: { http_proxy: `${name}.example.net` },
+      files: file("[same]", `role = ${name}`),
+    });
+    const main = machine("viewer");
+    const { text } = await publish({ head: machine("admin"), main, live: mode === "live" ? main : undefined });
+
+    for (const line of ["image: example.net/@:1", "http_proxy: @.example.net", "role = @"]) {
+      expect(text).toMatch(new RegExp(`^-[ -]*${line.replace("@", "viewer")}$`, "m"));
+      expect(text).toMatch(new RegExp(`^\\+[ -]*${line.replace("@", "admin")}$`, "m"));
+    }
+  });
+
   it("keeps a guessed secret hidden in a value that only the node has", async () => {
     const main = { token: sops("a") };
     const live = { token: "summer2024", sysctls: { a: "copy of summer2024" } };
@@ -209,12 +230,11 @@ describe("planChanges()", () => {
     },
   );
 
-  it("shows the text around a reference, and warns of the rest", async () => {
+  it("shows the text around a reference", async () => {
     const live = { kubelet: { image: "a.example/kubelet:v1.34.3" } };
     const head = { kubelet: { image: `${values.image}:${sops("tag")}` } };
     const { text } = await publish({ head, main: live, live, values: { tag: "v1.34.3" } });
     expect(text).toContain(`${values.image}:<secret ${sops("tag")}>`);
-    expect(text).toContain("The new value of machine.kubelet.image isn't shown in full");
   });
 
   it("shows a change to a value that imitates the placeholder", async () => {

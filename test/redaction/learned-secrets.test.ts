@@ -139,8 +139,8 @@ describe("a pull request's guess", () => {
     expect(redactor.liveText(secret)).toBe("<secret>");
   });
 
-  it("doesn't uncover a secret if it is in a hidden field itself", async () => {
-    const { redactor } = await redactScene({ head: { env: { A: secret } }, live: { token: secret } });
+  it("doesn't uncover a secret if it is in a field for secrets itself", async () => {
+    const { redactor } = await redactScene({ head: { ca: { key: secret } }, live: { token: secret } });
     expect(redactor.text(secret)).toBe("<secret>");
   });
 

@@ -87,7 +87,7 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
       return reviews.map(({ by, at }) => ({ by, at: Date.parse(at) }));
     },
     findPusher: ({ headRef: branch, headSha: sha }) => findPusher(github, { branch, sha }, { signal }),
-    readReviewers: () => readReviewers(cluster, repository),
+    readReviewers: () => readReviewers(cluster, repository, publisher),
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {
       const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
@@ -114,7 +114,11 @@ async function* readMerges(sha: string, cluster: Cluster, repository: JobReposit
   }
 }
 
-async function readReviewers({ environment }: Cluster, repository: JobRepository): Promise<Reviewers | undefined> {
+async function readReviewers(
+  { environment }: Cluster,
+  repository: JobRepository,
+  { log }: Publisher,
+): Promise<Reviewers | undefined> {
   const { github, teams, signal } = repository;
   if (environment === undefined) return undefined;
 
@@ -122,10 +126,16 @@ async function readReviewers({ environment }: Cluster, repository: JobRepository
   if (protection.kind === "unknown") throw environmentUnreadable(environment);
   if (protection.kind === "missing") return undefined;
 
+  // A workflow's own token can't read the members of a team.
+  const readableTeams = teams ? protection.teams : [];
+  if (readableTeams.length < protection.teams.length) {
+    log.warn(`Members of ${protection.teams.join(", ")} can't approve a sync by merging. Add the secret TEAM_TOKEN.`);
+  }
+
   const people = connectPeople(github, { teams });
   const includes: Reviewers["includes"] = async (person) => {
     if (protection.userIds.includes(person.id)) return true;
-    for (const team of protection.teams) if (await people.isTeamMember(team, person, { signal })) return true;
+    for (const team of readableTeams) if (await people.isTeamMember(team, person, { signal })) return true;
     return false;
   };
   return { preventsSelfReview: protection.preventsSelfReview, includes };

@@ -23,7 +23,7 @@ export interface Connector {
   optionsFor(cluster: Cluster): ClusterOptions;
   /**
    * Opens the cluster, and closes it when `work` ends. The resolved secrets are removed from an error that it throws.
-   * The run's log and the runner never learn them: a mask would confirm a right guess, or hide a change.
+   * The runner masks them only after approval: in a plan, a mask would confirm a right guess, or hide a change.
    */
   withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>): Promise<T>;
 }
@@ -63,7 +63,12 @@ export function createConnector(
   };
   const runInScope = async <T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>, scope: SecretScope) => {
     const { openCluster } = await import("../../open-cluster.ts");
-    const { read, write, factory, close } = await openCluster(cluster, files, { ...optionsFor(cluster), ...scope });
+    const onResolved = (value: string) => {
+      scope.onResolved(value);
+      if (inputs.phase === "operate") log.maskRandom(value);
+    };
+    const options = { ...optionsFor(cluster), ...scope, onResolved };
+    const { read, write, factory, close } = await openCluster(cluster, files, options);
     try {
       const runner = findRunnerPlace(environment);
       const { onVisible } = scope;

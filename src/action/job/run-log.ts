@@ -1,8 +1,10 @@
 /** The run's log. It never shows a secret, and the runner can't mistake its text for a workflow command. */
+
 import { randomUUID } from "node:crypto";
 import { setSecret, warning } from "@actions/core";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
+import { looksRandom } from "../../redaction/looks-secret.ts";
 import { renderErrorText } from "../../report/render-error.ts";
 import { visibleText } from "../../report/text/plain-text.ts";
 
@@ -16,6 +18,8 @@ export interface RunLog {
   failure(error: unknown): void;
   /** Registers the value with the redactor and the runner. */
   addSecret(value: string): void;
+  /** Has the runner mask the long random lines of a value, in case a redactor misses them. */
+  maskRandom(value: string): void;
 }
 
 // The runner would replace a shorter value all over the log, which would reveal it.
@@ -27,6 +31,13 @@ export function createRunLog(write: (text: string) => void): RunLog {
   const redactor = createRedactor();
   const registered = new Set<string>();
   const info = (message: string) => write(disableCommands(visibleText(redactor.text(message))));
+  const mask = (value: string, isWorthIt: (part: string) => boolean) => {
+    for (const part of [value, ...value.split(/\r?\n/)].map((line) => line.trim())) {
+      if (!isWorthIt(part) || registered.has(part)) continue;
+      registered.add(part);
+      setSecret(part);
+    }
+  };
 
   return {
     redactor,
@@ -41,13 +52,9 @@ export function createRunLog(write: (text: string) => void): RunLog {
     addSecret(value) {
       redactor.learnValue(value);
       credentials.learnValue(value);
-
-      for (const part of [value, ...value.split(/\r?\n/)].map((line) => line.trim())) {
-        if (part.length < minSecretLength || registered.has(part)) continue;
-        registered.add(part);
-        setSecret(part);
-      }
+      mask(value, ({ length }) => length >= minSecretLength);
     },
+    maskRandom: (value) => mask(value, looksRandom),
   };
 }
 

@@ -27,8 +27,9 @@ export async function nextRunPorts(
   const endsAt = (await findJobStart(context.repository)) + jobSeconds * 1000;
   const startNextRun = (operation: string) =>
     (runAgain?.() ?? dispatchContinue(workflow, operation, verified)).then(onStarted);
-  // If the second runner is on the same node, a third would be too.
-  return { job: { endsAt, startNextRun }, handOver: tookOverNode ? undefined : startNextRun };
+  // If a command's second runner is on the same node, a third would be too.
+  const mayHandOver = runAgain !== undefined || !tookOverNode;
+  return { job: { endsAt, startNextRun }, handOver: mayHandOver ? startNextRun : undefined };
 }
 
 /**

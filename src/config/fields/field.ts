@@ -54,14 +54,13 @@ export type MergeMark =
 /**
  * - `secret`: redacted here and wherever else the value occurs
  * - `certificate`: public, but redacted to keep diffs short
- * - `hidden`: free text that may hold anything, redacted as a whole
- * - `file`: only lines that are written in Git are shown
- * - `opaque`: unknown content; every string is redacted except names and kinds
- * - `url`: shown without credentials, query values and fragment
- * - `arguments`: shown unless the name or the value suggests a secret
+ * - `text`: free text that may hold anything. Of a live value, only the lines that are written in Git are shown
+ * - `opaque`: unknown content. Of a live value that Git lacks, only names and kinds are shown
+ * - `url`: a live value is shown without credentials, query values and fragment
+ * - `arguments`: a live value is shown unless its name suggests a secret
  * - `public`: may look random but isn't secret, like a disk's serial number
  */
-export type Visibility = "secret" | "certificate" | "hidden" | "file" | "opaque" | "url" | "arguments" | "public";
+export type Visibility = "secret" | "certificate" | "text" | "opaque" | "url" | "arguments" | "public";
 
 type FieldSpec = Field | SimpleKind | "int";
 

@@ -65,7 +65,7 @@ export const kubernetesFields = {
     object({
       image: requiredString,
       extraArgs: shown("arguments", map("string-or-list")),
-      env: shown("hidden", map("string")),
+      env: shown("text", map("string")),
       resources,
       apiPort: pointer("int"),
       certExtraSANs: list("string"),
@@ -95,7 +95,7 @@ export const kubernetesFields = {
       enabled: pointer("bool"),
       image: kept("string"),
       extraArgs: shown("arguments", map("string-or-list")),
-      env: shown("hidden", map("string")),
+      env: shown("text", map("string")),
       resources,
     }),
   ),
@@ -109,7 +109,7 @@ export const kubernetesFields = {
     "1.14",
     object({
       name: requiredString,
-      headers: shown("hidden", map("string")),
+      headers: shown("text", map("string")),
       url: shown("url", required(kept("url"))),
     }),
   ),
@@ -125,7 +125,7 @@ export const kubernetesFields = {
       kubeNetworkPoliciesEnabled: pointer("bool"),
     }),
   ),
-  KubeInlineManifestConfig: since("1.14", object({ name: requiredString, manifest: shown("hidden", kept("string")) })),
+  KubeInlineManifestConfig: since("1.14", object({ name: requiredString, manifest: shown("text", kept("string")) })),
   KubeletConfig: since(
     "1.14",
     object({
@@ -176,7 +176,7 @@ export const kubernetesFields = {
       image: kept("string"),
       config: shown("arguments", kept(map("any"))),
       extraArgs: shown("arguments", map("string-or-list")),
-      env: shown("hidden", map("string")),
+      env: shown("text", map("string")),
       resources,
     }),
   ),

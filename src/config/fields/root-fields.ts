@@ -228,7 +228,7 @@ const install = object({
 });
 
 const machineFile = object({
-  content: shown("file", kept("string")),
+  content: shown("text", kept("string")),
   permissions: kept("file-mode"),
   path: kept("string"),
   op: kept("string"),
@@ -249,7 +249,7 @@ const registryTLS = object({
 });
 
 const registryAuth = object({
-  username: shown("hidden", "string"),
+  username: shown("text", "string"),
   password: shown("secret", "string"),
   auth: shown("secret", "string"),
   identityToken: shown("secret", "string"),
@@ -314,7 +314,7 @@ const features = object({
 const loggingDestination = object({
   endpoint: shown("url", required(kept(pointer("url")))),
   format: required(kept(oneOf("json_lines"))),
-  extraTags: shown("hidden", map("string")),
+  extraTags: shown("text", map("string")),
 });
 
 const kernelModule = object({ name: kept("string"), parameters: shown("arguments", list("string")) });
@@ -332,7 +332,7 @@ const machine = object({
   disks: list(machineDisk),
   install: immediate(pointer(install)),
   files: list(machineFile),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   time: immediate(offByDefault(pointer(time))),
   sysctls: immediate(map("string")),
   sysfs: immediate(map("string")),
@@ -385,7 +385,7 @@ const apiServer = object({
   image: "string",
   extraArgs: shown("arguments", map("string-or-list")),
   extraVolumes: list(volumeMount),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   certSANs: list("string"),
   disablePodSecurityPolicy: pointer("bool"),
   admissionControl: merged({ key: "name" }, list(admissionPlugin)),
@@ -398,7 +398,7 @@ const controllerManager = object({
   image: "string",
   extraArgs: shown("arguments", map("string-or-list")),
   extraVolumes: list(volumeMount),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   resources: pointer(resources),
 });
 
@@ -413,7 +413,7 @@ const scheduler = object({
   image: "string",
   extraArgs: shown("arguments", map("string-or-list")),
   extraVolumes: list(volumeMount),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   resources: pointer(resources),
   config: shown("arguments", map("any")),
 });
@@ -436,7 +436,7 @@ const etcd = object({
 
 const externalCloudProvider = object({ enabled: pointer("bool"), manifests: shown("url", list("url")) });
 
-const clusterInlineManifest = object({ name: requiredString, contents: trimmed(shown("hidden", kept("string"))) });
+const clusterInlineManifest = object({ name: requiredString, contents: trimmed(shown("text", kept("string"))) });
 
 const cluster = object({
   id: shown("secret", "string"),
@@ -460,7 +460,7 @@ const cluster = object({
   coreDNS: pointer(object({ disabled: pointer("bool"), image: "string" })),
   externalCloudProvider: pointer(externalCloudProvider),
   extraManifests: shown("url", list("string")),
-  extraManifestHeaders: shown("hidden", map("string")),
+  extraManifestHeaders: shown("text", map("string")),
   inlineManifests: list(clusterInlineManifest),
   adminKubeconfig: pointer(object({ certLifetime: "duration" })),
   allowSchedulingOnMasters: pointer("bool"),

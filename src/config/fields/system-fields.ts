@@ -52,7 +52,7 @@ const containerDependsOn = object({
   containers: list("string"),
 });
 
-const configFile = object({ content: shown("hidden", requiredString), mountPath: requiredString });
+const configFile = object({ content: shown("text", requiredString), mountPath: requiredString });
 
 const registryEndpoint = object({ url: shown("url", required(kept("url"))), overridePath: pointer("bool") });
 
@@ -69,11 +69,11 @@ export const systemFields = {
     object({
       name: requiredString,
       image: requiredString,
-      entrypoint: shown("hidden", list("string")),
-      args: shown("hidden", list("string")),
+      entrypoint: shown("text", list("string")),
+      args: shown("text", list("string")),
       workingDir: "string",
       runAs: pointer(containerRunAs),
-      environment: shown("hidden", list("string")),
+      environment: shown("text", list("string")),
       mounts: list(containerMount),
       security: pointer(containerSecurity),
       network: pointer(object({ mode: oneOf("none", "host") })),
@@ -84,17 +84,17 @@ export const systemFields = {
     }),
   ),
   CRIBaseRuntimeSpecConfig: since("1.14", object({ overrides: merged("replace", shown("opaque", map("any"))) })),
-  CRICustomizationConfig: since("1.14", object({ name: requiredString, content: shown("file", kept("string")) })),
-  EnvironmentConfig: since("1.13", object({ variables: shown("hidden", kept(map("string"))) })),
+  CRICustomizationConfig: since("1.14", object({ name: requiredString, content: shown("text", kept("string")) })),
+  EnvironmentConfig: since("1.13", object({ variables: shown("text", kept(map("string"))) })),
   EtcFileConfig: since(
     "1.14",
-    object({ name: requiredString, mode: kept("file-mode"), contents: shown("file", kept("string")) }),
+    object({ name: requiredString, mode: kept("file-mode"), contents: shown("text", kept("string")) }),
   ),
   EventSinkConfig: object({ endpoint: shown("url", required(kept("host-port"))) }),
   ExtensionServiceConfig: object({
     name: requiredString,
     configFiles: merged({ key: "mountPath" }, list(configFile)),
-    environment: shown("hidden", list("string")),
+    environment: shown("text", list("string")),
   }),
   ImageCacheConfig: since("1.14", object({ local: kept(object({ enabled: pointer("bool") })) })),
   ImageVerificationConfig: since(
@@ -130,7 +130,7 @@ export const systemFields = {
     "1.12",
     object({
       name: requiredString,
-      username: shown("hidden", "string"),
+      username: shown("text", "string"),
       password: shown("secret", "string"),
       auth: shown("secret", "string"),
       identityToken: shown("secret", "string"),

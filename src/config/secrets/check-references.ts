@@ -159,7 +159,7 @@ const credentialPlaceholder = /^(?:\$[A-Z_][A-Z0-9_]*|\$\{.*\}|\$\(.*\)|\{\{.*\}
  */
 function hasVariable(text: string, shown: Visibility | undefined): boolean {
   if (!variable.test(text) || shown === "opaque" || text.startsWith("talos.config=")) return false;
-  const isFreeText = shown === "hidden" || shown === "file" || shown === "public";
+  const isFreeText = shown === "text" || shown === "public";
   return !isFreeText || /^(?:\w+=)?\$\{[^}]*\}$/.test(text);
 }
 

@@ -76,7 +76,7 @@ export function composeForecast(
   return paragraph(paragraphs.filter(Boolean).join("\n\n"), "the forecast");
 }
 
-function approverText({ onMerge, approver }: SyncForecast, runUrl: string): string | undefined {
+function approverText({ onMerge, approver }: SyncForecast, runUrl: string | undefined): string | undefined {
   if (onMerge !== "sync" || approver === undefined) return undefined;
   return `The merge counts only if ${escapeMarkdown(approver)} approves or merges this commit. Read the plan in ${link("the job summary", runUrl)} first, because every writer can edit a comment.`;
 }
