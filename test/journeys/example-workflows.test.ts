@@ -1,4 +1,5 @@
 /** The workflows in examples/, unchanged, with each way to log in to Akeyless. */
+import { readMasks } from "../../simulators/runner/workflow-commands.ts";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
@@ -54,6 +55,10 @@ describe.concurrent("examples/workflows", () => {
       environment: "talos-main",
       step: { outputs: { outcome: "succeeded" } },
     });
+
+    // Before approval, a mask would confirm a guess.
+    const { MACHINE_CA_KEY: key } = JSON.parse(readFileSync("examples/secrets/talos.json", "utf8"));
+    expect(answer.jobs.map(({ step }) => readMasks(step?.output ?? "").includes(key))).toEqual([false, true]);
   });
 
   it.each([
