@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
+import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { evidenceTable } from "../../src/diff/evidence.ts";
 import { signals } from "../../src/operations/rules/signals.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
@@ -38,7 +39,16 @@ function dangerTables(): Tables {
   const changes = Object.keys(consentReasons)
     .flatMap((name) => dangerRules.filter(({ consent }) => consent === name))
     .map(({ consent, change, reason }) => [`\`${consent}\``, change, reason]);
-  return { names: [["Name", "Risk"], ...names], changes: [["Name", "Change", "Why it is dangerous"], ...changes] };
+  const grants = grantRules.map(({ consent, change, reason }) => [
+    change,
+    reason,
+    consent ? `\`--allow ${consent}\`` : "no",
+  ]);
+  return {
+    grants: [["Change", "Why it matters", "Needs consent"], ...grants],
+    names: [["Name", "Risk"], ...names],
+    changes: [["Name", "Change", "Why it is dangerous"], ...changes],
+  };
 }
 
 function errorTables(): Tables {

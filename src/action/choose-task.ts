@@ -1,6 +1,6 @@
 /** Decides what to do about an event. */
 
-import { isFork } from "../adapters/github/pull-request.ts";
+import { isFork, otherBaseOf } from "../adapters/github/pull-request.ts";
 import type { Identity } from "../chatops/permission.ts";
 import type { CommandTask, RequestTask } from "./command/command-event.ts";
 import { type Fields, fieldsOf, isBot } from "./payload.ts";
@@ -76,7 +76,14 @@ function choosePullRequest(payload: Fields): Task {
   }
 
   const fork = isFork(fieldsOf(head["repo"])["id"], fieldsOf(base["repo"])["id"]);
-  return { kind: "pull-request", number, headSha: head["sha"], baseSha: base["sha"], fork };
+  return {
+    kind: "pull-request",
+    number,
+    headSha: head["sha"],
+    baseSha: base["sha"],
+    otherBase: otherBaseOf(base),
+    fork,
+  };
 }
 
 function chooseBranch(payload: Fields): Task {

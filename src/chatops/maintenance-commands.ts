@@ -314,7 +314,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     isRecovery: true,
     sources: everywhere,
     args: [node],
-    flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun],
+    flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
     summary: "add a new or wiped machine to the cluster",
     description:
       "Sends a machine in maintenance mode its config, and waits until it is Ready. With --confirm it is destructive, and also needs permission for replace.",
@@ -332,7 +332,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     isRecovery: true,
     sources: typed,
     args: [node],
-    flags: [confirm, dryRun],
+    flags: [confirm, dryRun, allow],
     summary: "replace a dead node with a new machine",
     description:
       "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be off.",

@@ -2,6 +2,7 @@ import type { Node } from "../cluster/cluster.ts";
 import type { Note } from "../shared/errors.ts";
 import type { ConfigPatch } from "./merge/config-patch.ts";
 import type { MachineConfig } from "./tree/machine-config.ts";
+import type { Secret } from "./tree/secret.ts";
 
 export interface DesiredSchematic {
   readonly id: string;
@@ -19,6 +20,14 @@ export interface ConfigLayers {
   readonly notes: readonly Note[];
 }
 
+/** The cluster's own keys and tokens. */
+export interface ClusterKeys {
+  /** As the configs in Git write them. */
+  readonly references: readonly string[];
+  /** As the nodes have them. */
+  readonly values: readonly Secret[];
+}
+
 export interface DesiredNode {
   readonly node: Node;
   /** After `resolveSecrets`, references are `Secret` values. */
@@ -28,5 +37,9 @@ export interface DesiredNode {
   readonly image?: string;
   /** The version that the layout or the settings name, if any. */
   readonly talosVersion?: string;
+  /** From all configs of the plan, because a worker's own config doesn't have most keys. */
+  readonly keys?: ClusterKeys;
+  /** Set for a pull request: the node's config on the default branch, unresolved. Empty if that has none. */
+  readonly trusted?: MachineConfig;
   readonly notes: readonly Note[];
 }

@@ -10,6 +10,7 @@ import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
 import { describeDanger } from "./dangers/danger.ts";
 import { findDesiredDangers } from "./dangers/find-dangers.ts";
+import { describeGrant } from "./dangers/find-grants.ts";
 import { describeInactive } from "./describe-inactive.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
@@ -31,13 +32,15 @@ export function compareNode(
   const versionNotes = describeKubernetesChanges(kubernetes.filter((change) => change.live !== undefined));
   const image = compareImages(desired, live);
   const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
+  const { dangers, grants } = findDesiredDangers(desired, { ...live, config: liveConfig.config }, differs, schematic);
 
   const common = {
     node: desired.node,
     image,
     notes: [
       ...desired.notes,
-      ...findDesiredDangers(desired, { ...live, config: liveConfig.config }, differs, schematic).map(describeDanger),
+      ...grants.map(describeGrant),
+      ...dangers.map(describeDanger),
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,

@@ -34,6 +34,13 @@ interface NodeSides {
   /** Both have unresolved secret references. Undefined if that revision doesn't render the node. */
   readonly head: DesiredNode | undefined;
   readonly base: DesiredNode | undefined;
+  /** The same with their secrets. Undefined if those can't be read. */
+  readonly resolved: { readonly head: DesiredNode | undefined; readonly base: DesiredNode | undefined };
+}
+
+/** Checks for an absent worker that can't be read. */
+export function isUnseen({ diff }: { readonly diff: NodeDiff }): boolean {
+  return diff.kind === "unreachable" && diff.notes.some(({ code }) => code === absentCode);
 }
 
 /**
@@ -42,10 +49,6 @@ interface NodeSides {
  * The plan doesn't show those, so a merge must not approve them.
  */
 export function noteUnseen<Sides extends NodeSides>(nodes: readonly Sides[]): readonly Sides[] {
-  const isUnseen = ({ diff }: NodeSides) =>
-    diff.kind === "unreachable" && diff.notes.some(({ code }) => code === absentCode);
-  if (!nodes.some(isUnseen)) return nodes;
-
   const compared = nodes.filter(({ diff }) => diff.kind === "changed" || diff.kind === "unchanged");
   const shown = new Set(compared.flatMap(listEdits));
   return nodes.map((node) => {
@@ -69,12 +72,17 @@ const unseen: Note = {
 };
 
 /** Lists what the pull request changes for a node, as comparable texts. A merge never approves a node that it adds. */
-function listEdits({ head, base }: NodeSides): readonly string[] {
+function listEdits({ head, base, resolved }: NodeSides): readonly string[] {
   if (head === undefined || base === undefined) return [];
+  if (resolved.head === undefined || resolved.base === undefined) return [`unknown secrets of ${head.node.name}`];
 
   const textOf = (value: ConfigNode | undefined) => value && canonicalText(value, "names");
   // The old value counts too: the same place in a list can hold another item.
-  const edits = compareConfigs(head.config, base.config).flatMap(({ id, changes }) =>
+  const documents = [
+    ...compareConfigs(head.config, base.config),
+    ...compareConfigs(resolved.head.config, resolved.base.config),
+  ];
+  const edits = documents.flatMap(({ id, changes }) =>
     changes.map(({ kind, path, desired, live }) => [documentKey(id), kind, path, textOf(desired), textOf(live)]),
   );
   const placeOf = ({ node }: DesiredNode) => `${node.role} ${node.address}`;

@@ -113,8 +113,8 @@ export interface ObjectProbe {
 }
 
 export interface ImageRegistry {
-  /** @returns undefined if the registry doesn't answer */
-  hasImage(reference: string, abortable: Abortable): Promise<boolean | undefined>;
+  /** @returns undefined if the registry doesn't answer, and `later` if it is asked only after the approval */
+  hasImage(reference: string, abortable: Abortable): Promise<boolean | "later" | undefined>;
   /** @returns such as `arm64`. Empty or undefined if the registry doesn't say */
   architecturesOf(reference: string, abortable: Abortable): Promise<readonly string[] | undefined>;
 }

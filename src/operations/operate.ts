@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, openOperation, refuse } from "./engine/execute-plan.ts";
+import { beforeApproval } from "./engine/planning/before-approval.ts";
 import { changedParts, planChanged } from "./engine/planning/compare-digests.ts";
 import type {
   ApprovedPlan,
@@ -33,7 +34,8 @@ export async function prepareOperation(
   ports: PreparePorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
-  return (await prepare(definitionOf(spec.command), spec, ports, { signal })).prepared;
+  const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
+  return (await prepare(definitionOf(spec.command), spec, { ...ports, access }, { signal })).prepared;
 }
 
 /**

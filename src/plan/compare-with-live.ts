@@ -11,18 +11,19 @@ import {
   type SchematicLookup,
 } from "../config/schematic/create-schematic-lookup.ts";
 import { markReferences } from "../config/secrets/resolve-secrets.ts";
-import type { SecretStore } from "../config/secrets/secret-store.ts";
+import { type SecretStore, storesAt } from "../config/secrets/secret-store.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
-import { noteAbsent, noteUnseen } from "../diff/note-absent.ts";
+import { isUnseen, noteAbsent, noteUnseen } from "../diff/note-absent.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
-import { UserError } from "../shared/errors.ts";
+import { ignoreUserError, UserError } from "../shared/errors.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
+import { renderControlPlane, withKeys } from "./with-keys.ts";
 
 /** Compares each node's desired config with its live one, and teaches the redactor the secrets of both. */
 export async function compareWithLive(
@@ -58,7 +59,9 @@ export async function compareWithLive(
       : forGit;
     const { stores } = await access;
     const marked = request.defaultBranch ? markProposals(built, trusted?.built ?? []) : built;
-    const desired = await resolveDesired(marked, stores, context.signal);
+    const resolved = await resolveDesired(marked, stores, context.signal);
+    const others = trusted?.built ?? (await renderControlPlane(built, context, cluster));
+    const desired = withKeys(resolved, { others, readings, isProposed: request.defaultBranch !== undefined });
 
     const source = request.defaultBranch ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
@@ -72,7 +75,7 @@ export async function compareWithLive(
       .map((result, index) => compareLiveNode(result, readings[index], redactor, schematics[index]))
       .map(({ diff, evidence }) => ({ diff: noteAbsent(diff, optional), evidence }));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
-    if (trusted && request.marksPending) return await withPending(compared, built, trusted, request);
+    if (trusted && request.marksPending) return await withPending(compared, built, trusted, request, stores);
     return await noteNotInEffect(compared, await access, redactor, context);
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
@@ -135,6 +138,7 @@ async function withPending(
   heads: readonly Desired[],
   trusted: RenderedRevision,
   request: PlanRequest,
+  stores: readonly SecretStore[],
 ): Promise<readonly Compared[]> {
   const readings = new Map(
     compared.map(({ evidence: { name, live } }) => [name, live && { kind: "read" as const, live }]),
@@ -151,7 +155,17 @@ async function withPending(
     const [head, base] = [headOf.get(evidence.name), baseOf.get(evidence.name)];
     return { diff: head && base ? markPending(diff, head, base) : diff, evidence, head, base };
   });
-  return noteUnseen(sides);
+  if (!sides.some(isUnseen)) return sides;
+
+  // A pull request can change what a reference resolves to, such as a SOPS file.
+  const { files, signal } = trusted.context;
+  const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
+  return noteUnseen(
+    sides.map((side) => ({
+      ...side,
+      resolved: { head: side.evidence.desired, base: resolved.get(side.evidence.name) },
+    })),
+  );
 }
 
 function byName(desired: readonly Desired[]) {

@@ -2,9 +2,10 @@ import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { clusterAt } from "../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import type { DesireOptions } from "../config/desire-nodes.ts";
+import { type Desired, type DesireOptions, desireNodes } from "../config/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
+import type { ImageFactory } from "../config/schematic/image-factory.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { isAboutFiles, UserError } from "../shared/errors.ts";
@@ -61,6 +62,36 @@ export async function openOffline(
 /** Opens another revision, with its own list of nodes. */
 export async function openBase(cluster: Cluster, files: RepositoryFiles, ports: PlanPorts, signal: AbortSignal) {
   return openRevision(await clusterAt(cluster, files, { signal }), files, ports, signal);
+}
+
+/**
+ * Keeps a pull request's schematic from being sent to the Image Factory, which only some need for their id.
+ *
+ * The factory keeps a schematic for good, so only one that the default branch has may go there.
+ */
+export function withoutUploads(
+  ports: PlanPorts,
+  { cluster, defaultBranch }: Pick<PlanRequest, "cluster" | "defaultBranch">,
+): PlanPorts {
+  if (ports.factory === undefined || defaultBranch === undefined) return ports;
+
+  let rendering: Promise<readonly Desired[]> | undefined;
+  const submit: ImageFactory["submit"] = async (text, { signal }) => {
+    rendering ??= openBase(cluster, defaultBranch, ports, signal).then((base) =>
+      desireNodes(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
+    );
+    const schematics = (await rendering).map((result) =>
+      result.kind === "built" ? result.desired.schematic : undefined,
+    );
+    const known = schematics.find((schematic) => schematic?.text === text);
+    if (known !== undefined) return known.id;
+
+    throw new UserError("Cannot compute the id of the new schematic without sending it to the Image Factory", {
+      code: "schematic_invalid",
+      hint: "Write its values in a simpler form, or run `sync` after the merge.",
+    });
+  };
+  return { ...ports, factory: { ...ports.factory, submit } };
 }
 
 /**

@@ -3,6 +3,7 @@
 import { findOptionalWorkers } from "../cluster/optional-workers.ts";
 import { type RepositoryFiles, recordReads } from "../cluster/repository-files.ts";
 import { templateNotes } from "../config/open-render-context.ts";
+import { grantCode } from "../diff/dangers/find-grants.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
@@ -11,7 +12,14 @@ import { compareWithLive } from "./compare-with-live.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
 import { compareByFile } from "./offline/compare-by-file.ts";
 import { compareWithBase } from "./offline/compare-with-base.ts";
-import { type Compared, chooseNodes, openOffline, openRevision, type Revision } from "./open-revision.ts";
+import {
+  type Compared,
+  chooseNodes,
+  openOffline,
+  openRevision,
+  type Revision,
+  withoutUploads,
+} from "./open-revision.ts";
 import type { PlanPorts, PlanRequest, PlanResult } from "./plan-request.ts";
 
 export type { PlanAccess, PlanPorts, PlanProgress, PlanRequest, PlanResult } from "./plan-request.ts";
@@ -34,7 +42,7 @@ export async function planChanges(
   if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
 
   const open = base === undefined ? openRevision : openOffline;
-  const head = await open(cluster, files, ports, signal);
+  const head = await open(cluster, files, withoutUploads(ports, request), signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);
 
   const planning = { request, head, ports, redactor, reads };
@@ -51,6 +59,10 @@ export async function planChanges(
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
     notes: [...templateNotes(cluster, head.context), ...comparison.notes],
   };
+
+  // They quote only Git. Redacting one would confirm a guess at a secret.
+  const notes = [...plan.nodes, ...(plan.files ?? [])].flatMap((diff) => ("notes" in diff ? diff.notes : []));
+  redactor.addVisible([...new Set(notes.filter(({ code }) => code === grantCode).map(({ message }) => message))]);
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
   return { plan, safe: redactor.plan(plan), evidence: base === undefined ? evidence : [], redactor };

@@ -3,6 +3,7 @@
 import { isAbsence } from "../health/absent-workers.ts";
 import type { GateFinding } from "../health/gate.ts";
 import type { Safe } from "../redaction/redact-data.ts";
+import { isGrant } from "./render-grants.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
 import { alertBlock, bulletList, foldedList, paragraph } from "./text/markdown.ts";
 import { isLarge, listNames } from "./text/node-tables.ts";
@@ -102,8 +103,11 @@ export function terminalFindings(
   });
 }
 
+/** Grants have a section of their own. */
 function errorsFirst(findings: Findings): Findings {
-  return findings.toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
+  return findings
+    .filter((finding) => !isGrant(finding))
+    .toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
 }
 
 function firstLines(lines: readonly string[], max: number): readonly string[] {

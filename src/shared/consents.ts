@@ -6,6 +6,7 @@
  */
 export const consentReasons = {
   keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
+  access: "A key of the cluster, or the control of a node, goes to another place or host.",
   identity: "The cluster or a node gets another name, endpoint or role.",
   network: "A network setting changes that the whole cluster depends on.",
   "control-plane": "etcd or a control plane component can stop serving the cluster.",

@@ -38,7 +38,7 @@ const secretbox = (name: string) =>
 
 function inConfig(live: MachineConfig, config: MachineConfig, role: Role = "controlplane") {
   const change = { config, bootConfig: config, image: undefined, schematic: undefined };
-  return findDangers({ ...node, role }, { ...running, config: live }, change).map(({ rule }) => rule.change);
+  return findDangers({ ...node, role }, { ...running, config: live }, change).dangers.map(({ rule }) => rule.change);
 }
 
 const issuedBy = (issuer: string, endpoint = "https://a") =>
@@ -63,7 +63,7 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["hostname", "", kind("HostnameConfig", "hostname: m2")],
   ["hostname", root("machine.network.hostname", "m1"), kind("HostnameConfig", "auto: stable")],
   ["registers", "", kind("KubeNodeConfig", "registerWithFQDN: yes")],
-  ["SideroLink", "", kind("SideroLinkConfig", "apiUrl: a")],
+  ["SideroLink", kind("SideroLinkConfig", "apiUrl: a"), ""],
   ["subnets", "", root("cluster.network.podSubnets", "[10.42.0.0/16]")],
   ["subnets", root("cluster.network.serviceSubnets", "[10.43.0.0/16]"), ""],
   ["DNS domain", "", root("cluster.network.dnsDomain", "lab.local")],
@@ -191,7 +191,7 @@ describe("findDangers()", () => {
   test.each(upgrades)("finds $changes in an upgrade (%#)", ({ changes, live, image = factory(), schematic }) => {
     const change = { config: undefined, bootConfig: parse(""), image, schematic };
     const found = findDangers(node, { ...running, config: parse(""), ...live }, change);
-    expect(found.map(({ rule }) => rule.change)).toEqual(changes.map((text) => expect.stringContaining(text)));
+    expect(found.dangers.map(({ rule }) => rule.change)).toEqual(changes.map((text) => expect.stringContaining(text)));
   });
 
   test("accepts a new Talos if the Kubernetes version is pinned", () => {
@@ -207,7 +207,7 @@ describe("findDangers()", () => {
 
     const found = findDangers(node, { ...running, config: live }, change);
 
-    expect(found.map(({ rule }) => rule.change)).toEqual(
+    expect(found.dangers.map(({ rule }) => rule.change)).toEqual(
       ["join token", "custom installer", "platform"].map((text) => expect.stringContaining(text)),
     );
   });
@@ -215,7 +215,7 @@ describe("findDangers()", () => {
   test("finds an installer whose registry lacks the node's architecture", () => {
     const change = { config: undefined, bootConfig: parse(""), image: factory(), schematic: undefined };
     const found = findDangers(node, { ...running, config: parse("") }, { ...change, architectures: ["arm64"] });
-    expect(found).toMatchObject([{ place: "amd64 → arm64" }]);
+    expect(found.dangers).toMatchObject([{ place: "amd64 → arm64" }]);
   });
 
   test.each([
@@ -225,7 +225,7 @@ describe("findDangers()", () => {
     const [live, config] = [parse(root(stable, "true")), parse(root(stable, desired))];
     const change = { config, bootConfig: config, image: undefined, schematic: undefined };
     const found = findDangers(node, { ...running, hostname: "talos-a1b-c2d", config: live }, change);
-    expect(found.map(({ place }) => place)).toEqual(places);
+    expect(found.dangers.map(({ place }) => place)).toEqual(places);
   });
 
   test("has a case for every rule", () => {
@@ -288,7 +288,7 @@ test.each([
   const schematic = { id: id.repeat(64), text: pi.schematic, file: "schematic.yaml" };
   const desired = { node, config, image: factory(), schematic, notes: [] };
 
-  const dangers = findDesiredDangers(desired, { ...running, ...pi, config }, { config: false, image: true });
+  const { dangers } = findDesiredDangers(desired, { ...running, ...pi, config }, { config: false, image: true });
 
   expect(dangers.map(({ place }) => place)).toEqual(places);
 });

@@ -20,12 +20,13 @@ export async function specOf(
   cluster: Cluster,
   context: CommandContext,
 ): Promise<OperationSpec> {
-  const { sha, settingsSha } = await context.target();
+  const { sha, settingsSha, otherBase } = await context.target();
   const { filesAt } = context.repository;
   return {
     cluster,
     files: filesAt(sha),
     defaultBranch: sha === settingsSha ? undefined : filesAt(settingsSha),
+    otherBase,
     command,
     commandText: formatCommand(command),
     requester: context.event.author.login,

@@ -43,6 +43,8 @@ export interface Target {
   /** The head of the default branch. Settings never come from a pull request. */
   readonly settingsSha: string;
   readonly pullRequest?: number;
+  /** The pull request's base branch, if it isn't the default branch. */
+  readonly otherBase?: string;
   /** Commands on a merged pull request use the default branch. */
   readonly isMerged?: boolean;
   /** False for forks, which never reach secrets or nodes. */
@@ -108,7 +110,7 @@ export function openJobRepository(
   };
 }
 
-export type PullRequestCommits = Pick<PullRequest, "number" | "headSha" | "baseSha" | "fork">;
+export type PullRequestCommits = Pick<PullRequest, "number" | "headSha" | "baseSha" | "otherBase" | "fork">;
 
 /** Builds the target for a pull request's head. A fork's is untrusted. */
 export function pullRequestTarget(
@@ -121,5 +123,6 @@ export function pullRequestTarget(
     base ??= readMergeBase(github, { base: pull.baseSha, head: pull.headSha }, { signal });
     return base;
   };
-  return { sha: pull.headSha, settingsSha, pullRequest: pull.number, trusted: !pull.fork, readBase };
+  const { headSha: sha, number: pullRequest, otherBase } = pull;
+  return { sha, settingsSha, pullRequest, otherBase, trusted: !pull.fork, readBase };
 }

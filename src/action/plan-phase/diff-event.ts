@@ -4,6 +4,7 @@ import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapte
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
 import { differs } from "../../report/plan/summarize-plan.ts";
@@ -139,7 +140,8 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
       try {
         const request = { ...selection, cluster, changedPaths, seeksDrift: places.driftIssue !== undefined, onStarted };
         const result = await diffCluster(request, repository, connector, publisher.log);
-        const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
+        const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
+        const safe = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
 
         const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
         const review = isPlanComment ? await prepareReview(result, request, job) : {};

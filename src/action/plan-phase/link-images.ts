@@ -18,9 +18,8 @@ export async function linkImages(
   const cluster = await context.clusterOf(command);
   await requirePermission(command, cluster, context);
 
-  const { sha, settingsSha, trusted } = await context.target();
-  // A fork must not choose what a machine boots.
-  const files = filesAt(trusted ? sha : settingsSha);
+  // This submits the schematics, and machines are installed from the default branch anyway.
+  const files = filesAt((await context.target()).settingsSha);
   const images = await findBootImages(cluster, files, command, { factory: await openFactory(cluster), signal });
   for (const { schematic } of images) redactor.allow(schematic);
 

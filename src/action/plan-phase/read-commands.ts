@@ -92,7 +92,9 @@ export async function inspect(
   const files = filesAt(trusted ? sha : settingsSha);
   const request = { cluster, files, selectors: nodesOf(command), runsChecks: command.name === "health" };
   const openAccess = async (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
-  const ports = { openAccess, factory: await openFactory(cluster), redactor };
+  // A pull request's schematic isn't sent anywhere.
+  const factory = files.revision === settingsSha ? await openFactory(cluster) : undefined;
+  const ports = { openAccess, factory, redactor };
   return { kind: "pieces", pieces: compose[command.name](await inspectCluster(request, ports, { signal })) };
 }
 

@@ -1,4 +1,5 @@
 import type { Identity } from "../../chatops/permission.ts";
+import { field } from "../../shared/untrusted-json.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
@@ -8,6 +9,8 @@ export interface PullRequest {
   readonly headSha: string;
   readonly headRef: string;
   readonly baseSha: string;
+  /** The base branch, if it isn't the default branch. */
+  readonly otherBase?: string;
   /** False after a merge, because commands then use the default branch. */
   readonly fork: boolean;
   /** Only for a merge into the default branch. */
@@ -27,7 +30,7 @@ export async function readPullRequest(
   const { state, head, base, merged_at: at, merged_by: by } = data;
   const pull = { number, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
   const isMergedIntoDefault = at !== null && base.ref === base.repo.default_branch;
-  if (!isMergedIntoDefault) return { ...pull, fork: isFork(head.repo?.id, base.repo.id) };
+  if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base), fork: isFork(head.repo?.id, base.repo.id) };
   return { ...pull, fork: false, merged: { by: { login: by?.login ?? "ghost", id: by?.id ?? 0 }, at } };
 }
 
@@ -50,7 +53,13 @@ export async function listBranchPulls(
       headSha: head.sha,
       headRef: branch,
       baseSha: base.sha,
+      otherBase: otherBaseOf(base),
     }));
+}
+
+/** Names a pull request's base branch, unless that is the default branch. */
+export function otherBaseOf({ ref, repo }: { readonly ref?: unknown; readonly repo?: unknown }): string | undefined {
+  return typeof ref === "string" && ref !== field(repo, "default_branch") ? ref : undefined;
 }
 
 /**

@@ -68,7 +68,7 @@ function findProblems({ id, root }: ConfigDocument, schemes: readonly string[]):
 }
 
 /** Names a field for a message. Outside the v1alpha1 document, the name starts with the document's id. */
-export function formatField({ id }: ConfigDocument, path: ConfigPath): string {
+export function formatField({ id }: Pick<ConfigDocument, "id">, path: ConfigPath): string {
   if (id.kind === undefined && path.length > 0) return formatPath(path);
   return `${formatDocumentId(id)} ${formatPath(path)}`.trimEnd();
 }

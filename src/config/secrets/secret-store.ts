@@ -23,3 +23,11 @@ export interface SecretStore {
     options: { readonly signal: AbortSignal; readonly files?: RepositoryFiles },
   ): Promise<readonly SecretLookup[]>;
 }
+
+/** Makes the stores that read from the repository, such as SOPS, read another revision. */
+export function storesAt(files: RepositoryFiles, stores: readonly SecretStore[]): readonly SecretStore[] {
+  return stores.map((store) => ({
+    ...store,
+    read: (references, options) => store.read(references, { ...options, files }),
+  }));
+}

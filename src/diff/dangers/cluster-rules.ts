@@ -67,9 +67,9 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "identity",
-    change: "The SideroLink server changes",
-    reason: "That server manages the node.",
-    find: changed(at("SideroLinkConfig:apiUrl")),
+    change: "The node leaves its SideroLink server",
+    reason: "That server may be the only way to manage the node.",
+    find: lost((config) => valuesAt(config, "SideroLinkConfig:apiUrl").map((url) => ({ ...url, text: "set" }))),
   },
   {
     consent: "network",

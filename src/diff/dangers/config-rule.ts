@@ -1,10 +1,14 @@
 /** The functions that the rules for configs are written in. */
+import type { Role } from "../../cluster/cluster.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { hasProposal, matchItems } from "../limit-guesses.ts";
 import type { DangerRule } from "./danger.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
-export interface ConfigPair {
+export interface ConfigPair extends Pick<DesiredNode, "keys" | "trusted"> {
+  /** Undefined for a single file. */
+  readonly role?: Role;
   readonly live: MachineConfig;
   readonly desired: MachineConfig;
   /** What the node calls itself. Offline, its name in the repository. */
@@ -18,7 +22,7 @@ export interface ConfigRule extends DangerRule {
   readonly find: (pair: ConfigPair) => readonly WatchedValue[];
 }
 
-type Read = (config: MachineConfig) => readonly WatchedValue[];
+export type Read = (config: MachineConfig) => readonly WatchedValue[];
 
 /** Reads the values at these places, which are written as for `valuesAt`. */
 export function at(...places: readonly string[]): Read {
@@ -59,7 +63,8 @@ export function changed(...reads: readonly Read[]): ConfigRule["find"] {
   return (pair) => [...added(...reads)(pair), ...lost(...reads)(pair)];
 }
 
-function compareValues(live: readonly WatchedValue[], desired: readonly WatchedValue[]) {
+/** Lists the values that only one side has. A value from a pull request is compared only with one that it replaces. */
+export function compareValues(live: readonly WatchedValue[], desired: readonly WatchedValue[]) {
   const keyOf = ({ scope, text }: WatchedValue) => `${scope}\n${text}`;
   const matches = matchItems(desired, live, {
     groupOf: ({ scope }) => scope,

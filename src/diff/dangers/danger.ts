@@ -5,7 +5,8 @@ import type { Note } from "../../shared/errors.ts";
 
 /** A row of the table in docs/guides/dangerous-changes.md. */
 export interface DangerRule {
-  readonly consent: ConsentName;
+  /** Only a rule for access can have none. Its change is shown first, and a merge can approve it. */
+  readonly consent?: ConsentName;
   /** What happens, as a sentence without a full stop. */
   readonly change: string;
   readonly reason: string;

@@ -1,8 +1,10 @@
-/** What a node has and what it will get come in. The changes that need consent go out. */
+/** What a node has and what it will get come in. The changes that need consent or grant access go out. */
+
 import type { Node } from "../../cluster/cluster.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { parseImageReference } from "../../config/images/image-reference.ts";
 import { imagePlace } from "../../config/images/kubernetes-images.ts";
+import { hasPlaceholder } from "../../config/placeholder.ts";
 import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -11,6 +13,7 @@ import { componentsOf } from "../compare-kubernetes.ts";
 import { clusterRules } from "./cluster-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
 import { type Danger, type DangerRule, explainDanger } from "./danger.ts";
+import { findGrants, type Grant } from "./find-grants.ts";
 import { type ImagePair, imageRules, installerRules } from "./image-rules.ts";
 import { keyRules } from "./key-rules.ts";
 import { machineRules } from "./machine-rules.ts";
@@ -25,7 +28,9 @@ export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
   readonly schematic?: string;
 }
 
-export interface NodeConfigChange extends Pick<ImagePair, "architectures"> {
+export interface NodeConfigChange
+  extends Pick<ImagePair, "architectures" | "factory">,
+    Pick<DesiredNode, "keys" | "trusted"> {
   /** Undefined if the config stays. */
   readonly config: MachineConfig | undefined;
   /** Undefined if no Talos is installed. */
@@ -36,12 +41,25 @@ export interface NodeConfigChange extends Pick<ImagePair, "architectures"> {
   readonly bootConfig: MachineConfig;
 }
 
-/** Finds the dangers of a change, one for each rule that it matches. */
-export function findDangers(node: Node, current: CurrentNode, change: NodeConfigChange): readonly Danger[] {
+export interface Risks {
+  /** One for each rule that the change matches. */
+  readonly dangers: readonly Danger[];
+  readonly grants: readonly Grant[];
+}
+
+/** Finds the dangers of a change, and the access that it grants. */
+export function findDangers(node: Node, current: CurrentNode, change: NodeConfigChange): Risks {
   const { config: live, hostname } = current;
-  const inConfig = change.config ? findInConfig(node, { live, desired: change.config, hostname }) : [];
-  const inImage = findInImage(node, current, change);
-  return [...inConfig, ...inImage.filter(({ rule }) => !inConfig.some((other) => other.rule === rule))];
+  const { config: desired, keys, trusted } = change;
+  const configs = desired && { live, desired, hostname, keys, trusted, role: node.role };
+  const images = pairImages(node, current, change);
+
+  const inConfig = configs ? findInConfig(node, configs) : [];
+  const inImage = images ? findInImage(images) : [];
+  return {
+    dangers: [...inConfig, ...inImage.filter(({ rule }) => !inConfig.some((other) => other.rule === rule))],
+    grants: findGrants(configs, images),
+  };
 }
 
 /**
@@ -49,18 +67,26 @@ export function findDangers(node: Node, current: CurrentNode, change: NodeConfig
  * @param fromFactory the YAML of the image's schematic, if the repository lacks it
  */
 export function findDesiredDangers(
-  { node, config, image, schematic }: DesiredNode,
+  { node, config, image, schematic, keys, trusted }: DesiredNode,
   current: CurrentNode,
   differs: { readonly config: boolean; readonly image: boolean },
   fromFactory?: string,
-): readonly Danger[] {
+): Risks {
   const describesImage = parseImageReference(image ?? "")?.installer?.schematic === schematic?.id;
   return findDangers(node, current, {
     config: differs.config ? config : undefined,
     image: differs.image ? image : undefined,
     schematic: describesImage ? schematic?.text : fromFactory,
     bootConfig: config,
+    keys,
+    trusted,
   });
+}
+
+/** Finds the access that a new node grants, and that `peer`, one of the cluster's nodes, doesn't. */
+export function findGrantsOfNew(desired: DesiredNode, peer: Pick<CurrentNode, "config" | "schematic">) {
+  const current = { ...peer, hostname: "", version: "", platform: undefined };
+  return findDesiredDangers(desired, current, { config: true, image: true }).grants;
 }
 
 /** Warns of what can break a machine's boot, where there is no earlier config to compare with. */
@@ -91,23 +117,30 @@ function withNamesFromGit({ live, desired }: ConfigPair): MachineConfig {
   return { documents };
 }
 
-function findInImage(node: Node, current: CurrentNode, change: NodeConfigChange): readonly Danger[] {
+function pairImages(node: Node, current: CurrentNode, change: NodeConfigChange): ImagePair | undefined {
   const image = parseImageReference(change.image ?? "");
-  if (image === undefined) return [];
+  if (image === undefined) return undefined;
 
   const isSameSchematic = image.installer !== undefined && image.installer.schematic === current.schematicId;
   const booted = current.schematic ?? (isSameSchematic ? change.schematic : undefined);
   const places = componentsOf({ node, config: change.bootConfig }).map((component) =>
     imagePlace(change.bootConfig, component),
   );
-  const pair: ImagePair = {
+  const schematic = tryParseSchematic(isSameSchematic ? booted : change.schematic);
+  return {
     live: { ...current, schematic: tryParseSchematic(booted) },
     image,
     architectures: change.architectures,
-    schematic: tryParseSchematic(isSameSchematic ? booted : change.schematic),
+    factory: change.factory,
+    schematic,
+    isUnreadable: !isSameSchematic && schematic === undefined && isKnown(change.schematic),
     unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),
   };
+}
 
+const isKnown = (text: string | undefined) => text !== undefined && !hasPlaceholder(text);
+
+function findInImage(pair: ImagePair): readonly Danger[] {
   return [...installerRules, ...imageRules].flatMap((rule) => {
     const place = rule.findInUpgrade(pair);
     return place === undefined ? [] : [{ rule, place }];

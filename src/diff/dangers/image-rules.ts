@@ -19,6 +19,10 @@ export interface ImagePair {
   };
   readonly image: ImageReference;
   readonly schematic: Schematic | undefined;
+  /** The image has a new schematic whose text is known, but can't be parsed. */
+  readonly isUnreadable: boolean;
+  /** The host of the Image Factory in the settings. */
+  readonly factory?: string;
   /** From the image's registry. */
   readonly architectures?: readonly string[];
   /** The fields of the Kubernetes components that have no image when the new Talos starts. */

@@ -2,8 +2,15 @@
 import { canonicalSpelling } from "../../config/fields/canonical-spelling.ts";
 import type { Field } from "../../config/fields/field.ts";
 import { childField, findField } from "../../config/fields/find-field.ts";
-import { type ConfigNode, childrenOf, isNull, nodeAt, type Origin } from "../../config/tree/config-node.ts";
-import { formatDocumentId, type MachineConfig } from "../../config/tree/machine-config.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  isNull,
+  nodeAt,
+  type Origin,
+} from "../../config/tree/config-node.ts";
+import { type DocumentId, formatDocumentId, type MachineConfig } from "../../config/tree/machine-config.ts";
 import { Secret } from "../../config/tree/secret.ts";
 import { once } from "../../shared/memoize.ts";
 
@@ -16,6 +23,10 @@ export interface WatchedValue {
   readonly origin?: Origin;
   /** What the text was read from. */
   readonly node?: ConfigNode;
+  /** The place with its keys and positions. Only that of a desired value may be shown. */
+  readonly at?: { readonly id: DocumentId; readonly path: ConfigPath };
+  /** The host, name or reference to show, as Git has it. */
+  readonly subject?: string;
 }
 
 export interface FoundValue extends WatchedValue {
@@ -33,7 +44,7 @@ export function valuesAt({ documents }: MachineConfig, ...places: readonly strin
     for (const { id, root } of documents) {
       if (id.kind !== kind) continue;
       const fullTitle = kind === undefined ? title : `${formatDocumentId(id)} ${title}`.trim();
-      collectValues({ node: root, field: findField(kind), place: fullTitle }, path, found);
+      collectValues({ node: root, field: findField(kind), place: fullTitle, at: { id, path: [] } }, path, found);
     }
   }
   return found;
@@ -56,18 +67,19 @@ export function valuesBelow(parent: Parent, path: string): readonly FoundValue[]
   return found;
 }
 
-function collectValues({ node, field, place }: Parent, path: readonly string[], found: FoundValue[]): void {
+function collectValues({ node, field, place, at }: Parent, path: readonly string[], found: FoundValue[]): void {
   const [key] = path;
   if (key === undefined) {
     const text = comparable(node, field);
-    if (text !== "") found.push({ text, place, origin: node.origin, node, field });
+    if (text !== "") found.push({ text, place, at, origin: node.origin, node, field });
     return;
   }
 
   const children = key === "*" ? childrenOf(node) : [[key, nodeAt(node, key)] as const];
   for (const [step, child] of children) {
     if (child === undefined) continue;
-    collectValues({ node: child, field: childField(field, step), place }, path.slice(1), found);
+    const below = at && { id: at.id, path: [...at.path, step] };
+    collectValues({ node: child, field: childField(field, step), place, at: below }, path.slice(1), found);
   }
 }
 

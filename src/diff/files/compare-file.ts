@@ -1,4 +1,5 @@
 /** Compares the two revisions of one Talos file. Each value counts as written, because a patch may override with it. */
+
 import { posix } from "node:path";
 import { diffArrays } from "diff";
 import { parseEncrypted } from "../../config/sops/sops-file.ts";
@@ -10,6 +11,7 @@ import { compareTrees } from "../compare-trees.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
+import { noteGrants } from "./note-grants.ts";
 import { noteVersions } from "./note-versions.ts";
 import { readTalosFile, type WrittenFile } from "./read-talos-file.ts";
 
@@ -50,7 +52,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     logic,
     lines: countLines(head?.text, base?.text),
     isSecret,
-    notes: isSecret ? errors : [...errors, ...noteVersions(documents)],
+    notes: isSecret ? errors : [...noteGrants(now, old), ...errors, ...noteVersions(documents)],
   };
 }
 

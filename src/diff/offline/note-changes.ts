@@ -1,15 +1,19 @@
 /** The notes of an offline diff. They name none of our commands, because its reader may have only the diff. */
+
 import type { DesiredNode } from "../../config/desired-node.ts";
-import { parseImageReference } from "../../config/images/image-reference.ts";
+import { isSchematicId, parseImageReference } from "../../config/images/image-reference.ts";
 import { compareTalosVersions, minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
 import { checkImageChange } from "../compare-images.ts";
 import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "../compare-kubernetes.ts";
 import { type Danger, explainDanger } from "../dangers/danger.ts";
-import { findDesiredDangers } from "../dangers/find-dangers.ts";
+import { findDesiredDangers, type Risks } from "../dangers/find-dangers.ts";
+import { explainGrant } from "../dangers/find-grants.ts";
 import type { Trigger } from "../delayed-changes.ts";
 import { describeInactive } from "../describe-inactive.ts";
+import { noteGrants } from "../files/note-grants.ts";
+import { readTalosFile } from "../files/read-talos-file.ts";
 import type { ChangedNode, DocumentDiff } from "../node-diff.ts";
 import { talosVersionOf } from "./compare-desired-images.ts";
 
@@ -24,11 +28,13 @@ type Changes = Pick<ChangedNode, "documents" | "image">;
 /** Says what the step from the base to the head means for a node, and warns of its dangers. */
 export function noteChanges(head: DesiredNode, base: DesiredNode, { documents, image }: Changes): readonly Note[] {
   const version = talosVersionOf(base) ?? "";
-  const dangers = listDangers(head, base, version);
+  const { dangers, grants } = listDangers(head, base, version);
   const planned = listExplained(dangers, head.image !== base.image, image?.reasons ?? []);
   const unexplained = documents.filter((document) => !isEndangeredVolume(document, dangers));
 
   return [
+    ...grants.map(explainGrant),
+    ...noteSchematicFile(head, base),
     ...describeInactive(unexplained, { role: head.node.role, version, planned, isOffline: true }),
     ...noteDangers(dangers),
     ...noteTalos(head, base, version),
@@ -36,15 +42,24 @@ export function noteChanges(head: DesiredNode, base: DesiredNode, { documents, i
   ];
 }
 
-function listDangers(head: DesiredNode, base: DesiredNode, version: string): readonly Danger[] {
+function listDangers(head: DesiredNode, base: DesiredNode, version: string): Risks {
   const { platform, schematic: schematicId } = parseImageReference(base.image ?? "")?.installer ?? {};
   const { config, node, schematic } = base;
   const current = { version, platform, schematicId, schematic: schematic?.text, config, hostname: node.name };
-  const dangers = findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
+  const { dangers, grants } = findDesiredDangers(head, current, { config: true, image: head.image !== base.image });
 
   // Each role has other keys, and the new role is a danger of its own.
   const keepsRole = head.node.role === node.role;
-  return dangers.filter(({ rule }) => keepsRole || rule.consent !== "keys");
+  return { dangers: dangers.filter(({ rule }) => keepsRole || rule.consent !== "keys"), grants };
+}
+
+/** Notes what a changed schematic grants, if the install image doesn't name it. A recipe may compute the id later. */
+function noteSchematicFile({ schematic, image = "" }: DesiredNode, base: DesiredNode): readonly Note[] {
+  if (schematic === undefined || schematic.id === base.schematic?.id) return [];
+  if (isSchematicId(schematic.id) && parseImageReference(image)?.installer?.schematic === schematic.id) return [];
+
+  const read = (text = "") => readTalosFile(schematic.file, text);
+  return noteGrants(read(schematic.text), read(base.schematic?.text));
 }
 
 /** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */

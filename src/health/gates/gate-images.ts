@@ -27,8 +27,9 @@ async function gateImageExists(
 ): Promise<readonly GateFinding[]> {
   const found = await registry.hasImage(image, { signal });
   if (found === true) return [];
-  if (found === undefined) {
-    const message = `Cannot verify the image ${image}: its registry doesn't answer`;
+  if (found !== false) {
+    const reason = found === "later" ? "its registry is asked only after the approval" : "its registry doesn't answer";
+    const message = `Cannot verify the image ${image}: ${reason}`;
     return [{ code: "image_unverified", severity: "warning", message, evidence: [image] }];
   }
 

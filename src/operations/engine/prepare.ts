@@ -5,7 +5,7 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import { errorsFirst } from "../../health/gate.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { openRevision } from "../../plan/open-revision.ts";
+import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
 import { judgePlan } from "../rules/signals.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
@@ -63,7 +63,7 @@ async function readInputs(
   const { command, cluster } = spec;
   const { access, runner, ...planPorts } = ports;
 
-  const revision = await openRevision(cluster, spec.files, planPorts, signal);
+  const revision = await openRevision(cluster, spec.files, withoutUploads(planPorts, spec), signal);
   const nodes = revision.nodes.filter(isNode);
   const selectors = traits.bindsAllNodes ? [] : selectorsOf(command);
   const chosen = selectors.length === 0 ? nodes : selectNodes(cluster.name, revision.nodes, selectors);

@@ -1,4 +1,5 @@
 /** Plans `join` and `replace`. */
+
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../cluster/cluster.ts";
@@ -13,6 +14,7 @@ import { hasStarted } from "../state/operation-record.ts";
 import { memberOf } from "../steps/remove-member.ts";
 import type { Install } from "../steps/send-first-config.ts";
 import { gateJoin, oldNodeObject } from "./gate-join.ts";
+import { gateNewAccess } from "./gate-new-access.ts";
 import { joinNode } from "./join-node.ts";
 
 type JoinCommand = OperationCommandOf<"join" | "replace">;
@@ -24,7 +26,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
   const { node } = observed;
   const replaces = command.name === "replace";
 
-  const { installs, findings, missing, pending } = await planInstalls([observed], source);
+  const { installs, desired, findings, missing, pending } = await planInstalls([observed], source);
   const [install] = installs;
   const isRead = observed.reading.kind === "read";
   // A machine doesn't answer for a while after it got its config.
@@ -40,6 +42,7 @@ export async function planJoin(command: JoinCommand, source: RecoverySource): Pr
       ...missing,
       ...gateConfirmation(command, install),
       ...findings,
+      ...(await gateNewAccess(desired, command, source)),
     ],
     consequences: [...Object.values(removals), ...(install?.consequences ?? [])],
     pending: { ...pending, ...removals },

@@ -20,7 +20,8 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
 
   const { desired, live } = source;
   const configs = { live: parseLiveConfig(desired.node, live).config, desired: desired.config };
-  const image = imageIn(desired.config, "kube-proxy");
+  // The dry run reaches admission webhooks before any approval, so it gets the live image with only a new version.
+  const image = imageIn(configs.live, "kube-proxy");
   const sourceSteps = steps.filter((step) => step.desired === desired);
   const passes = sourceSteps.map(({ version, facts, documents }) => ({
     proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),

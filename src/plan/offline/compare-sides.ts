@@ -2,10 +2,12 @@
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { Desired } from "../../config/desire-nodes.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
+import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
 import { isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
 import { isRefusedByTalos } from "../../config/validation/finding.ts";
+import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
+import { explainGrant } from "../../diff/dangers/find-grants.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import { alignUnknown } from "../../diff/offline/align-unknown.ts";
 import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
@@ -20,6 +22,8 @@ interface ClusterSides {
   readonly head: Cluster;
   readonly base: Cluster;
   readonly baseNodes: readonly Desired[];
+  /** Of both revisions. */
+  readonly keys: ClusterKeys;
   /** The head's errors that don't depend on any value. */
   readonly writtenErrors: ReadonlySet<UserError>;
 }
@@ -48,7 +52,8 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
   const error = findContradiction(head.desired, base?.desired, clusters.head);
   if (error !== undefined) return { name, cause: "limit", error };
 
-  const diff = base ? compareExisting(head.desired, base.desired, clusters.head) : compareNew(head.desired, clusters);
+  const desired = { ...head.desired, keys: clusters.keys };
+  const diff = base ? compareExisting(desired, base.desired, clusters.head) : compareNew(desired, clusters);
   return { diff, evidence: { name, desired: head.desired } };
 }
 
@@ -109,10 +114,14 @@ function hasMoreGaps(side: Cluster, other: Cluster): boolean {
 
 /** Describes an added node. Errors that other nodes had don't count, and none does if the layout is in doubt. */
 function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSides) {
-  const oldNotes = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired.notes : []));
+  const others = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired : []));
+  const oldNotes = others.flatMap(({ notes }) => notes);
   const isDoubtful = baseNodes.length === 0 && (cluster.detected?.doubts.length ?? 0) > 0;
   const notes = excuseOldErrors(head.notes, oldNotes).map((note) => (isDoubtful ? withoutError(note) : note));
-  return compareRevisions({ ...head, notes }, undefined);
+
+  const peer = others.find(({ node }) => node.role === head.node.role) ?? others[0];
+  const grants = peer ? findGrantsOfNew(head, { config: peer.config, schematic: peer.schematic?.text }) : [];
+  return compareRevisions({ ...head, notes: [...grants.map(explainGrant), ...notes] }, undefined);
 }
 
 function withoutError(note: Note): Note {

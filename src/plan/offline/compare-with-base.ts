@@ -6,6 +6,7 @@ import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { placeholderNames } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
+import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
@@ -53,12 +54,14 @@ export async function compareWithBase(
   }
 
   redactor.addVisible(known.map(({ name }) => name));
-  for (const { config } of [...now, ...old].flatMap(builtOf)) redactor.addSource(config, "trusted");
+  const configs = [...now, ...old].flatMap(builtOf).map(({ config }) => config);
+  for (const config of configs) redactor.addSource(config, "trusted");
 
   const clusters = {
     head: head.cluster,
     base: base.cluster,
     baseNodes: old,
+    keys: collectKeys(configs),
     writtenErrors: await findWrittenErrors(now, head),
   };
   const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));

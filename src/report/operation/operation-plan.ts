@@ -11,7 +11,8 @@ import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../redaction/redacted.ts";
-import { plural } from "../text/plain-text.ts";
+import { type GrantLine, isGrant } from "../render-grants.ts";
+import { plural, shortList } from "../text/plain-text.ts";
 import { describeConsequences } from "./describe-consequences.ts";
 
 /** The redacted plan that the approver sees. */
@@ -177,6 +178,13 @@ export function describeScope({ command, nodes, stages, batches }: OperationPlan
   const widest = batches?.list.some((batch) => batch.nodes.length > 1) ? Math.min(batches.maxUnavailable, workers) : 1;
   const pace = widest === 1 ? "one at a time" : `up to ${widest} workers at a time`;
   return `${changing.length} nodes, ${pace}; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
+}
+
+/** Lists the changes that grant access. `write` escapes a node's name for the output format. */
+export function listGrants({ findings }: OperationPlanView, write: (name: SafeText) => string): readonly GrantLine[] {
+  return findings
+    .filter(isGrant)
+    .map(({ message, evidence }) => ({ message, where: shortList(evidence.map(write), 6) }));
 }
 
 /** Chooses the heading above the consequences, by the command's risk. */

@@ -4,6 +4,7 @@ import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
 import { composeFindings } from "../render-findings.ts";
+import { composeGrants } from "../render-grants.ts";
 import { composeObjects } from "../render-objects.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
@@ -20,7 +21,7 @@ import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, planMarker } from "./command-status.ts";
 import { describeBatches } from "./describe-batches.ts";
-import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
+import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
 
@@ -42,6 +43,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
 
   const pieces = [
     paragraph(introduction.join("\n\n"), "the introduction"),
+    ...composeGrants(listGrants(operation, codeSpan)),
     ...composeFindings(operation.findings),
     ...composeOrder(operation),
     ...composeObjects(operation.objects),

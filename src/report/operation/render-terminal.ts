@@ -11,6 +11,7 @@ import type { Safe } from "../../redaction/redact-data.ts";
 import { describeTime } from "../describe-time.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
+import { terminalGrants } from "../render-grants.ts";
 import { terminalObjects } from "../render-objects.ts";
 import { isLarge, terminalNodeTable } from "../text/node-tables.ts";
 import { durationText, logText } from "../text/plain-text.ts";
@@ -24,7 +25,7 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { describeBatches } from "./describe-batches.ts";
-import { consequencesTitle, describeScope, type OperationPlanView } from "./operation-plan.ts";
+import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
@@ -36,6 +37,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
   const scope = (stages ?? nodes).length === 0 ? "" : `: ${describeScope(operation) ?? "nothing to do"}`;
   return joinSections([
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
+    terminalGrants(listGrants(operation, logText), options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     wrapText(logLine(operation.resumes ?? ""), options.width),
     wrapText(logLine(operation.batches ? describeBatches(operation.batches) : ""), options.width),

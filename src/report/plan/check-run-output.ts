@@ -5,7 +5,7 @@ import type { ReportContext } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { plural, visibleText } from "../text/plain-text.ts";
 import { composeDiffs } from "./compose-diffs.ts";
-import { composeOverview } from "./compose-plan.ts";
+import { composeLead, composeOverview } from "./compose-plan.ts";
 import { composeFooter } from "./render-comment.ts";
 import { collectNotes, nameNodes, summarizePlan } from "./summarize-plan.ts";
 
@@ -41,7 +41,8 @@ export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRun
   return {
     conclusion: conclude(plan),
     title: summarizePlan(plan).headline,
-    summary: pack(composeOverview(plan, context)) + omitted + composeFooter(plan, context),
+    summary:
+      pack([...composeLead(plan, context), ...composeOverview(plan, context)]) + omitted + composeFooter(plan, context),
     text: pack(composeDiffs(plan, context)),
     annotations: annotations.slice(0, maxAnnotations),
   };

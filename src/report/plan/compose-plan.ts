@@ -1,6 +1,7 @@
 /** The Markdown above a plan's diffs: highlights, the node table, problems, notes, reboots and upgrades. */
 
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { composeGrants, isGrant } from "../render-grants.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
@@ -21,10 +22,25 @@ import {
   type SharedNote,
 } from "./summarize-plan.ts";
 
+/** Writes what comes before all else in a diff: its base if that is unusual, and the changes that grant access. */
+export function composeLead(plan: SafePlan, context: ReportContext): readonly Piece[] {
+  const notes = collectNotes(plan).filter(({ note }) => isLead(note));
+  const grants = notes
+    .filter(({ note }) => isGrant(note))
+    .map(({ note, nodes, locations }) => {
+      const where = [nameNodes(nodes, plan, codeSpan).short, linkPlaces(locations, plan, context)];
+      return { ...note, where: where.filter(Boolean).join(" · ") };
+    });
+  const others = notes.filter(({ note }) => !isGrant(note));
+  return [...composeGrants(grants), ...others.map((note) => paragraph(noteText(note, plan, context), "the base"))];
+}
+
+const isLead = (note: SharedNote["note"]) => isGrant(note) || note.code === "other_base";
+
 /** Writes what a diff means, its node table and its remarks. */
 export function composeOverview(plan: SafePlan, context: ReportContext, pending?: SafePlan): readonly Piece[] {
   const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, context));
-  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note));
+  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note) && !isLead(note));
   return [
     ...listItems(highlights, "", "highlights"),
     ...composeTable(plan, pending),

@@ -1,6 +1,8 @@
 /** What a plan means, in a few lines above its table. Markdown and the terminal only format them. */
+
 import { emptySchematic } from "../../config/images/image-reference.ts";
-import type { SafeImage, SafeLocation, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { installerHostRule } from "../../diff/dangers/access-rules.ts";
+import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, rebootsText } from "./summarize-plan.ts";
 
 export interface Highlight {
@@ -25,10 +27,13 @@ export function listHighlights(plan: SafePlan): readonly Highlight[] {
 }
 
 function listUpgrades(plan: SafePlan): readonly Highlight[] {
-  const describe = ({ image }: { readonly image: SafeImage }) => ({
+  const describe = ({ image, notes }: SafeNodeDiff & { readonly image: SafeImage }) => ({
     title: nameUpgrade(image),
     details: describeImage(image),
-    releaseNotes: image.upgrade.startsWith("version") ? talosNotes(image.desiredVersion ?? "") : undefined,
+    releaseNotes:
+      image.upgrade.startsWith("version") && !notes.some(isForeignInstaller)
+        ? talosNotes(image.desiredVersion ?? "")
+        : undefined,
     image: plan.mode === "live" && image.upgrade !== "discard" ? image.desiredImage : undefined,
   });
 
@@ -39,6 +44,9 @@ function listUpgrades(plan: SafePlan): readonly Highlight[] {
     return members.slice(0, 1).map((first) => ({ ...describe(first), nodes, effect, locations: [] }));
   });
 }
+
+/** Sidero's release notes say nothing about such an image. */
+const isForeignInstaller = ({ message }: SafeNote) => message.startsWith(installerHostRule.change);
 
 function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSchematic }: SafeImage) {
   if (upgrade === "discard") return `Talos ${liveVersion} stays.`;

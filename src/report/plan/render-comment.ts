@@ -8,7 +8,7 @@ import { footerLine, link, linkRevision, paragraph, type ReportContext } from ".
 import { commentLimits, isCutOff, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
-import { composeOverview } from "./compose-plan.ts";
+import { composeLead, composeOverview } from "./compose-plan.ts";
 import { splitPlan } from "./split-plan.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
@@ -60,6 +60,7 @@ function renderPages(
   const compose = (part: SafePlan) => [...composeOverview(part, context, pending), ...composeDiffs(part, context)];
 
   const pieces = [
+    ...composeLead(plan, context),
     ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind })] : []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),

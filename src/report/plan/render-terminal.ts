@@ -15,6 +15,7 @@ import {
   type HunkLine,
   hunksOf,
 } from "../changes/group-changes.ts";
+import { type GrantLine, isGrant, terminalGrants } from "../render-grants.ts";
 import { isLarge, listNames, terminalNodeTable } from "../text/node-tables.ts";
 import { logText, plural, shortList } from "../text/plain-text.ts";
 import {
@@ -53,9 +54,10 @@ export function renderTerminal(plan: SafePlan, options: TerminalOptions): string
     options,
   );
   const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, options));
-  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note));
+  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note) && !isGrant(note));
   return joinSections([
     title,
+    terminalGrants(listGrants(plan), options),
     ...highlights,
     table,
     ...warningTexts(plan, notes, options),
@@ -73,6 +75,14 @@ export function terminalChanges(plan: SafePlan, options: TerminalOptions): reado
     ...groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => sectionText(group, plan, options)),
     ...groupChanges(plan).map((group) => groupText(group, plan, options)),
   ];
+}
+
+function listGrants(plan: SafePlan): readonly GrantLine[] {
+  const grants = collectNotes(plan).filter(({ note }) => isGrant(note));
+  return grants.map(({ note, nodes, locations }) => {
+    const where = [listNodes(nodes, plan), logText(shortList(locations.map(formatLocation), 3))];
+    return { ...note, where: where.filter(Boolean).join(" · ") };
+  });
 }
 
 function highlightText(highlight: Highlight, plan: SafePlan, options: TerminalOptions): string {

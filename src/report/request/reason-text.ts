@@ -106,6 +106,8 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   disk_ambiguous: "a config selects several disks",
   disk_not_empty: "an install disk has partitions",
   disk_not_found: "a config selects no disk",
+  grants_access: "a change grants access",
+  other_base: "the pull request isn't for the default branch",
   dangerous_change: "a dangerous change needs --allow",
   downtime_not_accepted: "taking down the only control plane node needs --accept-downtime",
   drain_deletes_pods: "the drain may delete pods regardless of their budgets",

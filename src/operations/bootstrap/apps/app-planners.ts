@@ -1,6 +1,8 @@
 /** The stages that fill a running Kubernetes cluster, from `namespaces` to `flux`. */
+
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import { openRenderContext } from "../../../config/open-render-context.ts";
+import { storesAt } from "../../../config/secrets/secret-store.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { findLeftovers } from "./find-leftovers.ts";
@@ -38,10 +40,7 @@ export async function warnOfLeftovers(source: StageSource, defaultBranch: Reposi
  * A hook is code on the runner, and a Pod is code in the cluster. Neither may come from a pull request.
  */
 async function planAt(defaultBranch: RepositoryFiles, plan: Planner, source: StageSource): Promise<Stage> {
-  const stores: StageSource["stores"] = source.stores.map((store) => ({
-    ...store,
-    read: (references, waiting) => store.read(references, { ...waiting, files: defaultBranch }),
-  }));
+  const stores = storesAt(defaultBranch, source.stores);
   const stage = await plan({ ...source, stores, context: await openRenderContext(defaultBranch, source.context) });
 
   const warning: GateFinding = {

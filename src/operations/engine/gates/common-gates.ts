@@ -3,6 +3,7 @@
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
+import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import type { Attendance } from "../planning/plan-absent.ts";
@@ -37,6 +38,7 @@ export async function withCommonGates(
 
   const verified = { ...plan, prepared: { ...prepared, verification: spec.cluster.operations } };
   return replaceFindings(verified, [
+    ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
     ...own,

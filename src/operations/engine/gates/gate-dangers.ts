@@ -1,18 +1,21 @@
-/** Requires consent for the dangerous changes in a plan. `diff/dangers/` lists them. */
+/** Lists the access that a plan grants, and requires consent for its dangerous changes. `diff/dangers/` lists them. */
 
 import pMap from "p-map";
+import type { Node } from "../../../cluster/cluster.ts";
 import { isCustomInstaller } from "../../../config/images/image-reference.ts";
 import { atLeast } from "../../../config/images/talos-version.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
-import type { Danger } from "../../../diff/dangers/danger.ts";
+import type { Danger, DangerRule } from "../../../diff/dangers/danger.ts";
 import { findDangers } from "../../../diff/dangers/find-dangers.ts";
+import { type Grant, grantCode } from "../../../diff/dangers/find-grants.ts";
 import type { LiveReading } from "../../../diff/live-nodes.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
-import type { NodeIntent } from "../../../health/intent.ts";
+import type { Consents, NodeIntent } from "../../../health/intent.ts";
 import { runningComponents } from "../../../health/kubernetes-objects.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
+import type { Redactor } from "../../../redaction/create-redactor.ts";
 import { memoize } from "../../../shared/memoize.ts";
 import { unread } from "../planning/choose-tasks.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
@@ -35,27 +38,52 @@ export async function gateDangers(
   );
   const examine = async (planned: NodeIntent) => ({
     node: planned.node,
-    dangers: await dangersOf(planned, plan, inputs, ports, architecturesOf),
+    risks: await dangersOf(planned, plan, inputs, ports, architecturesOf),
   });
   const examined = await pMap(nodes, examine, { concurrency: concurrencyOf(ports) });
 
-  const unanswered = examined.filter(({ dangers }) => dangers === undefined);
-  const found = examined.flatMap(({ node, dangers = [] }) => dangers.map((danger) => ({ ...danger, node })));
-  const findings = [...Map.groupBy(found, ({ rule }) => rule)].map(([{ consent, change, reason }, dangers]) => {
+  const unanswered = examined.filter(({ risks }) => risks === undefined);
+  const found = examined.flatMap(({ node, risks }) => risks?.dangers.map((danger) => ({ ...danger, node })) ?? []);
+  const grants = examined.flatMap(({ node, risks }) => risks?.grants.map((grant) => ({ ...grant, node })) ?? []);
+  const findings = [...Map.groupBy(found, ({ rule }) => rule)].flatMap(([rule, dangers]) => {
     const evidence = dangers.map(({ node, place }) => `${node.name}: ${place}`);
-    return requireConsent(
-      consent,
-      { code: "dangerous_change", message: change, evidence, hint: reason },
-      intent.consents,
-    );
+    return gateRule(rule, evidence, intent.consents);
   });
 
   return [
     ...unanswered.map(({ node }) => unplannable(node.name, unread(node))),
+    ...gateGrants(grants, intent.consents, prepared.redactor),
     ...findings,
     ...gateStranded(found, inputs),
     ...gateKubernetesDowngrade(plan, inputs),
   ];
+}
+
+/** Gives one warning for each grant, with the nodes as its evidence, and requires consent for those that need it. */
+export function gateGrants(
+  grants: readonly (Grant & { readonly node: Node })[],
+  consents: Pick<Consents, "allow">,
+  redactor: Redactor,
+): readonly GateFinding[] {
+  const nodesOf = (alike: typeof grants) => [...new Set(alike.map(({ node }) => node.name))];
+  const byMessage = Map.groupBy(grants, ({ message }) => message);
+  // They quote only Git. Redacting one would confirm a guess at a secret.
+  redactor.addVisible([...byMessage.keys()]);
+
+  const warnings = [...byMessage].map(
+    ([message, alike]): GateFinding => ({ code: grantCode, severity: "warning", message, evidence: nodesOf(alike) }),
+  );
+  const byRule = Map.groupBy(grants, ({ rule }) => rule);
+  return [...warnings, ...[...byRule].flatMap(([rule, alike]) => gateRule(rule, nodesOf(alike), consents))];
+}
+
+function gateRule(
+  { consent, change, reason }: DangerRule,
+  evidence: readonly string[],
+  consents: Pick<Consents, "allow">,
+) {
+  if (consent === undefined) return [];
+  return [requireConsent(consent, { code: "dangerous_change", message: change, evidence, hint: reason }, consents)];
 }
 
 /** Warns that an absent worker misses a change that it needs to stay in the cluster. */
@@ -83,7 +111,7 @@ async function dangersOf(
 ) {
   const { desired, live: known } = bound.evidence.get(node.name) ?? {};
   const config = known && plan.intent.traits.appliesConfig ? desired?.config : undefined;
-  if (config === undefined && target?.image === undefined) return [];
+  if (config === undefined && target?.image === undefined) return { dangers: [], grants: [] };
 
   const reading: LiveReading = known
     ? { kind: "read", live: known }
@@ -94,7 +122,8 @@ async function dangersOf(
   const bootConfig = config && bootsWithDesired(node.name, plan) ? config : active;
   const architectures = target?.image === undefined ? undefined : await architecturesOf(target.image);
   const change = { config, image: target?.image, schematic: target?.schematic, bootConfig, architectures };
-  return findDangers(node, { ...reading.live, config: active }, change);
+  const context = { keys: desired?.keys, trusted: desired?.trusted, factory: new URL(revision.cluster.factory).host };
+  return findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
 }
 
 /** Checks whether a sync applies the node's config before its first upgrade, or together with it. */

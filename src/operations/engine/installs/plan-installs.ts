@@ -1,7 +1,7 @@
 /** Plans the first config for machines in maintenance mode: which machine gets it, and which disk it overwrites. */
 
 import type { Node } from "../../../cluster/cluster.ts";
-import { desireNodes, resolveDesired } from "../../../config/desire-nodes.ts";
+import { type Desired, desireNodes, resolveDesired } from "../../../config/desire-nodes.ts";
 import type { DesiredNode } from "../../../config/desired-node.ts";
 import { scalarAt } from "../../../config/tree/config-node.ts";
 import { encodeMachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
@@ -23,6 +23,8 @@ import { matchInstallDisks } from "./match-install-disks.ts";
 
 export interface InstallPlan {
   readonly installs: readonly Install[];
+  /** The machines' first configs, with their secrets. */
+  readonly desired: readonly Desired[];
   readonly findings: readonly GateFinding[];
   /** An error for each node that is neither readable nor in maintenance mode. It may be installing right now. */
   readonly missing: readonly GateFinding[];
@@ -73,6 +75,7 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
   const installs = plans.flatMap((plan) => plan.installs ?? []);
   return {
     installs,
+    desired,
     findings: [
       ...plans.flatMap((plan) => plan.findings ?? []),
       ...gateHostnames(configs, source.observation),

@@ -67,6 +67,7 @@ export function bind(
 const gatedNotes = [
   "change_not_active",
   "dangerous_change",
+  "grants_access",
   "secureboot_installer_lost",
   "staged_upgrade",
   "version_downgrade",

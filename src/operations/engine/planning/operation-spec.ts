@@ -39,6 +39,8 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   readonly files: RepositoryFiles;
   /** The default branch, if `files` is another revision. `bootstrap` executes only this one. */
   readonly defaultBranch?: RepositoryFiles;
+  /** The base branch of the pull request, if it isn't the default branch. */
+  readonly otherBase?: string;
   readonly command: Command;
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;

@@ -1,0 +1,270 @@
+/** The changes that let someone else into a node or the cluster. `secret-rules.ts` has those that give away a secret. */
+import { posix } from "node:path";
+import { type ConfigNode, nodeAt } from "../../config/tree/config-node.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
+import { added, apiServerFlag, at, type ConfigRule, compareValues, type Read, readMatching } from "./config-rule.ts";
+import type { ImageRule } from "./image-rules.ts";
+import { type HostOf, hostOfImage, hostOfUrl, maskedText, officialHosts } from "./read-host.ts";
+import { hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
+
+const installerPlaces = ["machine.install.image", "UnattendedInstallConfig:installer.image"];
+
+/** The second place is that of a schematic's file, which is compared as it is written. */
+const kernelArguments = ["machine.install.extraKernelArgs.*", "customization.extraKernelArgs.*"];
+const remoteArgument = /(?:^|[\s"'])((?:siderolink\.|talos\.config)[\w.-]*)=?(\S*)/;
+const logArgument = /(?:^|[\s"'])(talos\.(?:logging\.kernel|events\.sink))=(\S*)/;
+
+const pods = ["machine.pods.*", "KubeStaticPodConfig:pod"];
+
+const images = [
+  ...["machine.kubelet", "cluster.apiServer", "cluster.controllerManager", "cluster.scheduler"],
+  ...["cluster.proxy", "cluster.etcd", "cluster.coreDNS"],
+  ...pods.flatMap((pod) => [`${pod}.spec.containers.*`, `${pod}.spec.initContainers.*`]),
+].map((section) => `${section}.image`);
+
+const imagesInDocuments = [
+  ...["KubeletConfig", "KubeAPIServerConfig", "KubeControllerManagerConfig", "KubeSchedulerConfig"],
+  ...["KubeProxyConfig", "KubeCoreDNSConfig", "ContainerConfig"],
+].map((kind) => `${kind}:image`);
+
+const kubeletSetting = (name: string) => [`machine.kubelet.extraConfig.${name}`, `KubeletConfig:config.${name}`];
+const kubeletFlag = (name: string) => [`machine.kubelet.extraArgs.${name}`, `KubeletConfig:extraArgs.${name}`];
+
+const loginFlags = [
+  ...["oidc-issuer-url", "oidc-client-id", "oidc-ca-file", "authentication-config", "token-auth-file"],
+  ...["authentication-token-webhook-config-file", "client-ca-file", "requestheader-client-ca-file"],
+  "service-account-key-file",
+];
+
+export const installerHostRule: ConfigRule & ImageRule = {
+  consent: "access",
+  change: "An installer from another host",
+  reason: "The installer replaces the operating system, and can read all of the node's secrets and data.",
+  find: newHosts(hostOfImage, at(...installerPlaces, "machine.install.extensions.*.image")),
+  findInUpgrade: ({ live, image, factory }) => {
+    const known = valuesAt(live.config, ...installerPlaces).map(({ text }) => hostOfImage(text));
+    const host = hostOfImage(image.reference);
+    return [...known, ...officialHosts, factory].includes(host) ? undefined : host;
+  },
+};
+
+/** Both a config and an upgrade can make these changes. For an upgrade, they return what to show. */
+export const imageAccessRules: readonly (ConfigRule & ImageRule)[] = [
+  installerHostRule,
+  {
+    consent: "access",
+    change: "Remote control through a kernel argument",
+    reason: "The node takes its config or its commands from there.",
+    ...kernelArgument(remoteArgument),
+  },
+  {
+    consent: "access",
+    change: "A config in the image",
+    reason: "Talos applies it without a diff. A schematic that can't be read counts too.",
+    find: added(at("customization.embeddedMachineConfiguration")),
+    findInUpgrade: ({ live, schematic, isUnreadable }) => {
+      if (isUnreadable) return "a schematic that can't be read";
+      const config = schematic?.embeddedMachineConfiguration;
+      const isNew = config && config !== live.schematic?.embeddedMachineConfiguration;
+      return isNew ? "embeddedMachineConfiguration" : undefined;
+    },
+  },
+  {
+    change: "A kernel argument that sends logs",
+    reason: "Logs can hold secrets.",
+    ...kernelArgument(logArgument),
+  },
+];
+
+export const accessRules: readonly ConfigRule[] = [
+  ...imageAccessRules,
+  {
+    consent: "access",
+    change: "Remote control through SideroLink",
+    reason: "That server manages the node.",
+    find: showing(added(at("SideroLinkConfig:apiUrl")), (node) => hostOfUrl(maskedText(node))),
+  },
+  {
+    change: "A new host for images",
+    reason: "Its images run on the node, most of them with the rights of an admin.",
+    find: newHosts(hostOfImage, at(...images, ...imagesInDocuments)),
+  },
+  {
+    change: "A new registry mirror",
+    reason: "It can serve any image in the name of the registry.",
+    find: newHosts(hostOfUrl, at("machine.registries.mirrors.*.endpoints.*", "RegistryMirrorConfig:endpoints.*.url")),
+  },
+  {
+    change: "A new host for manifests",
+    reason: "Its manifests are applied with the rights of an admin.",
+    find: newHosts(
+      hostOfUrl,
+      at(
+        ...["cluster.extraManifests.*", "cluster.network.cni.urls.*", "cluster.externalCloudProvider.manifests.*"],
+        ...["KubeExternalManifestConfig:url", ...kubeletSetting("staticPodURL"), ...kubeletFlag("manifest-url")],
+      ),
+    ),
+  },
+  {
+    change: "A new host for logs",
+    reason: "Logs can hold secrets.",
+    find: newHosts(
+      hostOfUrl,
+      at("machine.logging.destinations.*.endpoint", "KmsgLogConfig:url", "EventSinkConfig:endpoint"),
+    ),
+  },
+  {
+    change: "A new trusted root",
+    reason: "The holder of its key can pass for a registry, a server or an admin.",
+    find: added(
+      at("TrustedRootsConfig:certificates"),
+      at("machine.registries.config.*.tls.ca", "RegistryTLSConfig:ca"),
+      at("machine.acceptedCAs.*.crt"),
+      kubernetesRoots,
+      filesMatching(/^\/etc\/(ssl|pki|ca-certificates)\/|\.(crt|pem)$/),
+    ),
+  },
+  {
+    change: "A registry without a certificate check",
+    reason: "Anyone on the network can pass for the registry.",
+    find: added(
+      byRegistry(
+        readMatching(
+          /^true$/,
+          "machine.registries.config.*.tls.insecureSkipVerify",
+          "RegistryTLSConfig:insecureSkipVerify",
+        ),
+      ),
+    ),
+  },
+  {
+    change: "A new way to log in to Kubernetes",
+    reason: "It decides who a user is, and so who is an admin.",
+    find: added(
+      ...loginFlags.map((flag) => at(...apiServerFlag(flag))),
+      at("KubeAuthenticationConfig:configuration.jwt.*"),
+    ),
+  },
+  {
+    change: "New access to the Talos API",
+    reason: "Pods in the namespaces get the roles.",
+    find: showing(added(talosApiAccess("allowedRoles"), talosApiAccess("allowedKubernetesNamespaces")), maskedText),
+  },
+  {
+    change: "The Talos API checks no roles",
+    reason: "Every client with a certificate is an admin.",
+    find: added(rbacTurnedOff),
+  },
+  {
+    change: "A new or changed manifest",
+    reason: "Talos applies it with the rights of an admin.",
+    find: showing(added(inlineManifests), (node) => maskedText(nodeAt(node, "name"))),
+  },
+  {
+    change: "A new or changed static pod",
+    reason: "It can run as root on the node, and no admission policy checks it.",
+    find: showing(
+      added(
+        at(...pods, "ContainerConfig:"),
+        at(...kubeletSetting("staticPodPath"), ...kubeletFlag("pod-manifest-path")),
+        filesMatching(/^\/etc\/kubernetes\/manifests\//),
+      ),
+      (node) => maskedText(nodeAt(node, "metadata.name") ?? nodeAt(node, "path")),
+    ),
+  },
+];
+
+function showing(find: ConfigRule["find"], show: (node: ConfigNode | undefined) => string): ConfigRule["find"] {
+  return (pair) => find(pair).map((value) => ({ ...value, subject: show(value.node) }));
+}
+
+/**
+ * Finds the new values whose host the node doesn't use for this purpose yet.
+ *
+ * A new host is compared with those of the live values that go away, and with those that are plain in Git.
+ */
+function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
+  const writtenHost = ({ node }: WatchedValue) => hostOf(maskedText(node));
+  const toHost = (value: WatchedValue) => {
+    const isResolved = value.node?.kind === "scalar" && value.node.value instanceof Secret;
+    return { ...value, text: isResolved ? hostOf(value.text) : writtenHost(value) };
+  };
+
+  return ({ live, desired }) => {
+    const values = read(desired);
+    const { onlyLive, onlyDesired } = compareValues(read(live), values);
+    const moved = compareValues(onlyLive.map(toHost), onlyDesired.map(toHost)).onlyDesired;
+
+    const movedNodes = new Set(moved.map(({ node }) => node));
+    const known = new Set([...officialHosts, ...values.filter(({ node }) => !movedNodes.has(node)).map(writtenHost)]);
+    return moved
+      .filter((value) => !known.has(writtenHost(value)))
+      .map((value) => ({ ...value, subject: writtenHost(value) }));
+  };
+}
+
+function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | "findInUpgrade"> {
+  // One item can hold several arguments. The rest of a value can hold a token, or a whole config.
+  const show = (text: string) =>
+    [...text.matchAll(new RegExp(pattern, "g"))]
+      .map(([, name = "", value = ""]) => (/inline|early|auth/.test(name) ? name : `${name}=${hostOfUrl(value)}`))
+      .join(" ");
+
+  return {
+    find: showing(added(readMatching(pattern, ...kernelArguments)), (node) => show(maskedText(node))),
+    findInUpgrade: ({ live, schematic }) => {
+      const fresh = schematic?.extraKernelArgs.filter((text) => !live.schematic?.extraKernelArgs.includes(text));
+      return show(fresh?.join(" ") ?? "") || undefined;
+    },
+  };
+}
+
+/** A worker's newer document accepts the cluster's own CA, which the root document has in another field. */
+function kubernetesRoots(config: MachineConfig): readonly WatchedValue[] {
+  const issuers = ["KubeAPIServerCAConfig", "KubeAggregatorCAConfig"].flatMap((kind) => [
+    `${kind}:acceptedCAs.*`,
+    `${kind}:issuingCA.cert`,
+  ]);
+  return valuesAt(config, "cluster.acceptedCAs.*.crt", "cluster.ca.crt", "cluster.aggregatorCA.crt", ...issuers);
+}
+
+/** Reads the files whose path matches. */
+function filesMatching(pattern: RegExp): Read {
+  const read = (config: MachineConfig, place: string, folder: string, key: string) =>
+    valuesAt(config, place).filter((file) => pattern.test(posix.join(folder, textBelow(file, key) ?? "")));
+  return (config) => [
+    ...read(config, "machine.files.*", "/", "path"),
+    ...read(config, "EtcFileConfig:", "/etc", "name"),
+  ];
+}
+
+/** Makes equal values differ by their registry. */
+function byRegistry(read: Read): Read {
+  return (config) => read(config).map((value) => ({ ...value, text: value.at?.id.name ?? String(value.at?.path[3]) }));
+}
+
+function talosApiAccess(list: string): Read {
+  const section = "machine.features.kubernetesTalosAPIAccess";
+  return (config) => [
+    ...(hasValue(config, "true", `${section}.enabled`) ? valuesAt(config, `${section}.${list}.*`) : []),
+    ...valuesAt(config, `KubeTalosAPIAccessConfig:${list}.*`),
+  ];
+}
+
+/** Up to Talos 1.11, a whole config without the field has no RBAC either. */
+function rbacTurnedOff(config: MachineConfig): readonly WatchedValue[] {
+  const place = "machine.features.rbac";
+  const values = valuesAt(config, place);
+  if (values.length > 0) return values.filter(({ text }) => text === "false");
+
+  const isOld = valuesAt(config, ...installerPlaces).some(({ node }) => /:v1\.(\d|10|11)\./.test(maskedText(node)));
+  return isOld && valuesAt(config, "machine.token").length > 0 ? [{ text: "false", place }] : [];
+}
+
+function inlineManifests(config: MachineConfig): readonly WatchedValue[] {
+  return valuesAt(config, "cluster.inlineManifests.*", "KubeInlineManifestConfig:").map((manifest) => ({
+    ...manifest,
+    text: (textBelow(manifest, "contents") ?? textBelow(manifest, "manifest") ?? "").trim(),
+  }));
+}

@@ -1,0 +1,63 @@
+/** What a node has and what it will get come in. The changes that grant access go out. */
+import { formatField } from "../../config/secrets/check-references.ts";
+import type { Origin } from "../../config/tree/config-node.ts";
+import type { Note } from "../../shared/errors.ts";
+import { accessRules, imageAccessRules } from "./access-rules.ts";
+import type { ConfigPair } from "./config-rule.ts";
+import type { DangerRule } from "./danger.ts";
+import type { ImagePair } from "./image-rules.ts";
+import { secretRules } from "./secret-rules.ts";
+
+/** Those that need consent come first. */
+export const grantRules = [...secretRules, ...accessRules].toSorted(
+  (a, b) => Number(a.consent === undefined) - Number(b.consent === undefined),
+);
+
+/** The code of the notes and findings that a plan shows first. */
+export const grantCode = "grants_access";
+
+export interface Grant {
+  readonly rule: DangerRule;
+  /** Names the rule, the host or reference, and the place. It has only text from Git. */
+  readonly message: string;
+  readonly origin?: Origin;
+}
+
+/** Finds each value of a new config, and each part of a new image, that grants access. */
+export function findGrants(configs: ConfigPair | undefined, images?: ImagePair): readonly Grant[] {
+  const inConfig = configs === undefined ? [] : findInConfig(configs);
+  if (images === undefined) return inConfig;
+
+  const inImage = imageAccessRules.flatMap((rule) => {
+    const subject = rule.findInUpgrade(images);
+    if (subject === undefined || inConfig.some(({ message }) => message.startsWith(describe(rule, subject)))) return [];
+    return { rule, message: `${describe(rule, subject)} in the new image` };
+  });
+  return [...inConfig, ...inImage];
+}
+
+function findInConfig(configs: ConfigPair): readonly Grant[] {
+  return grantRules.flatMap((rule) =>
+    rule.find(configs).map(({ subject, at, place, origin }) => {
+      const field = at === undefined ? place : formatField(at, at.path);
+      return { rule, message: `${describe(rule, subject)} in ${quote(field)}`, origin };
+    }),
+  );
+}
+
+function describe({ change }: DangerRule, subject: string | undefined): string {
+  return subject ? `${change}: ${quote(subject)}` : change;
+}
+
+const quote = (text: string) => `\`${text.replaceAll("`", "'")}\``;
+
+/** Turns a grant into a note that names no command. */
+export function explainGrant({ message, origin }: Grant): Note {
+  return { code: grantCode, severity: "warning", message, location: origin };
+}
+
+/** Turns a grant into a note that names the consent it needs, if any. */
+export function describeGrant(grant: Grant): Note {
+  const { consent } = grant.rule;
+  return { ...explainGrant(grant), hint: consent && `Needs \`--allow ${consent}\`, so a merge alone won't apply it.` };
+}

@@ -1,0 +1,68 @@
+/** Reads where an image or a URL points to. */
+import { anyScheme, findReferences } from "../../config/secrets/find-references.ts";
+import type { ConfigNode } from "../../config/tree/config-node.ts";
+import { Secret, type SecretPiece } from "../../config/tree/secret.ts";
+
+export type HostOf = (text: string) => string;
+
+/** Anyone can publish on these hosts, so the account counts as a part of the host. */
+const sharedHosts = [
+  ...["docker.io", "gcr.io", "ghcr.io", "public.ecr.aws", "quay.io", "registry.gitlab.com"],
+  ...["gist.githubusercontent.com", "github.com", "gitlab.com", "raw.githubusercontent.com"],
+];
+
+/** Talos itself gets its images from these. */
+export const officialHosts = ["factory.talos.dev", "gcr.io/etcd-development", "ghcr.io/siderolabs", "registry.k8s.io"];
+
+/** Returns the host of a URL or of `host:port`, such as `example.net:8443` or `github.com/cilium`. */
+export function hostOfUrl(url: string): string {
+  const address = url.toLowerCase().replace(/^[a-z][a-z\d+.-]*:\/\/|[?#].*/gs, "");
+  const [authority = "", account = "", ...rest] = address.split("/");
+  const host = authority.slice(authority.lastIndexOf("@") + 1);
+  if (!sharedHosts.includes(host)) return host;
+
+  const leavesAccount = rest.some((step) => /^(\.|%2e){2}$/.test(step));
+  return `${host}/${leavesAccount ? ".." : account}`;
+}
+
+/** Returns the registry of an image, such as `registry.k8s.io` or `ghcr.io/siderolabs`. */
+export function hostOfImage(image: string): string {
+  const name = withoutTag(image);
+  if (!name.includes("/")) return name.includes("<") ? name : "docker.io/library";
+  return hostOfUrl(/^([^/]*[.:<][^/]*|localhost)\//.test(name) ? name : `docker.io/${name}`);
+}
+
+function withoutTag(image: string): string {
+  return image.replace(/@.*/s, "").replace(/:[^:/]*$/, "");
+}
+
+/** Splits a value as Git has it into plain text and references. A piece with a reference may hold a secret. */
+export function writtenPieces(node: ConfigNode | undefined): readonly SecretPiece[] {
+  if (node?.kind !== "scalar") return [];
+  if (node.value instanceof Secret) {
+    const pieces = node.value.revealPieces();
+    const isSplit = pieces.some(({ reference }) => reference !== undefined);
+    return isSplit ? pieces : [{ text: node.value.reveal(), reference: node.value.references.join(", ") }];
+  }
+
+  let start = 0;
+  const pieces = findReferences(node, anyScheme).flatMap(({ text, index, end }) => {
+    const before = node.text.slice(start, index);
+    start = end;
+    return [{ text: before }, { text, reference: text }];
+  });
+  return [...pieces, { text: node.text.slice(start) }];
+}
+
+/** Returns a value as Git has it, with each reference as one word in angle brackets: `<ak.talos.REGISTRY>/kubelet`. */
+export function maskedText(node: ConfigNode | undefined): string {
+  const mask = (reference: string) => `<${nameReference(reference).replace(/[^\w-]+/g, ".")}>`;
+  return writtenPieces(node)
+    .map(({ text, reference }) => (reference === undefined ? text : mask(reference)))
+    .join("");
+}
+
+/** Drops the parameters of a reference, and the value that `ref+echo://` holds. */
+export function nameReference(reference: string): string {
+  return reference.replace(/(?<=^ref\+echo:\/\/).*|\?[^#]*/s, "");
+}

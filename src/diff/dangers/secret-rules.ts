@@ -1,0 +1,167 @@
+/** The changes that give away a secret. */
+import { posix } from "node:path";
+import { unescape as percentDecode } from "node:querystring";
+import type { ClusterKeys } from "../../config/desired-node.ts";
+import { findField } from "../../config/fields/find-field.ts";
+import { hasPlaceholder } from "../../config/placeholder.ts";
+import { type ConfigNode, type ConfigPath, childrenOf, type ScalarNode } from "../../config/tree/config-node.ts";
+import type { DocumentId, MachineConfig } from "../../config/tree/machine-config.ts";
+import { Secret } from "../../config/tree/secret.ts";
+import { compareConfigs } from "../compare-configs.ts";
+import type { ConfigPair, ConfigRule } from "./config-rule.ts";
+import { nameReference, writtenPieces } from "./read-host.ts";
+import { valuesAt, type WatchedValue } from "./watched-value.ts";
+
+/** Every node has these. */
+const tokenPlaces = ["machine.token", "cluster.token", "cluster.secret", "DiscoveryIdentityConfig:clusterSecret"];
+
+/** Only control plane nodes need these. */
+const keyPlaces = [
+  ...["machine.ca.key", "cluster.ca.key", "cluster.etcd.ca.key", "cluster.aggregatorCA.key"],
+  ...["cluster.serviceAccount.key", "cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret"],
+  ...["KubeAPIServerCAConfig:issuingCA.key", "KubeAggregatorCAConfig:issuingCA.key"],
+  "KubeServiceAccountConfig:issuer.privateKey",
+  ...["secretbox", "aescbc", "aesgcm"].map(
+    (provider) => `KubeEtcdEncryptionConfig:config.resources.*.providers.*.${provider}.keys.*.secret`,
+  ),
+];
+
+const idPlaces = ["cluster.id", "DiscoveryIdentityConfig:clusterID"];
+
+export const secretRules: readonly ConfigRule[] = [
+  {
+    consent: "access",
+    change: "A key of the cluster outside its field",
+    reason: "With one of the cluster's keys or tokens, anyone can join the cluster or take it over.",
+    find: (pair) => listChanged(pair).filter(isClusterKey(pair)).map(toValue),
+  },
+  {
+    change: "A secret in a new place",
+    reason: "The node may send the secret to another host, or show it to more people.",
+    find: findNewSecrets,
+  },
+];
+
+/**
+ * Collects the cluster's own keys and tokens.
+ *
+ * @param written configs from Git, which give their references
+ * @param live configs of nodes, which give their values
+ */
+export function collectKeys(written: readonly MachineConfig[], live: readonly MachineConfig[] = []): ClusterKeys {
+  const read = (config: MachineConfig) => valuesAt(config, ...tokenPlaces, ...keyPlaces).map(({ node }) => node);
+  const references = written
+    .flatMap(read)
+    .flatMap(writtenPieces)
+    .flatMap(({ reference }) => reference ?? []);
+  const values = live.flatMap(read).flatMap((node) => (node.kind === "scalar" ? node.text : []));
+  return {
+    references: [...new Set(references)],
+    values: [...new Set(values)].map((value) => new Secret(value, [])),
+  };
+}
+
+/** One reference in a config. */
+interface SecretUse {
+  readonly id: DocumentId;
+  readonly path: ConfigPath;
+  readonly node: ScalarNode;
+  readonly reference: string;
+  /** What the reference resolves to. Offline, the reference itself. */
+  readonly text: string;
+  /** The live value that this one replaces. */
+  readonly replaces?: ConfigNode;
+}
+
+/** Lists the references in the values that change, apart from those in the fields for the cluster's keys. */
+function listChanged({ live, desired, role }: ConfigPair): readonly SecretUse[] {
+  const ownPlaces = role === "worker" ? tokenPlaces : [...tokenPlaces, ...keyPlaces];
+  const uses = compareConfigs(desired, live).flatMap(({ id, changes }) =>
+    changes.flatMap((change) =>
+      listUses(id, change.desired, change.path).map((use) => ({ ...use, replaces: change.live })),
+    ),
+  );
+  return uses.filter((use) => !ownPlaces.includes(placeOf(use)));
+}
+
+function listUses(id: DocumentId, node: ConfigNode | undefined, path: ConfigPath): readonly SecretUse[] {
+  if (node === undefined) return [];
+  if (node.kind !== "scalar")
+    return [...childrenOf(node)].flatMap(([step, child]) => listUses(id, child, [...path, step]));
+
+  return writtenPieces(node).flatMap(({ text, reference }) =>
+    reference === undefined || hasPlaceholder(reference) ? [] : { id, path, node, reference, text },
+  );
+}
+
+/** Writes a place as `valuesAt` reads it. */
+function placeOf({ id, path }: SecretUse): string {
+  const steps = path.map((step) => (typeof step === "number" ? "*" : step)).join(".");
+  return id.kind === undefined ? steps : `${id.kind}:${steps}`;
+}
+
+function toValue({ id, path, node, reference }: SecretUse): WatchedValue {
+  return { text: "", place: "", at: { id, path }, origin: node.origin, subject: nameReference(reference) };
+}
+
+/** A pull request can choose the values of these stores, so comparing one with a key would confirm a guess. */
+const storeInGit = /^(ref\+)?(sops|echo|file):/;
+
+/** Shorter values could be in another secret by chance. */
+const minKeyLength = 16;
+
+/** Recognizes a key by its reference. Its value only tells that a store has two names for it, such as a title and an id. */
+function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => boolean {
+  const references = [...collectKeys([live, desired]).references, ...(keys?.references ?? [])].map(secretPath);
+  const values = (keys?.values ?? []).map((key) => key.reveal()).filter(({ length }) => length >= minKeyLength);
+
+  return ({ reference, text }) => {
+    const path = secretPath(reference);
+    if (references.some((key) => key.startsWith(path) || path.startsWith(key))) return true;
+    return !storeInGit.test(reference) && values.some((value) => text.includes(value));
+  };
+}
+
+/**
+ * Spells a reference in one way, so that the path of a JSON secret is the start of the paths of its keys.
+ *
+ * A SOPS file can be copied, but a value in it can be decrypted only under its own keys. So only those count.
+ */
+function secretPath(reference: string): string {
+  const [scheme = "", path = ""] = nameReference(reference)
+    .toLowerCase()
+    .replace(/^ref\+/, "")
+    .split("://");
+  const isSops = scheme === "sops";
+  const steps = percentDecode(isSops ? path.replace(/^[^#]*/, "") : path).split(/[/#:]/);
+  const names = steps.filter((step) => !/^\.?$/.test(step) && !(isSops && /^\d+$/.test(step)));
+  return `${scheme}/${posix.join(...names.map((name) => name.replace(/\.json$/, "")))}/`;
+}
+
+function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
+  const isKey = isClusterKey(pair);
+  const isIdentity = (use: SecretUse) =>
+    idPlaces.includes(placeOf(use)) || findField(use.id.kind, use.path)?.shown === "certificate";
+  const uses = listChanged(pair).filter((use) => !isKey(use) && !isIdentity(use));
+  if (uses.length === 0) return [];
+
+  const [inBase, inTrusted] = [placesIn(pair.live), pair.trusted && placesIn(pair.trusted)];
+  const wasThere = (use: SecretUse) => {
+    if (inBase.has(keyOf(use))) return true;
+    if (use.replaces?.kind !== "scalar") return false;
+    // A node has no references. Searching its value would confirm a guess, so a pull request is judged by Git.
+    return inTrusted
+      ? inTrusted.has(keyOf(use))
+      : use.node.value instanceof Secret && use.replaces.text.includes(use.text);
+  };
+  return uses.filter((use) => !wasThere(use)).map(toValue);
+}
+
+function placesIn({ documents }: MachineConfig): ReadonlySet<string> {
+  return new Set(documents.flatMap(({ id, root }) => listUses(id, root, [])).map(keyOf));
+}
+
+/** An encrypted value keeps its key when it is edited, or its file is renamed. */
+function keyOf(use: SecretUse): string {
+  return JSON.stringify([nameReference(use.id.name ?? ""), placeOf(use), secretPath(use.reference)]);
+}

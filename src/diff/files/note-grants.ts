@@ -1,0 +1,35 @@
+/** Finds the changes of one file that grant access, as far as the file alone tells. */
+
+import { type ConfigNode, childrenOf, type MapNode } from "../../config/tree/config-node.ts";
+import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
+import type { Note } from "../../shared/errors.ts";
+import { explainGrant, findGrants } from "../dangers/find-grants.ts";
+import type { WrittenFile } from "./read-talos-file.ts";
+
+/** Notes what the head's documents grant that the base's don't. */
+export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[] {
+  return findGrants({ live: toConfig(base), desired: toConfig(head), hostname: "" }).map(explainGrant);
+}
+
+function toConfig({ documents = [] }: WrittenFile): MachineConfig {
+  const roots = documents.flatMap(({ root }) => findPatches(root));
+  return { documents: roots.map((root) => ({ id: documentId(root), root })) };
+}
+
+/** Finds the patches and schematics in a file, also those inside one such as talconfig.yaml. */
+function findPatches(node: ConfigNode): readonly MapNode[] {
+  if (node.kind === "map" && ["machine", "cluster", "kind", "customization"].some((key) => node.entries.has(key))) {
+    return [node];
+  }
+
+  return [...childrenOf(node)].flatMap(([key, child]) => {
+    // `readTalosFile` gives the operations of a JSON patch such keys.
+    const pointer = /^(?:add|replace) \/(\S+)/.exec(String(key))?.[1];
+    return findPatches(pointer === undefined ? child : pointer.split("/").reduceRight(wrap, child));
+  });
+}
+
+function wrap(child: ConfigNode, step: string): ConfigNode {
+  if (/^(-|\d+)$/.test(step)) return { kind: "list", items: [child] };
+  return { kind: "map", entries: new Map([[step.replaceAll("~1", "/"), child]]) };
+}

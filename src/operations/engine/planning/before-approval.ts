@@ -1,0 +1,36 @@
+import { parseImageReference } from "../../../config/images/image-reference.ts";
+import type { ImageRegistry } from "../../../health/probes.ts";
+import type { OperationSpec } from "./operation-spec.ts";
+
+/** The platforms of Talos. A pull request can write nothing of its own in such a path but the schematic's id. */
+const platforms =
+  "akamai|alibabacloud|aws|azure|cloudstack|digital-ocean|equinixmetal|exoscale|gcp|hcloud|metal|nocloud|opennebula|openstack|oracle|scaleway|upcloud|vmware|vultr";
+const factoryPath = new RegExp(`^((${platforms})-)?installer(-secureboot)?/[\\da-f]{64}$`);
+
+/**
+ * Keeps a pull request from choosing a host that the runner contacts, or a text that it sends, before an approval.
+ *
+ * Only releases from Sidero or from the settings' Image Factory are looked up. The operation plans again before its
+ * first write, and looks up the other images then.
+ */
+export function beforeApproval(registry: ImageRegistry, { cluster, defaultBranch }: OperationSpec): ImageRegistry {
+  if (defaultBranch === undefined) return registry;
+
+  const factories = [new URL(cluster.factory).host, "factory.talos.dev"];
+  const isRelease = (image: string) => {
+    const {
+      registry: host = "",
+      repository,
+      path = "",
+      tag = "",
+      digest = "sha256:",
+    } = parseImageReference(image) ?? {};
+    const isStock =
+      repository === "ghcr.io/siderolabs/installer" || (factories.includes(host) && factoryPath.test(path));
+    return isStock && digest.startsWith("sha256:") && /^v\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/.test(tag);
+  };
+  return {
+    hasImage: async (image, abortable) => (isRelease(image) ? registry.hasImage(image, abortable) : "later"),
+    architecturesOf: async () => undefined,
+  };
+}

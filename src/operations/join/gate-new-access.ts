@@ -1,0 +1,36 @@
+import type { Desired } from "../../config/desire-nodes.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
+import { collectKeys } from "../../diff/dangers/secret-rules.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { Consents } from "../../health/intent.ts";
+import { renderControlPlane } from "../../plan/with-keys.ts";
+import { gateGrants } from "../engine/gates/gate-dangers.ts";
+import type { RecoverySource } from "../engine/recovery-plan.ts";
+
+/** Lists the access that a machine's first config grants. It compares with a running node, if possible of the same role. */
+export async function gateNewAccess(
+  [machine]: readonly Desired[],
+  consents: Pick<Consents, "allow">,
+  { observation, access, revision: { cluster, context }, redactor }: RecoverySource,
+): Promise<readonly GateFinding[]> {
+  if (machine?.kind !== "built") return [];
+
+  const { node } = machine.desired;
+  const running = observation.nodes.filter(({ reading }) => reading.kind === "read").map((other) => other.node);
+  const peer = running.find(({ role }) => role === node.role) ?? running[0];
+  const reading = peer && (await access.liveNodes.read(peer, context));
+  // Without a node that answers, all that the config grants is new.
+  const live =
+    peer && reading?.kind === "read" ? { ...reading.live, ...parseLiveConfig(peer, reading.live) } : undefined;
+  const current = { config: live?.config ?? { documents: [] }, schematic: live?.schematic };
+
+  const others = await renderControlPlane([machine], context, cluster);
+  const written = others.flatMap((other) => (other.kind === "built" ? other.desired.config : []));
+  const grants = findGrantsOfNew({ ...machine.desired, keys: collectKeys(written, [current.config]) }, current);
+  return gateGrants(
+    grants.map((grant) => ({ ...grant, node })),
+    consents,
+    redactor,
+  );
+}
