@@ -197,7 +197,7 @@ describe("findDangers()", () => {
   test("accepts a new Talos if the Kubernetes version is pinned", () => {
     const config = generate("v1.13.8", "controlplane", btoa);
     const change = { config: undefined, bootConfig: config, image: factory("metal", "v1.14.0"), schematic: undefined };
-    expect(findDangers(node, { ...running, config }, change)).toEqual([]);
+    expect(findDangers(node, { ...running, config }, change).dangers).toEqual([]);
   });
 
   test("finds the dangers of a config and of an image together, each once", () => {

@@ -52,6 +52,12 @@ test.each<RecoveryOptions & { line: string; writes: string }>([
 
 test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: World) => void }>([
   { line: "join w1", code: "disk_not_empty", lost: ["w1"], partitions: ["photos"] },
+  {
+    line: "join w1",
+    code: "dangerous_change",
+    lost: ["w1"],
+    desired: `${installConfig}---\napiVersion: v1alpha1\nkind: SideroLinkConfig\napiUrl: https://omni.example\n`,
+  },
   { line: "join w1", code: "disk_not_found", lost: ["w1"], desired: installConfig.replace("sda", "sdb") },
   {
     line: "join m2",

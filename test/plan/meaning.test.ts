@@ -67,6 +67,32 @@ async function diff(inHead: Files, inBase: Files = {}, main: object = { config: 
   };
 }
 
+describe("an offline diff's section on access", () => {
+  test("finds a key of the encrypted bundle in a patch", async () => {
+    const { comment } = await diff(patch({ nodeAnnotations: { a: "ref+sops://secrets.yaml#/certs/os/key" } }));
+    expect(comment).toMatch(/Grants access.*A key of the cluster outside its field/s);
+  });
+
+  test("names the host of a kernel argument", async () => {
+    const { terminal } = await diff(schematic("zfs", { extraKernelArgs: ["talos.config=https://a.example/?token=b"] }));
+    expect(count(terminal, "Remote control through a kernel argument: `talos.config=a.example`")).toBe(1);
+    expect(terminal).toContain("adds the kernel argument talos.config=a.example…");
+  });
+
+  test("compares a new node with another of its role", async () => {
+    const added = topf({ nodes: [...nodes, cp("garden-fig-03", 13)] });
+    expect((await diff(added)).comment).not.toContain("Grants access");
+
+    const pod = patch({ pods: [{ metadata: { name: "a" } }] }, "node/garden-fig-03/pod.yaml");
+    expect((await diff({ ...added, ...pod })).comment).toContain("A new or changed static pod");
+  });
+
+  test("is missing for new versions, and for a bundle that is encrypted again", async () => {
+    const versions = topf({ talosVersion: "v1.13.9", kubernetesVersion: "v1.35.3" });
+    expect((await diff({ ...versions, "secrets.yaml": bundle("2") })).comment).not.toContain("Grants access");
+  });
+});
+
 const count = (text: string, part: string) => text.split(part).length - 1;
 
 describe("an upgrade of Talos", () => {

@@ -111,12 +111,12 @@ function without(list: readonly string[], other: readonly string[]): readonly st
   });
 }
 
-/** Names a kernel argument, and hides a value that may be a URL with a token, or a whole config. */
+/** Names a kernel argument, with only the host of a URL that may have a token, and without a whole config. */
 function describeArgument(argument: string): string {
   const [name = argument] = argument.split("=", 1);
   const value = argument.slice(name.length + 1);
   const isHarmless = value.length <= 32 && !value.includes("://") && !name.startsWith("talos.config");
-  return isHarmless ? argument : `${name}=…`;
+  return isHarmless ? argument : `${name}=${URL.parse(value)?.host ?? ""}…`;
 }
 
 function compareOverlays(from: Overlay, to: Overlay): readonly string[] {

@@ -128,15 +128,7 @@ export const accessRules: readonly ConfigRule[] = [
   {
     change: "A registry without a certificate check",
     reason: "Anyone on the network can pass for the registry.",
-    find: added(
-      byRegistry(
-        readMatching(
-          /^true$/,
-          "machine.registries.config.*.tls.insecureSkipVerify",
-          "RegistryTLSConfig:insecureSkipVerify",
-        ),
-      ),
-    ),
+    find: added(uncheckedRegistries),
   },
   {
     change: "A new way to log in to Kubernetes",
@@ -239,9 +231,16 @@ function filesMatching(pattern: RegExp): Read {
   ];
 }
 
-/** Makes equal values differ by their registry. */
-function byRegistry(read: Read): Read {
-  return (config) => read(config).map((value) => ({ ...value, text: value.at?.id.name ?? String(value.at?.path[3]) }));
+/** Reads the name of each registry whose certificate isn't checked. */
+function uncheckedRegistries(config: MachineConfig): readonly WatchedValue[] {
+  const inRoot = readMatching(/^true$/, "machine.registries.config.*.tls.insecureSkipVerify")(config);
+  const documents = valuesAt(config, "RegistryTLSConfig:").filter(
+    (tls) => textBelow(tls, "insecureSkipVerify") === "true",
+  );
+  return [
+    ...inRoot.map((value) => ({ ...value, text: String(value.at?.path.at(-3)) })),
+    ...documents.map((tls) => ({ ...tls, text: textBelow(tls, "name") ?? "" })),
+  ];
 }
 
 function talosApiAccess(list: string): Read {

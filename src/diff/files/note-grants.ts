@@ -1,6 +1,14 @@
 /** Finds the changes of one file that grant access, as far as the file alone tells. */
 
-import { type ConfigNode, childrenOf, type MapNode } from "../../config/tree/config-node.ts";
+import { parseEncrypted } from "../../config/sops/sops-file.ts";
+import {
+  type ConfigNode,
+  childrenOf,
+  type MapNode,
+  mapScalars,
+  type ScalarNode,
+  withText,
+} from "../../config/tree/config-node.ts";
 import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
 import { explainGrant, findGrants } from "../dangers/find-grants.ts";
@@ -12,8 +20,13 @@ export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[
 }
 
 function toConfig({ documents = [] }: WrittenFile): MachineConfig {
-  const roots = documents.flatMap(({ root }) => findPatches(root));
+  const roots = documents.flatMap(({ root }) => findPatches(mapScalars(root, withoutCiphertext)));
   return { documents: roots.map((root) => ({ id: documentId(root), root })) };
+}
+
+/** A value gets a new ciphertext whenever its file is encrypted again. */
+function withoutCiphertext(node: ScalarNode): ScalarNode {
+  return parseEncrypted(node) ? withText(node, "<encrypted>") : node;
 }
 
 /** Finds the patches and schematics in a file, also those inside one such as talconfig.yaml. */

@@ -34,6 +34,8 @@ export async function withCommonGates(
   const plan = { ...draft, undone, knownFailures: inheritFailures(found, spec.cluster) };
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
+  // A branch's name may be a guess at a secret.
+  prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
   const own = gateDamage(plan, prepared.findings);
 
   const verified = { ...plan, prepared: { ...prepared, verification: spec.cluster.operations } };
