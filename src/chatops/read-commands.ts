@@ -155,7 +155,8 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
       },
     ],
     summary: "get the ISO for a node's schematic",
-    description: "The CLI downloads it from the Image Factory. On GitHub, the reply links to it.",
+    description:
+      "The CLI downloads it from the Image Factory. On GitHub, the reply links to the image for the default branch.",
     examples: [{ line: "download-image talos-m01", does: "the ISO with this node's extensions and version" }],
   },
 };

@@ -176,9 +176,9 @@ const granting: readonly (readonly [line: string, head: string, base?: string])[
   ["A new or changed static pod: `/etc/kubernetes/manifests/a`", file("/etc/kubernetes/manifests/a", "a")],
 ];
 
-const ordinary: readonly (readonly [head: string, base?: string])[] = [
-  [annotation("plain")],
-  [kubelet("ghcr.io/siderolabs/kubelet:v1.35.2")],
+const ordinary: readonly (readonly [head: string, base: string])[] = [
+  [annotation("plain"), ""],
+  [kubelet("ghcr.io/siderolabs/kubelet:v1.35.2"), ""],
   [kubelet("a.example/kubelet:v1.35.3"), kubelet("a.example/kubelet:v1.35.2")],
   [kubelet("ak://talos/REGISTRY:v1.35.3"), kubelet("ak://talos/REGISTRY:v1.35.2")],
   [installer("a.example/installer:v1.13.9"), installer("a.example/installer:v1.13.8")],
@@ -190,9 +190,12 @@ const ordinary: readonly (readonly [head: string, base?: string])[] = [
 ];
 
 describe.each(modes)("a plan (%s)", (mode) => {
-  test.each(granting)("says: %s", async (line, head, base) => {
-    expect(grantsOf(await diff(mode, patch(head), patch(base)))).toEqual([expect.stringContaining(line)]);
-  });
+  test.each(granting.map(([line, head, base]) => ({ line, head, base })))(
+    "says: $line",
+    async ({ line, head, base }) => {
+      expect(grantsOf(await diff(mode, patch(head), patch(base)))).toEqual([expect.stringContaining(line)]);
+    },
+  );
 
   test.each(ordinary)("lists no grant for %s", async (head, base) => {
     expect(grantsOf(await diff(mode, patch(head), patch(base)))).toEqual([]);
