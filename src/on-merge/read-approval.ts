@@ -34,15 +34,16 @@ export async function readApproval(merge: Merge, signer: Signer, context: SyncCo
   if (typeof receipts === "string") return receipts;
 
   const { first, last } = receipts;
-  const people = await findApprover(merge, first.at, context);
-  if (typeof people === "string") return people;
   if (journal && isStopped(journal) && journal.startedAt >= last.at) {
     return `Operation ${journal.id} has stopped since the plan was posted`;
   }
 
   // Otherwise a merge could grant its own permission, or remove the windows.
   const [before, now] = await Promise.all([history.readSettings(last.base), history.readSettings(sha)]);
-  return before === now ? ({ ...last, ...people } satisfies MergeApproval) : "The settings have changed since the plan";
+  if (before !== now) return "The settings have changed since the plan";
+
+  const people = await findApprover(merge, first.at, context);
+  return typeof people === "string" ? people : ({ ...last, ...people } satisfies MergeApproval);
 }
 
 /** Says why a merge's sync is over. A failure or an abort while the Kubernetes API is down leaves only a check run. */
