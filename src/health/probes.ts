@@ -32,10 +32,16 @@ export interface EffectProbe {
     kind: { readonly namespace: string; readonly type: string },
     abortable: Abortable,
   ): Promise<readonly TalosResource[]>;
-  /** The endpoints of the talosconfig at which the node with this hostname accepts a new connection itself. */
-  endpointsOf(node: Node, hostname: string, abortable: Abortable): Promise<readonly string[]>;
+  endpointsOf(node: Node, hostname: string, abortable: Abortable): Promise<NodeEndpoints>;
   /** Checks that each of these endpoints accepts a new connection, and that a new run would reach the node. */
   acceptsConnection(node: Node, endpoints: readonly string[], abortable: Abortable): Promise<boolean>;
+}
+
+export interface NodeEndpoints {
+  /** The endpoints of the talosconfig at which the node with the given hostname accepts a new connection itself. */
+  readonly own: readonly string[];
+  /** Another endpoint didn't answer, so it may lead to the node too. */
+  readonly hasSilent: boolean;
 }
 
 export interface ControllerFailure {

@@ -45,6 +45,7 @@ describe("talos-chatops status, health, etcd status", () => {
     const status = await run("status");
     expect(status).toMatchObject({ code: 0, stdout: expect.stringMatching(/Unknown: Kubernetes.*lock.*os:admin/s) });
     expect(status.stdout).not.toContain("not healthy");
+    expect((await run("health")).stdout).not.toContain("Cannot tell whether the config");
     expect(await run("health")).toMatchObject({ code: 2, stdout: expect.stringContaining("main: health unknown") });
     await simulated.node("talos-m03").setFault({ kind: "refuse" });
     expect(await run("status")).toMatchObject({ code: 2, stdout: expect.stringContaining("not healthy") });

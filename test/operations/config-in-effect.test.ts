@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ControllerFailure } from "../../src/health/probes.ts";
-import { operateScene } from "../support/world/operate-scene.ts";
+import { operateScene, type RunOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 
@@ -248,6 +248,52 @@ test("a config that keeps the API server from the kubelet is reverted, unless th
 
   expect((await fresh.operate("apply w1"))?.progress.reason?.message).toContain("cannot reach its kubelet");
   expect(await untidy.operate("apply w1")).toHaveProperty("progress.state", "succeeded");
+});
+
+/** Loses the first answer of a read. */
+function losingOnce<Args extends unknown[], T>(read: (...args: Args) => Promise<T>, lost: T) {
+  const pending = [lost];
+  return async (...args: Args) => (pending.length > 0 ? (pending.pop() as T) : read(...args));
+}
+
+test.each<{ route: string; probes: (isClosed: () => boolean) => RunOptions["probes"] }>([
+  {
+    route: "its endpoint",
+    probes:
+      (isClosed) =>
+      ({ nodes }) => ({
+        nodes: {
+          ...nodes,
+          endpointsOf: losingOnce(async () => ({ own: ["m2"], hasSilent: false }), { own: [], hasSilent: true }),
+          acceptsConnection: async (_, endpoints) => endpoints.length === 0 || !isClosed(),
+        },
+      }),
+  },
+  {
+    route: "its kubelet",
+    probes:
+      (isClosed) =>
+      ({ kubernetes }) => ({
+        kubernetes: { ...kubernetes, askKubelet: losingOnce(async () => (isClosed() ? undefined : "ok"), undefined) },
+      }),
+  },
+  {
+    route: "its API server",
+    probes:
+      (isClosed) =>
+      ({ kubernetes }) => ({
+        kubernetes: { ...kubernetes, isServing: losingOnce(async () => !isClosed(), false) },
+      }),
+  },
+])("a config that closes the route to $route is reverted, although an answer was lost before", async ({ probes }) => {
+  const desired = versionedConfig().replace("  kubelet:\n", "$&    extraArgs: { closes: route }\n");
+  const { world, operate } = await operateScene({ config: versionedConfig(), desired });
+  const isClosed = () => has(world.at("m2"), "closes");
+
+  const result = await operate("apply m2", { probes: probes(isClosed) });
+
+  expect(triedOn(world)).toHaveLength(1);
+  expect([result?.progress.state, isClosed()]).toEqual(["failed", false]);
 });
 
 test("a revert says so if the node can't boot with its previous config either", async () => {

@@ -54,6 +54,8 @@ const linkKinds = ["Link", "DummyLink", "Bond", "Bridge", "VLAN", "VRF", "Veth",
 
 async function readStaticAddresses({ node, liveNodes, signal }: MismatchSource): Promise<readonly string[]> {
   const reading = await liveNodes.read(node, { signal });
+  // Only os:admin can read a config. For other roles it is empty, like the resources that they can't read.
+  if (reading.kind === "problem" && reading.problem.kind === "credential") return [];
   if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "unreachable" });
   const { config } = parseLiveConfig(node, reading.live);
 

@@ -97,6 +97,26 @@ export async function watchFor(
   }
 }
 
+const failuresInRow = 3;
+
+/**
+ * Reads again while the readings show a failure, so that a lost answer isn't taken for a fact.
+ *
+ * @returns all readings. The last one shows a failure only if three in a row did.
+ */
+export async function readUntilSure<T>(
+  read: () => Promise<T>,
+  showsFailure: (reading: T) => boolean,
+  { clock, signal }: Timing,
+): Promise<readonly T[]> {
+  const readings = [await read()];
+  while (readings.length < failuresInRow && readings.every(showsFailure)) {
+    await clock.sleep(sampleMs, signal);
+    readings.push(await read());
+  }
+  return readings;
+}
+
 /** How long the Kubernetes API can be unreachable after a control plane node goes down. */
 export const apiSeconds = 60;
 

@@ -116,7 +116,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
       logTail: (node, { name }) => read(() => [...crashLog(world.at(node.name).config, name), ...world.logLines]),
       controllers: (node) => read(() => failingControllers(world, world.at(node.name))),
       resources: (node, { type }) => read(() => world.talosResources(world.at(node.name), type)),
-      endpointsOf: () => read(() => []),
+      endpointsOf: () => read(() => ({ own: [], hasSilent: false })),
       acceptsConnection: ({ name }) => read(() => !world.isCutOff(name)),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },

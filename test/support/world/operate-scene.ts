@@ -56,6 +56,8 @@ export interface RunOptions {
   readonly factory?: OperatePorts["factory"];
   readonly kubeconfigFile?: OperatePorts["kubeconfigFile"];
   readonly reasonToPause?: OperatePorts["reasonToPause"];
+  /** Replaces some of the world's ways to read. */
+  readonly probes?: (access: OperatePorts["access"]) => Partial<OperatePorts["access"]>;
   readonly job?: OperatePorts["job"] & { readonly seconds: number };
 }
 
@@ -135,20 +137,21 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     world,
     process,
   );
+  const access: OperatePorts["access"] = {
+    liveNodes,
+    nodes,
+    machines,
+    kubernetes,
+    lock,
+    stores: options.stores ?? [],
+    helmVersions: async () => undefined,
+    kustomize: async () => undefined,
+    registry: { architecturesOf: async () => [], hasImage: async () => true },
+    storedSnapshots: snapshotsInMemory(world.snapshotFiles, { environment: {}, workflow: options.workflow }),
+    close: () => undefined,
+  };
   return {
-    access: {
-      liveNodes,
-      nodes,
-      machines,
-      kubernetes,
-      lock,
-      stores: options.stores ?? [],
-      helmVersions: async () => undefined,
-      kustomize: async () => undefined,
-      registry: { architecturesOf: async () => [], hasImage: async () => true },
-      storedSnapshots: snapshotsInMemory(world.snapshotFiles, { environment: {}, workflow: options.workflow }),
-      close: () => undefined,
-    },
+    access: { ...access, ...options.probes?.(access) },
     write: {
       openHelmfile: () => Promise.reject(new Error("helmfile isn't installed")),
       nodes: control,

@@ -15,7 +15,8 @@ export async function findEndpointsOf(node: Node, hostname: string, dialler: Dia
   // A worker forwards no calls, so it is an endpoint only for itself.
   const candidates = dialler.endpoints.filter(({ host }) => node.role === "controlplane" || host === node.address);
   const answers = await Promise.all(candidates.map((endpoint) => askEndpoint(node, endpoint, dialler, signal)));
-  return candidates.filter((_, index) => answers[index] === hostname).map(({ label }) => label);
+  const own = candidates.filter((_, index) => answers[index] === hostname).map(({ label }) => label);
+  return { own, hasSilent: answers.includes(undefined) };
 }
 
 /** Checks that each of these endpoints accepts a new connection, and that a new run would reach the node. */

@@ -5,13 +5,14 @@ import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
+import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../../health/node-symptoms.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
-import { apiSeconds, poll, retry } from "../../execution/poll.ts";
+import { apiSeconds, poll, readUntilSure, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
@@ -63,12 +64,14 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
 
   const { node, reading, observation } = view;
   const facts = factsOf(node, reading);
-  const endpoints = await execution.ports.components.endpointsOf(node, facts.hostname, execution);
+  const endpoints = await readEndpoints(node, facts.hostname, execution);
   if (execution.intent.consents.allow?.includes("no-effect")) return { endpoints };
 
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
   const source = mismatchSourceOf({ ...execution, node, kubernetesName }, facts);
-  const read = () => retry(() => findMismatches(source, effects.evidence), execution, apiSeconds);
+  const readOnce = () => retry(() => findMismatches(source, effects.evidence), execution, apiSeconds);
+  const hasLostAnswer = (mismatches: readonly Mismatch[]) => mismatches.some(({ needsBaseline }) => needsBaseline);
+  const read = async () => (await readUntilSure(readOnce, hasLostAnswer, execution)).at(-1) ?? [];
   // An error from an earlier config mustn't excuse the same error when that config is sent again.
   const readCurrent = async () => {
     const mismatches = await read();
@@ -79,6 +82,13 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
   return { endpoints, effects: toBaseline(effects, mismatches, intent.target !== undefined) };
 }
 
+/** Lists the endpoints that lead to the node. A new config may close any other one without being reverted. */
+async function readEndpoints(node: Node, hostname: string, execution: Execution): Promise<readonly string[]> {
+  const read = () => execution.ports.components.endpointsOf(node, hostname, execution);
+  const readings = await readUntilSure(read, ({ hasSilent }) => hasSilent, execution);
+  return [...new Set(readings.flatMap(({ own }) => own))];
+}
+
 /**
  * Checks whether the node's API server answers now, and so has to answer after the change.
  *
@@ -87,7 +97,9 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
 async function hasToServeApi({ intent: { node } }: NodeTask, { observation }: NodeView, execution: Execution) {
   if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
   if (execution.intent.consents.allow?.includes("control-plane")) return false;
-  return execution.ports.probes.kubernetes.isServing(node, execution);
+
+  const read = () => execution.ports.probes.kubernetes.isServing(node, execution);
+  return (await readUntilSure(read, (isServing) => !isServing, execution)).includes(true);
 }
 
 /**
