@@ -38,7 +38,7 @@ export interface RunningBot {
   stop(): Promise<void>;
 }
 
-const defaultQueue: QueueOptions = { lanes: 16, capacity: 1_000, capacityBytes: 64 * 2 ** 20 };
+const defaultQueue: QueueOptions = { lanes: 16, capacity: 1_000, capacityBytes: 16 * 2 ** 20 };
 const stopWithinMs = 25_000;
 
 /**
@@ -73,7 +73,6 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     journal,
     isWanted,
     isStopping: () => stopping.signal.aborted,
-    uploads: { open: new Set(), bytes: 0 },
     now: clock.now,
     notReadyReasons,
     metrics,

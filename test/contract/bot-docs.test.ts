@@ -14,8 +14,8 @@ describe("docs/guides/bot.md", () => {
 
   test("states the real shutdown time and queue limits", () => {
     expect(readFileSync("src/bot/start-bot.ts", "utf8")).toContain("stopWithinMs = 25_000");
-    expect(readFileSync("src/bot/start-bot.ts", "utf8")).toContain("capacity: 1_000, capacityBytes: 64 * 2 ** 20");
-    expect(page).toContain("| Queued deliveries | 1,000, or 64 MiB in total;");
+    expect(readFileSync("src/bot/start-bot.ts", "utf8")).toContain("capacity: 1_000, capacityBytes: 16 * 2 ** 20");
+    expect(page).toContain("| Queued deliveries | 1,000, or 16 MiB in total;");
     expect(page).toContain("| Graceful shutdown | 25 seconds |");
   });
 });

@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
 import { type Answer, json, send } from "./answer.ts";
+import { limitClients } from "./limit-clients.ts";
 import { type ReceivedWebhook, receiveWebhook, type WebhookOptions } from "./receive-webhook.ts";
 
 export interface ServerOptions extends WebhookOptions {
@@ -31,7 +32,7 @@ export function createHttpServer(options: ServerOptions): Server {
     });
   });
 
-  server.maxConnections = 1_000;
+  limitClients(server);
   return server;
 }
 

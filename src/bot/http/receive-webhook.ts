@@ -1,6 +1,6 @@
 /** Verifies and queues one delivery. GitHub gets its response before any handler runs. */
+import { createHmac, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
-import { verify } from "@octokit/webhooks-methods";
 import { type Delivery, type DeliveryFilter, laneOf } from "../deliveries/delivery.ts";
 import type { DeliveryJournal, DeliveryQueue } from "../deliveries/delivery-queue.ts";
 import type { DeliveryOutcome } from "../telemetry/create-metrics.ts";
@@ -12,7 +12,6 @@ export interface WebhookOptions {
   readonly journal: Pick<DeliveryJournal, "forget" | "admit">;
   readonly isWanted: DeliveryFilter;
   readonly isStopping: () => boolean;
-  readonly uploads: Uploads;
   readonly now: () => number;
 }
 
@@ -25,7 +24,7 @@ export interface ReceivedWebhook {
 
 /** Checks a webhook's headers and signature, queues it if it is wanted, and returns the response to send. */
 export async function receiveWebhook(request: IncomingMessage, options: WebhookOptions): Promise<ReceivedWebhook> {
-  const { uploads, secrets, isStopping } = options;
+  const { secrets, isStopping } = options;
   if (isStopping()) return refuse("stopping", 503, "stopping");
 
   const wrong = findWrongRequest(request);
@@ -34,25 +33,26 @@ export async function receiveWebhook(request: IncomingMessage, options: WebhookO
   const named = readHeaders(request.headers);
   if ("answer" in named) return named;
 
-  const body = await readBody(request, uploads);
-  if (body.kind !== "body") return refuseBody(body.kind);
-  if (!(await hasSignature(body.text, named.signature, secrets))) return refuse("unsigned", 401, "signature_wrong");
-  return admit(named, body, options);
+  return withBody(request, (body) => {
+    const isSigned = hasSignature(body, named.signature, secrets);
+    return isSigned ? admit(named, body, options) : refuse("unsigned", 401, "signature_wrong");
+  });
 }
 
 /** Queues a delivery whose signature is valid, unless it is unwanted or a duplicate. */
 function admit(
   { id, event }: NamedDelivery,
-  { text, bytes }: { readonly text: string; readonly bytes: number },
+  body: Buffer,
   { queue, journal, isWanted, now }: WebhookOptions,
 ): ReceivedWebhook {
-  const payload = parseObject(text);
+  const payload = parseObject(body.toString());
   if (payload === undefined) return { ...refuse("invalid", 400, "payload_invalid"), event };
 
   const action = typeof payload["action"] === "string" ? payload["action"] : undefined;
   if (!isWanted(event, action, payload)) return accept(event, "ignored");
   if (!journal.admit(id)) return accept(event, "duplicate");
 
+  const bytes = body.length;
   const delivery: Delivery = { id, name: event, payload, bytes, lane: laneOf(id, payload), receivedAt: now() };
   if (queue.offer(delivery)) return accept(event, "accepted");
 
@@ -85,11 +85,6 @@ function readHeaders(headers: IncomingHttpHeaders): NamedDelivery | ReceivedWebh
   return { id, event, signature };
 }
 
-function refuseBody(kind: Exclude<ReadBody["kind"], "body">): ReceivedWebhook {
-  if (kind === "busy") return refuse("full", 503, "busy");
-  return kind === "too_large" ? refuse("too_large", 413, "too_large") : refuse("invalid", 400, "incomplete");
-}
-
 function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const value: unknown = JSON.parse(text);
@@ -118,65 +113,45 @@ function refuse(
 }
 
 /** Checks the body's signature. Tries every secret, so that timing doesn't reveal which one matched. */
-async function hasSignature(text: string, signature: string, secrets: readonly string[]): Promise<boolean> {
-  // verify() throws on an empty body.
-  if (text === "") return false;
-  const matches = await Promise.all(secrets.map((secret) => verify(secret, text, signature)));
+function hasSignature(body: Buffer, signature: string, secrets: readonly string[]): boolean {
+  const given = Buffer.from(signature.slice("sha256=".length), "hex");
+  const matches = secrets.map((secret) => timingSafeEqual(createHmac("sha256", secret).update(body).digest(), given));
   return matches.includes(true);
 }
 
-type ReadBody =
-  | { readonly kind: "body"; readonly text: string; readonly bytes: number }
-  | { readonly kind: "busy" | "gone" | "too_large" };
+/**
+ * The largest event that we need has two texts, a comment and its pull request's description. Each has at most 65,536
+ * characters, and JSON needs up to six bytes for one.
+ */
+const maxBodyBytes = 2 ** 20;
 
-/** The bodies that a server is reading. Anyone can send one, because the signature is checked at the end. */
-interface Uploads {
-  readonly open: Set<Upload>;
-  bytes: number;
-}
+/**
+ * Reads a whole body, and passes it to `use`. The bytes are valid only during that call.
+ *
+ * They are copied into one buffer, because a list of tiny chunks would take a hundred times their size.
+ */
+async function withBody(request: IncomingMessage, use: (body: Buffer) => ReceivedWebhook): Promise<ReceivedWebhook> {
+  const tooLarge = refuse("too_large", 413, "too_large");
+  if (Number(request.headers["content-length"] ?? 0) > maxBodyBytes) return tooLarge;
 
-interface Upload {
-  bytes: number;
-  end(result: ReadBody): void;
-}
+  const body = new ArrayBuffer(0, { maxByteLength: maxBodyBytes });
+  const { promise, resolve } = Promise.withResolvers<ReceivedWebhook | undefined>();
+  const add = (chunk: Buffer) => {
+    const start = body.byteLength;
+    if (start + chunk.length > maxBodyBytes) return resolve(tooLarge);
 
-/** GitHub sends nothing larger. */
-const maxBodyBytes = 25 * 2 ** 20;
-const maxTotalBytes = 64 * 2 ** 20;
+    body.resize(start + chunk.length);
+    new Uint8Array(body).set(chunk, start);
+  };
 
-/** Reads a whole body. When all bodies together exceed the limit, the largest one ends as `busy`. */
-async function readBody(request: IncomingMessage, uploads: Uploads): Promise<ReadBody> {
-  if (Number(request.headers["content-length"] ?? 0) > maxBodyBytes) return { kind: "too_large" };
-
-  const { promise, resolve } = Promise.withResolvers<ReadBody>();
-  const chunks: Buffer[] = [];
-  const upload: Upload = { bytes: 0, end };
-
-  function add(chunk: Buffer): void {
-    chunks.push(chunk);
-    upload.bytes += chunk.length;
-    uploads.bytes += chunk.length;
-    if (upload.bytes > maxBodyBytes) end({ kind: "too_large" });
-    else if (uploads.bytes > maxTotalBytes) largestOf(uploads).end({ kind: "busy" });
-  }
-
-  function end(result: ReadBody): void {
-    if (!uploads.open.delete(upload)) return;
-
-    uploads.bytes -= upload.bytes;
-    chunks.length = 0;
-    // The connection stays open for the answer.
-    request.off("data", add);
-    resolve(result);
-  }
-
-  uploads.open.add(upload);
   request.on("data", add);
-  request.on("end", () => end({ kind: "body", text: Buffer.concat(chunks).toString(), bytes: upload.bytes }));
-  request.on("close", () => end({ kind: "gone" }));
-  return promise;
-}
-
-function largestOf({ open }: Uploads): Upload {
-  return [...open].reduce((largest, upload) => (upload.bytes > largest.bytes ? upload : largest));
+  request.on("end", () => resolve(undefined));
+  request.on("close", () => resolve(refuse("invalid", 400, "incomplete")));
+  try {
+    return (await promise) ?? use(Buffer.from(body));
+  } finally {
+    request.off("data", add);
+    // Frees the memory now, instead of at the next garbage collection.
+    body.resize(0);
+  }
 }

@@ -35,12 +35,12 @@ async function stall(port: number, bytes: number) {
   };
   const sent = request({ port, host: "127.0.0.1", path: "/api/github/webhooks", method: "POST", headers });
   onTestFinished(() => void sent.destroy());
-  sent.on("error", () => undefined);
-  const answered = new Promise((resolve) => {
-    sent.on("response", ({ statusCode }) => resolve({ bytes, status: statusCode }));
+  const ended = new Promise((resolve) => {
+    sent.on("error", ({ code }: NodeJS.ErrnoException) => resolve(code));
+    sent.on("response", ({ statusCode }) => resolve(statusCode));
   });
   await new Promise((resolve) => sent.write(Buffer.alloc(bytes), resolve));
-  return { answered };
+  return { ended };
 }
 
 const former = "b58d0c6e19a7f24c3e6b90d1f7a25c84";
@@ -165,14 +165,14 @@ describe("receiveWebhook()", () => {
     await until(() => events.length === 3);
   });
 
-  it("refuses a body that is larger than GitHub's largest", async () => {
+  it("refuses a body that is larger than 1 MiB", async () => {
     const { bot } = await startTestBot({ handlers: createHandler().handlers });
     const headers = {
       "content-type": "application/json",
       "x-github-event": "issue_comment",
       "x-github-delivery": "1",
       "x-hub-signature-256": `sha256=${"0".repeat(64)}`,
-      "content-length": String(26 * 2 ** 20),
+      "content-length": String(2 ** 20 + 1),
     };
     const status = await new Promise((resolve) => {
       const sent = request({
@@ -192,13 +192,27 @@ describe("receiveWebhook()", () => {
     expect(status).toBe(413);
   });
 
-  it("drops the largest unfinished body to make room for smaller ones", async () => {
-    const { bot, send } = await startTestBot({ handlers: createHandler().handlers });
-    const largest = await stall(bot.port, 25 * 2 ** 20 - 1);
-    const others = [await stall(bot.port, 20 * 2 ** 20), await stall(bot.port, 19 * 2 ** 20 + 2)];
-    const dropped = await Promise.race([largest, ...others].map(({ answered }) => answered));
-    expect(dropped).toEqual({ bytes: 25 * 2 ** 20 - 1, status: 503 });
+  it("accepts the longest comment on the longest description", async () => {
+    const { send } = await startTestBot({ handlers: createHandler().handlers });
+    const longest = "\u0001".repeat(65_536);
+    const payload = commentPayload(1, longest);
+
+    const response = await send({ ...payload, issue: { ...payload.issue, body: longest } });
+
+    expect(await response.json()).toEqual({ status: "accepted" });
+  });
+
+  it.each([
+    { name: "unfinished bodies", clients: 18, bytes: 2 ** 20 - 1 },
+    { name: "idle connections", clients: 1_001, bytes: 1 },
+  ])("closes the oldest of too many $name, and still answers", async ({ clients, bytes }) => {
+    const { bot, send, url } = await startTestBot({ handlers: createHandler().handlers });
+    const oldest = await stall(bot.port, bytes);
+    for (let count = 1; count < clients; count++) await stall(bot.port, bytes);
+
     expect((await send(commentPayload(3))).status).toBe(202);
+    expect((await fetch(`${url}/healthz`)).status).toBe(200);
+    expect(await oldest.ended).toBe("ECONNRESET");
   });
 
   it("refuses a body without a length as soon as it has grown too large", async () => {
@@ -226,7 +240,7 @@ describe("receiveWebhook()", () => {
       const more = (left: number) => {
         if (left > 0 && !sent.destroyed) sent.write(chunk, () => more(left - 1));
       };
-      more(27);
+      more(2);
     });
     expect(status).toBe(413);
   });
