@@ -1,4 +1,5 @@
 /** Handles one request: authentication, routing and pagination. */
+import { hash } from "node:crypto";
 import { authenticate, type Caller } from "./authenticate.ts";
 import { countRequest } from "./rate-limit.ts";
 import {
@@ -20,6 +21,8 @@ export interface RawRequest {
   readonly path: string;
   readonly body: string;
   readonly token: string;
+  /** The header `If-None-Match`. */
+  readonly etag?: string;
 }
 
 export interface RawAnswer {
@@ -42,7 +45,12 @@ export function answerRequest(state: State, request: RawRequest, serving: Server
     if (caller.kind === "token" && url.pathname !== "/rate_limit") limits = count(state, caller.token);
     const call = { state, query: url.searchParams, body: parseBody(request.body), ...serving };
     const answer = present(dispatch(request.method, url.pathname, caller, call), url, serving.apiUrl);
-    return { ...answer, headers: { ...limits, ...answer.headers } };
+    if (request.method !== "GET") return { ...answer, headers: { ...limits, ...answer.headers } };
+
+    const etag = `W/"${hash("sha1", JSON.stringify(answer.body ?? ""))}"`;
+    if (etag !== request.etag) return { ...answer, headers: { ...limits, ...answer.headers, etag } };
+    if (caller.kind === "token") countRequest(state, caller.token, -1);
+    return { status: 304, headers: { etag } };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const { status, message, headers, details } = error;

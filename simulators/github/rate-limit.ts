@@ -12,8 +12,8 @@ export interface RateLimit {
 }
 
 /** @returns the limit after this request. Refuse the request if `used` exceeds `limit` */
-export function countRequest(state: State, token: Token): RateLimit {
-  quotaNow(state, token).used += 1;
+export function countRequest(state: State, token: Token, cost = 1): RateLimit {
+  quotaNow(state, token).used += cost;
   return readRateLimit(state, token);
 }
 

@@ -96,6 +96,7 @@ async function readRequest(incoming: IncomingMessage, prefix: string): Promise<R
     path: prefix !== "" && path.startsWith("/api/") ? path.replace(/^\/api(\/v3)?/, "") : path,
     body: Buffer.concat(chunks).toString("utf8"),
     token: (incoming.headers.authorization ?? "").replace(/^(token|bearer) /i, ""),
+    etag: incoming.headers["if-none-match"],
   };
 }
 

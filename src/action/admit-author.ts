@@ -1,36 +1,47 @@
 /** The admit phase runs on a hosted runner without secrets. It decides whether a comment or a live diff gets a self-hosted job. */
 import { readDefaultBranch } from "../adapters/github/commits.ts";
 import { readRole } from "../adapters/github/people.ts";
+import { type QueriedBlob, queryRepository } from "../adapters/github/query-repository.ts";
 import type { Identity } from "../chatops/permission.ts";
 import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";
 import { writeOutputs } from "./job/outputs.ts";
 import type { JobRepository } from "./job/repository.ts";
+import { type Fields, fieldsOf } from "./payload.ts";
+import { mayBeStranger, requireCallsToSpare } from "./strangers.ts";
 
 /** Sets the output `author`. It grants nothing: the plan phase checks the permission for each command. */
-export async function admitAuthor(task: Task, { repository, publisher }: Job): Promise<void> {
-  if (await isAdmitted(task, repository)) writeOutputs({ author: "admitted" });
+export async function admitAuthor(task: Task, payload: Fields, { repository, publisher }: Job): Promise<void> {
+  if (await isAdmitted(task, payload, repository)) writeOutputs({ author: "admitted" });
   else publisher.log.info("No reply: the requester has no access");
 }
 
-async function isAdmitted(task: Task, repository: JobRepository): Promise<boolean> {
-  if (task.kind === "command") return isKnown(task.event.author, repository);
-  if (task.kind !== "branch") return false;
+async function isAdmitted(task: Task, payload: Fields, repository: JobRepository): Promise<boolean> {
+  if (task.kind !== "command" && task.kind !== "branch") return false;
+  if (!mayBeStranger(payload)) return true;
+  await requireCallsToSpare(repository);
 
-  // In a public repository, anyone can open a pull request from one of its branches.
-  // An App has no role, but it can push or open a pull request only where it is installed.
-  return task.startedByBot || isKnown(task.actor, repository);
+  // A comment's event names every collaborator, except for the private members of an organization.
+  // Anyone can open a pull request from one of our branches, and that event doesn't say who has access.
+  const mayHaveRole = task.kind === "branch" || fieldsOf(fieldsOf(payload["repository"])["owner"])["type"] !== "User";
+  const author = task.kind === "command" ? task.event.author : task.actor;
+  return (mayHaveRole && (await hasRole(author, repository))) || isNamed(author, repository);
 }
 
-async function isKnown(author: Identity, { github, settingsAt, signal }: JobRepository): Promise<boolean> {
+/** Everyone can read a public repository, so that role doesn't count. */
+async function hasRole(author: Identity, { github, signal }: JobRepository): Promise<boolean> {
   const role = await readRole(github, author, { signal });
-  if (role !== "none" && role !== "read") return true;
+  return role !== "none" && role !== "read";
+}
 
-  // Everyone can read a public repository.
-  const branch = await readDefaultBranch(github, { signal });
-  if (role === "read" && !branch.isPublic) return true;
+/** Checks whether a permission rule lists the person. For most strangers, one GraphQL call rules that out. */
+async function isNamed(author: Identity, { github, settingsPath, settingsAt, signal }: JobRepository) {
+  const login = author.login.toLowerCase();
+  const field = `settings: object(expression: ${JSON.stringify(`HEAD:${settingsPath}`)}) { ... on Blob { oid text } }`;
+  const answer = await queryRepository<{ readonly settings: QueriedBlob }>(github, [field], { signal });
+  if (answer !== undefined && !answer.settings?.text?.toLowerCase().includes(login)) return false;
 
-  const { clusters } = await settingsAt(branch.sha);
+  const { clusters } = await settingsAt((await readDefaultBranch(github, { signal })).sha);
   const named = clusters.flatMap(({ permissions }) => permissions).flatMap(({ users = [] }) => users);
-  return named.some((login) => login.toLowerCase() === author.login.toLowerCase());
+  return named.some((user) => user.toLowerCase() === login);
 }

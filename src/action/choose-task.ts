@@ -20,7 +20,6 @@ export interface BranchTask {
   readonly branch: string;
   /** Who pushed, or opened the pull request. */
   readonly actor: Identity;
-  readonly startedByBot: boolean;
 }
 
 /** Decides from an event's payload what the run has to do. It makes no API call and checks no permission. */
@@ -86,7 +85,7 @@ function chooseBranch(payload: Fields): Task {
   const actor = readAuthor(user);
   if (!actor) return ignored("the event is incomplete");
 
-  return { kind: "branch", branch, actor, startedByBot: isBot(user) };
+  return { kind: "branch", branch, actor };
 }
 
 async function chooseComment(payload: Fields): Promise<Task> {

@@ -24,6 +24,7 @@ import {
 import type { RunLog } from "./job/run-log.ts";
 import { createRunLog } from "./job/run-log.ts";
 import type { DiffTask } from "./plan-phase/diff-event.ts";
+import { mayBeStranger, requireCallsToSpare } from "./strangers.ts";
 
 type ActiveTask = Exclude<Task, { readonly kind: "ignored" }>;
 
@@ -36,6 +37,8 @@ export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
 
   try {
     const job = openJob(runner, { log, signal: cancel.signal, readOnly });
+    if (task.kind === "pull-request" && mayBeStranger(runner.context.payload))
+      await requireCallsToSpare(job.repository);
     await routeTask(task, runner, job, cancel);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");
@@ -59,7 +62,7 @@ async function routeTask(task: ActiveTask, runner: Runner, job: Job, cancel: Can
     await closeRejected(task, job);
   } else if (phase === "admit") {
     const { admitAuthor } = await import("./admit-author.ts");
-    await admitAuthor(task, job);
+    await admitAuthor(task, runner.context.payload, job);
   } else if (mode === "snapshot") {
     const { takeScheduledSnapshots } = await import("./operate-phase/scheduled-snapshot.ts");
     await takeScheduledSnapshots(runner.context.eventName, job);

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { addJob, beginJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { relayAbort } from "../../src/action/operate-phase/relay-abort.ts";
+import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
 import { readSettings } from "../../src/cluster/read-settings.ts";
@@ -10,6 +11,52 @@ import { quietJob } from "../support/quiet-job.ts";
 
 const cluster = chooseCluster(await readSettings(await openWorkspace("examples/talos-v1.11")), { name: "main" });
 const runner = { id: 1, name: "nas", labels: [], version: "2.331.0", isOnline: true, isBusy: false };
+
+/** A running job, and a pull request to comment on. */
+async function startJob() {
+  const time = { now: Date.now() };
+  const { world, repository, server } = await startTestGitHub({ now: () => new Date(time.now) });
+  world.push(repository, "change", { "a.yaml": "1" });
+  const issue = world.openPullRequest({ base: repository, branch: "change", author: "acme" });
+  const run = startRun(world.state, repository, { path: "talos.yaml", event: "push", actor: issue.user, ref: "main" });
+  const site = { state: world.state, repository, run };
+  beginJob(site, addJob(site, { name: "sync", labels: [], environment: "", steps: [] }), runner);
+
+  const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
+  const { log } = job.publisher;
+  const token = world.addWorkflowToken(repository, { actions: "read", pull_requests: "read" });
+  const github = connectGitHub({
+    token: token.value,
+    apiUrl: server.url,
+    repository: "acme/home-ops",
+    log,
+    paced: false,
+  });
+
+  /** Polls once after each step. Returns who was passed on to the lock. */
+  const relay = async (steps: readonly (() => unknown)[], { lockedAtTry = 1, pausedAt = 0 } = {}) => {
+    const ended = new AbortController();
+    const left = [...steps];
+    const sleep = async () => void (left.shift() ?? (() => ended.abort()))();
+    const requests: string[] = [];
+    const ports = {
+      cluster,
+      paused: pausedAt === 0 ? undefined : { pausedAt },
+      context: { repository: { ...job.repository, github } },
+      lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
+      publisher: { log, react: async () => undefined },
+    };
+    await relayAbort(ports, { clock: { now: () => time.now, sleep }, signal: ended.signal });
+    return requests;
+  };
+
+  const say = (author: string, body: string) => world.comment(issue, { author, body });
+  return { time, world, quota: token.quota, say, relay };
+}
+
+const wait = () => undefined;
+const times = <T>(count: number, make: (index: number) => T) =>
+  Array.from({ length: count }, (_, index) => make(index));
 
 test.each([
   { name: "passes on a permitted abort", asked: ["acme"] },
@@ -23,38 +70,53 @@ test.each([
   { name: "ignores an abort from before the earlier job's end", afterMs: -99_000, pausedMs: -9000, asked: [] },
 ])(
   "relayAbort() $name",
-  async ({ author = "acme", body = "/talos abort", afterMs = 5000, lockedAtTry = 1, edit, pausedMs, asked }) => {
-    let now = Date.now();
-    const { world, repository, connect } = await startTestGitHub({ now: () => new Date(now) });
-    world.push(repository, "change", { "a.yaml": "1" });
-    const issue = world.openPullRequest({ base: repository, branch: "change", author: "acme" });
-    const run = startRun(world.state, repository, {
-      path: "talos.yaml",
-      event: "push",
-      actor: issue.user,
-      ref: "main",
-    });
-    const site = { state: world.state, repository, run };
-    beginJob(site, addJob(site, { name: "sync", labels: [], environment: "", steps: [] }), runner);
+  async ({ author = "acme", body = "/talos abort", afterMs = 5000, lockedAtTry, edit, pausedMs, asked }) => {
+    const { time, say, relay } = await startJob();
+    const pausedAt = pausedMs && time.now + pausedMs;
+    time.now += afterMs;
+    Object.assign(say(author, body), edit);
 
-    const paused = pausedMs === undefined ? undefined : { pausedAt: now + pausedMs };
-    now += afterMs;
-    Object.assign(world.comment(issue, { author, body }), edit);
-
-    const ended = new AbortController();
-    let polls = 0;
-    const clock = { now: () => now, sleep: async () => void (++polls > 3 && ended.abort()) };
-    const requests: string[] = [];
-    const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
-    const relay = {
-      cluster,
-      paused,
-      context: { repository: { ...job.repository, github: connect({ actions: "read", pull_requests: "read" }) } },
-      lock: { requestAbort: async (by: string) => requests.push(by) >= lockedAtTry },
-      publisher: { log: job.publisher.log, react: async () => undefined },
-    };
-    await relayAbort(relay, { clock, signal: ended.signal });
-
-    expect(requests).toEqual(asked);
+    expect(await relay([wait, wait, wait], { lockedAtTry, pausedAt })).toEqual(asked);
   },
 );
+
+test("relayAbort() reads a flood once, and pays nothing while no comment is new", async () => {
+  const { time, quota, say, relay } = await startJob();
+  time.now += 5000;
+  const flood = times(250, () => say("mallory", "Thanks"));
+  const editAll = () => flood.map((comment) => Object.assign(comment, { updatedAt: "2099-01-01T00:00:00Z" }));
+
+  await relay([...times(10, () => wait), editAll, wait]);
+
+  // The job's start, three pages, and one page after the edits.
+  expect(quota.used).toBe(5);
+});
+
+test("relayAbort() finds an abort under a flood of strangers' aborts, and looks each stranger up once", async () => {
+  const { time, quota, say, relay } = await startJob();
+  time.now += 5000;
+  const flood = () => times(120, (index) => say(`stranger${index % 2}`, "/talos abort"));
+
+  expect(await relay([flood, () => [say("acme", "/talos abort"), flood()]])).toEqual(["acme"]);
+  expect(quota.used).toBeLessThan(10);
+});
+
+test("relayAbort() leaves half of the calls to those who have access, however many strangers ask", async () => {
+  const { time, world, quota, say, relay } = await startJob();
+  world.state.rateLimit = 40;
+  time.now += 5000;
+  const flood = () => times(90, (index) => say(`stranger${index}`, "/talos abort"));
+
+  expect(await relay([flood, wait, () => say("acme", "/talos abort")])).toEqual(["acme"]);
+  expect(quota.used).toBeLessThan(25);
+});
+
+test("relayAbort() reads the rest of a flood as soon as it has calls to spare again", async () => {
+  const { time, world, say, relay } = await startJob();
+  time.now += 5000;
+  say("acme", "/talos abort");
+  times(150, () => say("mallory", "Thanks"));
+  const limitTo = (rateLimit: number) => () => Object.assign(world.state, { rateLimit });
+
+  expect(await relay([limitTo(4), limitTo(1000)])).toEqual(["acme"]);
+});

@@ -40,7 +40,7 @@ async function openPull(files: FileTree, edits: Edits) {
     const checks = [...repository.checkRuns.values()].filter(({ headSha }) => headSha === issue.pull?.headSha);
     return {
       ...result,
-      calls: server.requests.length - before,
+      calls: server.requests.slice(before).filter(({ path }) => path !== "/rate_limit").length,
       checks: checks.map(({ name, conclusion }) => `${name}: ${conclusion}`),
       comments: issue.comments.map(({ body }) => body),
     };

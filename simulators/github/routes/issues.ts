@@ -99,7 +99,9 @@ function listAllComments(call: Call): Answer {
     issue.comments.map((comment) => presentComment(place, issue, comment)),
   );
 
-  return { list: all.filter(({ updated_at }) => Date.parse(updated_at) >= since).toSorted((a, b) => a.id - b.id) };
+  const list = all.filter(({ updated_at }) => Date.parse(updated_at) >= since).toSorted((a, b) => a.id - b.id);
+  const isNewestFirst = call.query.get("sort") === "created" && call.query.get("direction") === "desc";
+  return { list: isNewestFirst ? list.toReversed() : list };
 }
 
 function listEvents(call: Call): Answer {

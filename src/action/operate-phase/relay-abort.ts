@@ -1,7 +1,9 @@
 /** An operation may occupy the only runner, where the job of `/talos abort` would wait for its end. So it reads that comment itself. */
-import { listNewComments, type ReadComment } from "../../adapters/github/comments.ts";
+import { type CommentCursor, listNewComments, type NewComment } from "../../adapters/github/comments.ts";
+import { hasCallsToSpare } from "../../adapters/github/rate-limit.ts";
 import { listJobs } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
+import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Timing } from "../../operations/execution/poll.ts";
@@ -23,25 +25,50 @@ interface Relay {
 /** A workflow's token has 1,000 API calls per hour. */
 const pollEveryMs = 15_000;
 
+/** Private members of an organization look like strangers, so this many are looked up even if calls are scarce. */
+const maxFreeLookups = 10;
+
+/** What the polls have found so far. */
+interface Inbox {
+  cursor?: CommentCursor;
+  /** The aborts that are neither denied nor delivered, by the id of their author. */
+  readonly waiting: Map<number, Abort>;
+  /** The ids of the people who may not abort. Each is looked up once, however often they ask. */
+  readonly denied: Set<number>;
+}
+
+interface Abort extends Omit<NewComment, "body"> {
+  readonly command: Command;
+}
+
 /** Passes the first permitted abort since the job's start to the cluster lock. It ends with `signal`, and never throws. */
 export async function relayAbort(relay: Relay, { clock, signal }: Timing): Promise<void> {
-  const { github } = relay.context.repository;
-  const ignored = new Set<number>();
-  let since = relay.paused && findGapStart(relay.paused);
+  const inbox: Inbox = { waiting: new Map(), denied: new Set() };
 
   while (!signal.aborted) {
     try {
       await clock.sleep(pollEveryMs, signal);
-      since ??= await readJobStart(relay, signal);
-      const comments = since === undefined ? [] : await listNewComments(github, since, { signal });
-
-      for (const comment of comments.filter(({ id }) => !ignored.has(id))) {
-        if (!(await isPermittedAbort(comment, relay))) ignored.add(comment.id);
-        else if (await deliver(comment, relay, signal)) return;
-      }
+      await readAborts(inbox, relay, signal);
+      const abort = await findPermitted(inbox, relay, signal);
+      if (abort !== undefined && (await deliver(abort, relay, signal))) return;
     } catch {
       if (!signal.aborted) relay.publisher.log.info("Cannot check for `/talos abort` now. Trying again soon.");
     }
+  }
+}
+
+/** Adds the aborts in new comments to the inbox. */
+async function readAborts(inbox: Inbox, relay: Relay, signal: AbortSignal): Promise<void> {
+  const since = inbox.cursor?.since ?? (relay.paused ? findGapStart(relay.paused) : await readJobStart(relay, signal));
+  if (since === undefined) return;
+
+  const { github } = relay.context.repository;
+  const { comments, cursor } = await listNewComments(github, inbox.cursor ?? { since, lastId: 0 }, { signal });
+  inbox.cursor = cursor;
+
+  for (const { body, ...comment } of comments.filter(({ author }) => !inbox.denied.has(author.id))) {
+    const command = findAbort(body, relay.cluster);
+    if (command !== undefined) inbox.waiting.set(comment.author.id, { ...comment, command });
   }
 }
 
@@ -57,20 +84,33 @@ async function readJobStart({ context: { repository } }: Relay, signal: AbortSig
   return jobs.find(({ status }) => status === "in_progress")?.startedAt;
 }
 
-async function isPermittedAbort({ author, body }: ReadComment, { cluster, context }: Relay): Promise<boolean> {
+function findAbort(body: string, cluster: Cluster): Command | undefined {
   const commands = findCommandLines(body).flatMap(({ text }) => commandIn(text) ?? []);
-  const abort = commands.find(
-    (command) => command.name === "abort" && (command.cluster ?? cluster.name) === cluster.name,
-  );
-  if (abort === undefined) return false;
+  return commands.find((command) => command.name === "abort" && (command.cluster ?? cluster.name) === cluster.name);
+}
 
-  // A new context, because one remembers a failed lookup.
-  const rights = await openCommand({ author, lines: [] }, context.repository).rightsOf(author, cluster);
-  return authorizeCommand(abort, cluster, rights).kind === "allowed";
+/** Looks up the authors of the waiting aborts. Those who may be strangers come last, and can wait for calls to spare. */
+async function findPermitted({ waiting, denied }: Inbox, { cluster, context }: Relay, signal: AbortSignal) {
+  const named = cluster.permissions.flatMap(({ users = [] }) => users).map((login) => login.toLowerCase());
+  const isKnown = ({ author, isAssociated }: Abort) => isAssociated || named.includes(author.login.toLowerCase());
+
+  for (const abort of [...waiting.values()].toSorted((a, b) => Number(isKnown(b)) - Number(isKnown(a)))) {
+    const mayBeFlood = !isKnown(abort) && denied.size >= maxFreeLookups;
+    if (mayBeFlood && !(await hasCallsToSpare(context.repository.github, { signal }))) break;
+
+    // A new context, because one remembers a failed lookup.
+    const { author, command } = abort;
+    const rights = await openCommand({ author, lines: [] }, context.repository).rightsOf(author, cluster);
+    if (authorizeCommand(command, cluster, rights).kind === "allowed") return abort;
+
+    waiting.delete(author.id);
+    denied.add(author.id);
+  }
+  return undefined;
 }
 
 /** Writes the abort to the lock. Returns false if the operation doesn't hold the lock yet. */
-async function deliver({ id, author }: ReadComment, { lock, publisher }: Relay, signal: AbortSignal): Promise<boolean> {
+async function deliver({ id, author }: Abort, { lock, publisher }: Relay, signal: AbortSignal): Promise<boolean> {
   const isReceived = await lock.requestAbort(author.login, { signal });
   if (isReceived) await publisher.react(id, "+1");
   return isReceived;

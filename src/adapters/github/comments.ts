@@ -1,6 +1,8 @@
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { commentMarker } from "./own-comments.ts";
+import { isAssociated } from "./people.ts";
+import { hasCallsToSpare } from "./rate-limit.ts";
 
 export interface ReadComment {
   readonly id: number;
@@ -60,24 +62,56 @@ export async function listRecentComments(
     .toSorted((a, b) => a.id - b.id);
 }
 
-/** Lists the unedited comments that people wrote on any pull request after that second, oldest first. */
-export async function listNewComments(
-  github: GitHub,
-  since: string,
-  options: GitHubCallOptions,
-): Promise<readonly ReadComment[]> {
-  const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate(rest.issues.listCommentsForRepo, { ...repo, since, per_page: 100 });
-  const listed = await awaitApi(call, "read the comments", "pull-requests: read");
+export interface NewComment extends Pick<ReadComment, "id" | "body" | "author"> {
+  readonly isAssociated: boolean;
+}
 
-  return listed.flatMap(({ id, body = "", user, performed_via_github_app: app, created_at: createdAt, ...comment }) => {
-    const number = Number(/\/pull\/(\d+)#/.exec(comment.html_url)?.[1]);
-    const isNew = comment.updated_at === createdAt && Date.parse(createdAt) > Date.parse(since);
-    const isByPerson = user?.type === "User" && !app;
-    if (!number || !isNew || !isByPerson) return [];
+/** Where a reader of the repository's comments has stopped. */
+export interface CommentCursor {
+  /** Comments up to this second don't count. ISO 8601. */
+  readonly since: string;
+  /** All comments up to this one have been read. */
+  readonly lastId: number;
+  /** Of the newest page. While that stays the same, GitHub answers with 304 and doesn't count the call. */
+  readonly etag?: string;
+}
 
-    return { id, body, author: { login: user.login, id: user.id }, createdAt, edited: false, number };
-  });
+/**
+ * Lists the unedited comments that people wrote on any pull request after the cursor, newest first.
+ *
+ * The newest hundred cost one call, however many older ones were edited. It reads on only while the token has calls to
+ * spare. Otherwise the cursor stays, so that a later call reads the rest.
+ */
+export async function listNewComments(github: GitHub, cursor: CommentCursor, options: GitHubCallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const query = { ...repo, since: cursor.since, sort: "created", direction: "desc", per_page: 100 } as const;
+  const comments: NewComment[] = [];
+  let { lastId, etag } = cursor;
+
+  for (let page = 1; page === 1 || (await hasCallsToSpare(github, options)); page++) {
+    const headers = page === 1 && etag ? { "if-none-match": etag } : {};
+    const call = rest.issues.listCommentsForRepo({ ...query, page, headers }).catch(ignoreStatus(304));
+    const response = await awaitApi(call, "read the comments", "pull-requests: read");
+    if (response === undefined) break;
+    if (page === 1) etag = response.headers.etag;
+
+    const { data } = response;
+    const isNew = ({ id, created_at }: (typeof data)[number]) =>
+      id > cursor.lastId && Date.parse(created_at) > Date.parse(cursor.since);
+
+    for (const { id, body = "", user, performed_via_github_app: app, ...comment } of data.filter(isNew)) {
+      lastId = Math.max(lastId, id);
+      const isByPerson = user?.type === "User" && !app;
+      if (!isByPerson || comment.updated_at !== comment.created_at || !/\/pull\/\d+#/.test(comment.html_url)) continue;
+
+      const author = { login: user.login, id: user.id };
+      comments.push({ id, body, author, isAssociated: isAssociated(comment.author_association) });
+    }
+
+    const isComplete = data.length < query.per_page || !data.every(isNew);
+    if (isComplete) return { comments, cursor: { ...cursor, lastId, etag } };
+  }
+  return { comments, cursor };
 }
 
 /** Tells whether this is the first part of the App's comment with that key. */

@@ -60,7 +60,8 @@ const compiled = new Map<string, ValidateFunction>();
  */
 export function checkExchange(exchange: Exchange): readonly string[] {
   const url = new URL(exchange.path, "http://github.test");
-  if (url.pathname === "/graphql") return [];
+  // Any read can be conditional, but the description lists 304 for only a few.
+  if (url.pathname === "/graphql" || exchange.status === 304) return [];
   const found = findOperation(exchange.method, url.pathname);
   const isRefused = exchange.status >= 400;
   if (found === undefined) return isRefused ? [] : [`GitHub has no ${exchange.method} ${url.pathname}`];

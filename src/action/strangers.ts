@@ -1,0 +1,28 @@
+/** In a public repository, anyone can start a run, and all runs share 1,000 API calls an hour. */
+import { isAssociated } from "../adapters/github/people.ts";
+import { hasCallsToSpare } from "../adapters/github/rate-limit.ts";
+import { UserError } from "../shared/errors.ts";
+import type { JobRepository } from "./job/repository.ts";
+import { type Fields, fieldsOf, isBot } from "./payload.ts";
+
+/**
+ * Checks whether the event leaves open that its sender has no access.
+ *
+ * An App has no role, but it can push or open a pull request only where it is installed.
+ */
+export function mayBeStranger({ repository, sender, comment, pull_request: pull }: Fields): boolean {
+  const { private: isPrivate, owner } = fieldsOf(repository);
+  const isOwner = fieldsOf(sender)["id"] === fieldsOf(owner)["id"];
+  const association = fieldsOf(comment ?? pull)["author_association"];
+  return isPrivate !== true && !isOwner && !isBot(sender) && !isAssociated(association);
+}
+
+/** @throws UserError `github_failed` if the token's remaining calls are kept for commands */
+export async function requireCallsToSpare({ github, signal }: JobRepository): Promise<void> {
+  if (await hasCallsToSpare(github, { signal })) return;
+
+  throw new UserError("Not run: half of this hour's API calls are used, and the rest is kept for known collaborators", {
+    code: "github_failed",
+    hint: "Re-run the job in an hour. If you belong to the organization, make your membership public.",
+  });
+}

@@ -1,0 +1,16 @@
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { awaitApi, ignoreStatus } from "./github-error.ts";
+
+/**
+ * Checks that more than half of the token's hourly limits is left. The other half is never spent on strangers.
+ *
+ * This call itself doesn't count. An Enterprise Server without limits answers it with 404.
+ * @see https://docs.github.com/rest/rate-limit/rate-limit
+ */
+export async function hasCallsToSpare(github: GitHub, options: GitHubCallOptions): Promise<boolean> {
+  const { rest, request } = await openApi(github, options);
+  const response = await awaitApi(rest.rateLimit.get({ request }).catch(ignoreStatus(404)), "read the rate limit");
+
+  const { core, graphql } = response?.data.resources ?? {};
+  return [core, graphql].every((quota) => quota === undefined || quota.remaining > quota.limit / 2);
+}
