@@ -213,6 +213,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Check `TALOSCONFIG` and the setting `context`.",
   ],
   template_invalid: ["A template has an error.", "Fix the named line, then run `validate`."],
+  diff_too_large: [
+    "A diff needs more [time or memory](action-reference.md#size-of-a-diff) than it may use.",
+    "Make the files that the error names smaller, split the pull request, or select fewer nodes.",
+  ],
   template_limit: [
     "A template exceeds a [limit](templates.md#limits).",
     "Look for a runaway loop, or a value that keeps growing.",

@@ -1,7 +1,9 @@
-import { isNode, LineCounter, parseDocument } from "yaml";
+import { Document, isNode } from "yaml";
 import * as z from "zod/mini";
+import { spendOn } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import type { NodeEntry } from "./cluster.ts";
+import { parseWithMergeKeys } from "./parse-documents.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 
 const maxNodes = 1000;
@@ -21,7 +23,9 @@ export async function readNodeList<Item>(
   options: { readonly signal?: AbortSignal },
 ): Promise<readonly NodeEntry[] | UserError> {
   const text = await files.read(file, options);
-  const lineCounter = new LineCounter();
+  // SOPS turns a comment in a list into an item.
+  const source = text?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
+  const { documents, lineCounter } = spendOn(file, () => parseWithMergeKeys(source));
   const invalid = (reason: string, offset = 0) =>
     new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
       code: "config_invalid",
@@ -35,9 +39,7 @@ export async function readNodeList<Item>(
       hint: `Check config.${layout} in the settings.`,
     });
 
-  // SOPS turns a comment in a list into an item.
-  const source = text.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
-  const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
+  const [document = new Document()] = documents;
   if (document.errors[0]) return invalid("it isn't valid YAML", document.errors[0].pos[0]);
 
   const offsetOf = (path: readonly PropertyKey[]) =>

@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import type { Cluster } from "../cluster/cluster.ts";
+import { checkBudget } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import type { DesiredNode } from "./desired-node.ts";
 import type { IdentifiedNode } from "./identify-nodes.ts";
@@ -28,6 +29,7 @@ export async function desireNodes(
 ): Promise<readonly Desired[]> {
   const desire = async (node: IdentifiedNode): Promise<Desired> => {
     const { name } = node;
+    checkBudget();
     if ("error" in node) return { kind: "failed", name, error: node.error };
     try {
       const desired = await renderNode(cluster, node, context);

@@ -18,6 +18,7 @@ import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
 import { noteAbsent, noteUnseen } from "../diff/note-absent.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
+import { checkBudget } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
@@ -195,6 +196,7 @@ function compareLiveNode(
   redactor: Redactor,
   schematic?: string,
 ): Compared {
+  checkBudget();
   if (result.kind === "failed") return invalid(result.name, result.error);
 
   const { name, desired } = result;

@@ -6,6 +6,7 @@ import { templateNotes } from "../config/open-render-context.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
+import { budgetForNodes } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
@@ -33,6 +34,8 @@ export async function planChanges(
   const redactor = createRedactor(ports);
   if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
 
+  // A fork gets no live diff.
+  if (base === undefined) budgetForNodes(cluster.nodes.length);
   const open = base === undefined ? openRevision : openOffline;
   const head = await open(cluster, files, ports, signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);

@@ -71,6 +71,7 @@ export type ErrorCode =
   | "talosconfig_invalid"
   | "template_invalid"
   | "template_limit"
+  | "diff_too_large"
   | "template_unsupported"
   | "timeout"
   | "too_many_requests"

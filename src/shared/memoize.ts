@@ -1,13 +1,12 @@
 const maxEntries = 256;
-const maxTextLength = 64 * 1024;
 /** For all texts together. */
 const maxTotalLength = 1024 * 1024;
 
 /**
  * Caches a pure function of a text, because the nodes of a cluster share most of their text.
  *
- * Callers must not change a result. The text that was unused for longest leaves first. Long texts aren't cached, so
- * that hostile input can't fill the memory.
+ * Callers must not change a result. The text that was unused for longest leaves first, so that hostile input can't
+ * fill the memory.
  */
 export function memoize<Result>(compute: (text: string) => Result): (text: string) => Result {
   const results = new Map<string, Result>();
@@ -15,8 +14,6 @@ export function memoize<Result>(compute: (text: string) => Result): (text: strin
 
   return (text) => {
     const result = results.get(text) ?? compute(text);
-    if (text.length > maxTextLength) return result;
-
     if (!results.delete(text)) totalLength += text.length;
     results.set(text, result);
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ControllerFailure } from "../../src/health/probes.ts";
+import type { ControllerFailure, NodeEndpoints } from "../../src/health/probes.ts";
 import { operateScene, type RunOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
@@ -251,7 +251,7 @@ test("a config that keeps the API server from the kubelet is reverted, unless th
 });
 
 /** Loses the first answer of a read. */
-function losingOnce<Args extends unknown[], T>(read: (...args: Args) => Promise<T>, lost: T) {
+function losingOnce<Args extends unknown[], T>(read: (...args: Args) => Promise<T>, lost: NoInfer<T>) {
   const pending = [lost];
   return async (...args: Args) => (pending.length > 0 ? (pending.pop() as T) : read(...args));
 }
@@ -264,7 +264,10 @@ test.each<{ route: string; probes: (isClosed: () => boolean) => RunOptions["prob
       ({ nodes }) => ({
         nodes: {
           ...nodes,
-          endpointsOf: losingOnce(async () => ({ own: ["m2"], hasSilent: false }), { own: [], hasSilent: true }),
+          endpointsOf: losingOnce(async (): Promise<NodeEndpoints> => ({ own: ["m2"], hasSilent: false }), {
+            own: [],
+            hasSilent: true,
+          }),
           acceptsConnection: async (_, endpoints) => endpoints.length === 0 || !isClosed(),
         },
       }),

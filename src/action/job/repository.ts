@@ -1,5 +1,6 @@
 /** Reads the repository on GitHub: files at pinned commits, and settings from the default branch. */
 
+import { readUsage } from "../../adapters/clock/read-usage.ts";
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { PullRequest } from "../../adapters/github/pull-request.ts";
@@ -9,6 +10,7 @@ import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { createDiffBudget, type WithinBudget } from "../../shared/diff-budget.ts";
 import type { Inputs } from "./inputs.ts";
 
 interface RepositoryAccess {
@@ -29,6 +31,8 @@ export interface CurrentRun {
 
 export interface JobRepository extends RepositoryAccess {
   readonly settingsPath: string;
+  /** All diffs of the job share one budget of time and memory. */
+  readonly withinBudget: WithinBudget;
   filesAt(sha: string): RepositoryFiles;
   /** @param nodesAt the commit whose files define the nodes that the settings don't list */
   settingsAt(sha: string, nodesAt?: string): Promise<Settings>;
@@ -82,6 +86,7 @@ export function openJobRepository(
   return {
     ...access,
     settingsPath: path,
+    withinBudget: createDiffBudget(readUsage),
     filesAt,
     settingsAt: (sha, nodesAt = sha) => readSettings(filesAt(sha), { path, nodesFrom: filesAt(nodesAt), signal }),
     async select(target, selectors, options) {

@@ -55,7 +55,8 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
 
   let diffs: readonly ClusterDiff[];
   try {
-    const selection = await repository.select(target, inputs.selectors, { mayDetect: task.kind === "pull-request" });
+    const options = { mayDetect: task.kind === "pull-request" };
+    const selection = await repository.withinBudget(() => repository.select(target, inputs.selectors, options));
     diffs = await diffClusters(selection, placesOf, job);
     const oldFailure = placesOf().comment;
     if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));
@@ -138,7 +139,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     const diff = async (onStarted: () => void) => {
       try {
         const request = { ...selection, cluster, changedPaths, seeksDrift: places.driftIssue !== undefined, onStarted };
-        const result = await diffCluster(request, repository, connector, publisher.log);
+        const result = await repository.withinBudget(() => diffCluster(request, repository, connector, publisher.log));
         const safe = { ...result.safe, notes: [...result.safe.notes, ...notes] };
 
         const isPlanComment = places.comment?.key === `plan ${cluster.name}`;

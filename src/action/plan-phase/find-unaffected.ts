@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { clusterAt } from "../../cluster/discover-nodes.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import { desireNodes } from "../../config/desire-nodes.ts";
@@ -14,6 +15,7 @@ import {
 } from "../../config/talos-files.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
+import { budgetForNodes } from "../../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
 export interface Changes extends Revisions {
@@ -101,14 +103,14 @@ async function changesPlaceholder(changes: Changes, { placeholders = [] }: Build
   return (await Promise.all([...new Set([...before, ...after])].filter(maySetVariables).map(check))).includes(true);
 }
 
-async function buildFromSettings({ head, settings }: Changes, used: Used, choice: Choice, signal: AbortSignal) {
+async function buildFromSettings({ base, head, settings }: Changes, used: Used, choice: Choice, signal: AbortSignal) {
   const { settingsPath: path, cluster: name, selectors } = choice;
   const watched = watch(head, used);
   const files: RepositoryFiles = { ...watched, read: async (file) => (file === path ? settings : watched.read(file)) };
 
   const read = await readSettings(files, { path, signal }).catch(ignoreUserError);
   if (read === undefined) return { clusters: [], isComplete: false };
-  return buildClusters(chooseClusters(read, { name, selectors }), watched, signal);
+  return buildClusters(chooseClusters(read, { name, selectors }), { base, head: watched }, signal);
 }
 
 /** Builds the detected clusters. Detection reads nearly every file, so its results are compared instead of its reads. */
@@ -131,7 +133,11 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
 
   const withNodes = clusters.filter(({ nodes }) => nodes.length > 0);
   if (withNodes.length === 0) return { clusters: [unknownLayoutName], isComplete: false };
-  return buildClusters(chooseClusters({ path, clusters: withNodes }, { name, selectors }), watch(head, used), signal);
+  return buildClusters(
+    chooseClusters({ path, clusters: withNodes }, { name, selectors }),
+    { base, head: watch(head, used) },
+    signal,
+  );
 }
 
 /** No build reads such a file, but the shell may get the value of a placeholder from it. */
@@ -139,12 +145,13 @@ async function isTalosEnvFile(path: string, files: RepositoryFiles, signal: Abor
   return /\.env(rc)?$/.test(path) && mayBuildConfigs(path, (await files.read(path, { signal })) ?? "");
 }
 
-async function buildClusters(clusters: readonly Cluster[], files: RepositoryFiles, signal: AbortSignal) {
+async function buildClusters(clusters: readonly Cluster[], { base, head: files }: Revisions, signal: AbortSignal) {
   let isComplete = true;
   const placeholders: string[] = [];
   for (const cluster of clusters) {
     // The first read decides which files come with it, so it has to be in the cluster's folder.
     await files.read(cluster.config.base, { signal }).catch(ignoreUserError);
+    budgetForNodes((await clusterAt(cluster, base, { signal })).nodes.length);
 
     const { nodes, context } = await openOffline(cluster, files, {}, signal);
     const results = await desireNodes(cluster, nodes, context, desireOptions({}, nodes.length));

@@ -23,7 +23,7 @@ export type Screening =
 
 /** Gives an unrelated pull request its green check. In any doubt, the pull request needs a diff. */
 export async function screenPullRequest(pull: PullRequestCommits, job: Job): Promise<Screening> {
-  const { github, settingsPath, signal } = job.repository;
+  const { github, settingsPath, withinBudget, signal } = job.repository;
   if (!isOfflinePlan(pull, job)) return { kind: "needs-diff" };
 
   const { mergeBase, changed } = await compareCommits(github, { base: pull.baseSha, head: pull.headSha }, { signal });
@@ -38,7 +38,8 @@ export async function screenPullRequest(pull: PullRequestCommits, job: Job): Pro
   if (lacksSettings) return needsDiff;
 
   const sides = openSides({ ...changed, mergeBase, headSha: pull.headSha }, overview, job);
-  const clusters = await findUnaffected({ ...changed, ...sides, settings: overview.settings }, job.inputs, signal);
+  const changes = { ...changed, ...sides, settings: overview.settings };
+  const clusters = await withinBudget(() => findUnaffected(changes, job.inputs, signal));
   if (clusters === undefined) return needsDiff;
 
   await answerUnrelated(pull, clusters, overview, job);

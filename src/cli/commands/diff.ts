@@ -1,5 +1,6 @@
 import { stat } from "node:fs/promises";
 import { isAbsolute, resolve } from "node:path";
+import { readUsage } from "../../adapters/clock/read-usage.ts";
 import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
@@ -10,6 +11,7 @@ import type { SafePlan } from "../../redaction/redacted.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { isBroken, needsUpgrade, summarizePlan } from "../../report/plan/summarize-plan.ts";
+import { createDiffBudget } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirmBranch } from "../../terminal/confirm-branch.ts";
@@ -21,7 +23,10 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { output } = call;
   const repository = await openRepository(call);
   const revisions = await openRevisions(call, repository);
-  const plans = revisions ? await planOffline(call, repository, revisions) : [await planLive(call, repository)];
+  const withinBudget = createDiffBudget(readUsage);
+  const plans = await withinBudget(async () =>
+    revisions ? planOffline(call, repository, revisions) : [await planLive(call, repository)],
+  );
 
   if (output.json) for (const plan of plans) output.writeJson(resultJson(plan));
   else output.write(plans.map((plan) => renderTerminal(plan, output.terminal)).join("\n"));

@@ -1,6 +1,7 @@
 /** Reads a YAML file without decrypting it. Each secret becomes a reference, which is resolved after merging. */
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { childField, documentFields } from "../fields/find-field.ts";
 import { type ConfigNode, type MapNode, mapScalars, withText } from "../tree/config-node.ts";
 import { adaptReferences, type ReferenceBase } from "./adapt-references.ts";
@@ -10,11 +11,15 @@ import { parseEncrypted, parseSopsFile, withReferences } from "./sops-file.ts";
  * Reads the documents of a YAML file, with a reference in place of each encrypted value.
  * @param hint what to do if the file is missing
  */
-export async function readWithReferences(
-  file: string,
-  base: ReferenceBase,
-  hint?: string,
-): Promise<readonly ConfigNode[]> {
+export function readWithReferences(file: string, base: ReferenceBase, hint?: string): Promise<readonly ConfigNode[]> {
+  const results = once(resultsByRevision, base.files, () => new Map());
+  return once(results, JSON.stringify([file, base.folder, hint]), () => readAnew(file, base, hint));
+}
+
+/** The nodes share a file's trees, or its error. */
+const resultsByRevision = new WeakMap<RepositoryFiles, Map<string, Promise<readonly ConfigNode[]>>>();
+
+async function readAnew(file: string, base: ReferenceBase, hint?: string): Promise<readonly ConfigNode[]> {
   const source = parseSopsFile(await readRequired(file, base.files, hint), file);
   return withReferences({ ...source, documents: await adaptReferences(source.documents.map(recoverStructure), base) });
 }

@@ -1,11 +1,11 @@
 import { visit } from "yaml";
+import { parseDocuments } from "../../cluster/parse-documents.ts";
 import { placeholder } from "../placeholder.ts";
 import { refusal } from "../remarks.ts";
 import { readRequired } from "../sops/read-with-references.ts";
 import { sopsVersionOf } from "../sops/sops-file.ts";
 import { buildScalar } from "../tree/build-map.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
-import { parseDocuments } from "../tree/parse-yaml.ts";
 import { isLeftOut, patchPathOf } from "./read-patch.ts";
 import { isEncrypted, type Talconfig } from "./talconfig.ts";
 

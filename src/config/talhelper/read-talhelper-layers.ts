@@ -3,6 +3,7 @@ import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { discoverNodes, nodeSources } from "../../cluster/discover-nodes.ts";
 import { blobId } from "../../shared/blob-id.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import type { ConfigLayers } from "../desired-node.ts";
 import { atLeast } from "../images/talos-version.ts";
 import { nodeVariables } from "../node-variables.ts";
@@ -79,12 +80,15 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
   return { variables, referTo };
 }
 
+/** The files of a render context belong to one cluster. */
+const discovered = new WeakMap<Talconfig["files"], ReturnType<typeof discoverNodes>>();
+
 async function findDeclaration(
   cluster: Cluster,
   { name }: Node,
   { root, file, files }: Talconfig,
 ): Promise<ConfigNode> {
-  const { nodes, problem } = await discoverNodes(cluster.config, files);
+  const { nodes, problem } = await once(discovered, files, () => discoverNodes(cluster.config, files));
   const { fileName } = nodeSources(cluster, name);
   const position = nodes.find((node) => node.fileName === fileName)?.position;
   const declaration = talconfigItemsAt(root, "nodes")[position ?? -1];

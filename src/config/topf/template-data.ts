@@ -1,5 +1,6 @@
 /** topf.yaml as its templates see it. Secrets are placeholders, so a template can't encode one past the redaction. */
 
+import { once } from "../../shared/memoize.ts";
 import { compareBytes, type GoValue, Placeholder, Struct } from "../../templates/go/values.ts";
 import { canonicalSpelling } from "../fields/canonical-spelling.ts";
 import { findReferences } from "../secrets/find-references.ts";
@@ -19,20 +20,27 @@ export function templateData(
   node: ConfigNode,
   { schematicId, talosVersion }: NodeFacts,
 ): GoValue {
-  const order = (entry: ConfigNode) => `${scalarAt(entry, "role")?.text} ${scalarAt(entry, "host")?.text}`;
   return new Struct({
     ...sharedFields(root),
     ClusterName: textAt(root, "clusterName"),
     ClusterEndpoint: textAt(root, "clusterEndpoint"),
     KubernetesVersion: textAt(root, "kubernetesVersion"),
     SchematicID: schematicId,
-    Nodes: nodes.toSorted((a, b) => compareBytes(order(a), order(b))).map((entry) => new Struct(nodeFields(entry))),
+    Nodes: once(nodeLists, root, () => listNodes(nodes)),
     Node: new Struct({
       ...nodeFields(node),
       ResolvedSchematicID: schematicId.startsWith("@") ? "" : schematicId,
       RuntimeData: new Struct({ TalosVersion: talosVersion.replace(/^v/, "") }),
     }),
   });
+}
+
+/** Every node's templates see all nodes. They can't change a value. */
+const nodeLists = new WeakMap<ConfigNode, GoValue>();
+
+function listNodes(nodes: TopfFile["nodes"]): GoValue {
+  const order = (entry: ConfigNode) => `${scalarAt(entry, "role")?.text} ${scalarAt(entry, "host")?.text}`;
+  return nodes.toSorted((a, b) => compareBytes(order(a), order(b))).map((entry) => new Struct(nodeFields(entry)));
 }
 
 function sharedFields(map: ConfigNode): Record<string, GoValue> {

@@ -5,14 +5,14 @@ import {
   isMap,
   isScalar,
   isSeq,
-  LineCounter,
+  type LineCounter,
   type ParsedNode,
-  parseAllDocuments,
   type Scalar,
   type YAMLMap,
 } from "yaml";
+import { parseDocuments } from "../../cluster/parse-documents.ts";
+import { spendOn } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
-import { memoize } from "../../shared/memoize.ts";
 import type { ConfigNode, MapNode, Origin, ScalarNode, ScalarValue } from "./config-node.ts";
 import { describeYamlProblem } from "./yaml-problem.ts";
 
@@ -41,39 +41,11 @@ const maxDepth = 100;
  */
 export function parseYaml(text: string, options: ParseOptions): readonly ConfigNode[] {
   refuseLarge(text, options);
-  try {
+  return spendOn(options.file, () => {
     const { documents, lineCounter } = parseDocuments(text);
     const reader = new Reader(text, options, lineCounter);
     return documents.flatMap((document) => reader.read(document));
-  } catch (error) {
-    throw error instanceof RangeError ? tooMuch(options.file, "values are nested too deep") : error;
-  }
-}
-
-/** Parses YAML into the library's syntax trees, with source positions. They are cached, so don't change them. */
-export const parseDocuments = memoize((text) => {
-  const lineCounter = new LineCounter();
-  const documents = parseAllDocuments(text, {
-    lineCounter,
-    // Applies even to a document that declares %YAML 1.1.
-    schema: "core",
-    // The library's check is quadratic. Reader finds duplicates in linear time.
-    uniqueKeys: false,
-    prettyErrors: false,
-    logLevel: "silent",
   });
-
-  if (!text.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text);
-  return { documents, lineCounter };
-});
-
-/** Removes the newline that the library adds to a block text if the file ends without one. Talos adds none. */
-function dropAddedNewline(node: unknown, text: string): void {
-  if (isMap(node)) dropAddedNewline(node.items.at(-1)?.value, text);
-  if (isSeq(node)) dropAddedNewline(node.items.at(-1), text);
-  if (!isScalar(node) || !node.type?.startsWith("BLOCK") || node.range?.[1] !== text.length) return;
-  const isLastLineText = String(node.value).endsWith(`${text.at(-1)}\n`);
-  if (isLastLineText) node.value = String(node.value).slice(0, -1);
 }
 
 function refuseLarge(text: string, options: ParseOptions): void {

@@ -20,7 +20,7 @@ const texts: Record<ErrorCode, string> = {
   MULTIPLE_DOCS: "the documents are not separated by ---",
   MULTIPLE_TAGS: "a value has two tags",
   NON_STRING_KEY: "a key must be a plain value",
-  RESOURCE_EXHAUSTION: "values are nested too deep",
+  RESOURCE_EXHAUSTION: "it is too large, or values are nested too deep",
   TAB_AS_INDENT: "a tab is used as indentation: use spaces",
   TAG_RESOLVE_FAILED: "a tag does not fit its value",
   UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes",

@@ -1,8 +1,10 @@
 /** Finds what is wrong with a plain patch, whichever config it is applied to. */
+
+import { parseDocuments } from "../../cluster/parse-documents.ts";
 import { talosPatches } from "../../config/fields/find-field.ts";
 import { parsePatch } from "../../config/merge/parse-patch.ts";
 import type { ConfigDocument } from "../../config/tree/machine-config.ts";
-import { parseDocuments, parseYaml } from "../../config/tree/parse-yaml.ts";
+import { parseYaml } from "../../config/tree/parse-yaml.ts";
 import type { ConfigValue } from "../../config/validation/config-value.ts";
 import { controllerCode } from "../../config/validation/finding.ts";
 import { validateConfig } from "../../config/validation/validate-config.ts";
@@ -55,7 +57,9 @@ function findSyntaxError(file: string, text: string): Note | undefined {
     if (!(error instanceof UserError)) throw error;
     if (error.location?.line === undefined) return undefined;
 
-    const isBroken = parseDocuments(text).documents.some(({ errors }) => errors.length > 0);
+    const isBroken = parseDocuments(text).documents.some(
+      ({ errors }) => errors[0] && errors[0].code !== "RESOURCE_EXHAUSTION",
+    );
     if (!isBroken && !/occurs twice|has no anchor/.test(error.message)) return undefined;
     return { code: error.code, severity: "error", message: error.message, hint: error.hint, location: error.location };
   }

@@ -1,9 +1,9 @@
 /** talhelper encodes its YAML several times, and its library changes some text on the way. Such text is refused. */
 import { visit } from "yaml";
+import { parseDocuments } from "../../cluster/parse-documents.ts";
 import { type Remarks, refusal } from "../../config/remarks.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import { parseDocuments } from "../../config/tree/parse-yaml.ts";
 
 /** Refuses the folded texts and unquoted keys in a file that talhelper may change. */
 export function checkSource(source: string, file: string, remarks: Remarks): void {

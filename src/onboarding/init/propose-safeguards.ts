@@ -1,9 +1,9 @@
 /** Carries over what protects the nodes today: the reboot mode of the recipes, and tuppr's health checks. */
 import { isDeepStrictEqual } from "node:util";
-import { parseAllDocuments } from "yaml";
 import { parseExpression } from "../../cluster/check-expression.ts";
 import type { HealthCheck } from "../../cluster/cluster.ts";
 import { durationSeconds } from "../../cluster/operation-settings.ts";
+import { parseWithMergeKeys } from "../../cluster/parse-documents.ts";
 import { checkSchema } from "../../cluster/settings-schema.ts";
 import { dataListAt, dataTextAt, entriesAt } from "../../recipes/read-data.ts";
 import { isRecipeFile, withoutComments } from "../../recipes/read-recipes.ts";
@@ -50,7 +50,7 @@ function readUpgrades(file: string, text: string): readonly Upgrade[] {
 
 /** Returns no documents for a template or for invalid YAML. */
 function parsePlain(text: string) {
-  const documents = parseAllDocuments(text, { merge: true, logLevel: "silent" });
+  const { documents } = parseWithMergeKeys(text);
   if (/\{[{%]/.test(withoutComments(text)) || documents.some(({ errors }) => errors.length > 0)) return [];
 
   try {

@@ -1,10 +1,10 @@
 /** Changes one image in a machine config, and keeps every other byte. */
 
 import { type Document, isMap, isScalar, type LineCounter, type Scalar, type YAMLMap } from "yaml";
+import { parseDocuments } from "../../cluster/parse-documents.ts";
 import { type Component, type ImagePlace, imagePlace } from "../../config/images/kubernetes-images.ts";
 import { type ConfigNode, equalNodes, type MapNode } from "../../config/tree/config-node.ts";
 import { type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
-import { parseDocuments } from "../../config/tree/parse-yaml.ts";
 import { UserError } from "../../shared/errors.ts";
 
 /**

@@ -5,9 +5,10 @@ import { clusterAt } from "../../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { placeholderNames } from "../../config/placeholder.ts";
-import { scalarsOf } from "../../config/tree/config-node.ts";
+import { type ConfigNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { budgetForNodes, checkBudget } from "../../shared/diff-budget.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "../open-revision.ts";
 import type { PlanPorts, PlanRequest } from "../plan-request.ts";
@@ -34,6 +35,7 @@ export async function compareWithBase(
 ): Promise<BaseComparison> {
   const { signal } = head.context;
   const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
+  budgetForNodes(baseCluster.nodes.length);
   const base = await openOffline(baseCluster, request.base, ports, signal);
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
@@ -53,7 +55,10 @@ export async function compareWithBase(
   }
 
   redactor.addVisible(known.map(({ name }) => name));
-  for (const { config } of [...now, ...old].flatMap(builtOf)) redactor.addSource(config, "trusted");
+  for (const { config } of [...now, ...old].flatMap(builtOf)) {
+    checkBudget();
+    redactor.addSource(config, "trusted");
+  }
 
   const clusters = {
     head: head.cluster,
@@ -61,7 +66,10 @@ export async function compareWithBase(
     baseNodes: old,
     writtenErrors: await findWrittenErrors(now, head),
   };
-  const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));
+  const results = pairNodes(now, old).map((sides) => {
+    checkBudget();
+    return compareSides(sides, clusters);
+  });
   const uncompared = results.filter((result) => "cause" in result);
   return {
     compared: results.filter((result) => "diff" in result),
@@ -85,7 +93,11 @@ async function findWrittenErrors(results: readonly Desired[], { context }: Revis
 /** Lists the names of the placeholders in the configs that could be built. */
 export function listPlaceholders(results: readonly Desired[]): readonly string[] {
   const documents = results.flatMap(builtOf).flatMap(({ config }) => config.documents);
-  return [...new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(({ text }) => placeholderNames(text)))];
+  const namesIn = (root: ConfigNode) => {
+    checkBudget();
+    return scalarsOf(root).flatMap(({ text }) => placeholderNames(text));
+  };
+  return [...new Set(documents.flatMap(({ root }) => namesIn(root)))];
 }
 
 function builtOf(result: Desired) {

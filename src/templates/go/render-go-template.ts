@@ -1,4 +1,5 @@
 /** A Go template and its data come in. Text goes out, with the template line of each line. A missing key is an error. */
+import { spendOn } from "../../shared/diff-budget.ts";
 import { type SourceLocation, UserError } from "../../shared/errors.ts";
 import { callFunction, functions, type TemplateFunction } from "./functions.ts";
 import {
@@ -38,12 +39,12 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
   const evaluation = new Evaluation(file, known, spent);
 
   try {
-    const body = parseGoTemplate(source, evaluation, (name) => known.has(name) || name === "and" || name === "or");
+    const isKnown = (name: string) => known.has(name) || name === "and" || name === "or";
     const globals = new Map([
       ["$", data],
       [".", data],
     ]);
-    const jump = evaluation.execute(body, [globals]);
+    const jump = spendOn(file, () => evaluation.execute(parseGoTemplate(source, evaluation, isKnown), [globals]));
     if (jump !== undefined) throw new GoTemplateError(`${jump} is outside a range`);
     return { text: evaluation.text, origins: evaluation.origins };
   } catch (cause) {

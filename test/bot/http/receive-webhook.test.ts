@@ -197,7 +197,7 @@ describe("receiveWebhook()", () => {
     const longest = "\u0001".repeat(65_536);
     const payload = commentPayload(1, longest);
 
-    const response = await send({ ...payload, issue: { ...payload.issue, body: longest } });
+    const response = await send({ ...payload, issue: { ...Object(payload).issue, body: longest } });
 
     expect(await response.json()).toEqual({ status: "accepted" });
   });
