@@ -5,10 +5,11 @@ import { clusterAt } from "../../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { placeholderNames } from "../../config/placeholder.ts";
-import { scalarsOf } from "../../config/tree/config-node.ts";
+import { type ConfigNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { budgetForNodes, checkBudget } from "../../shared/diff-budget.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "../open-revision.ts";
 import type { PlanPorts, PlanRequest } from "../plan-request.ts";
@@ -35,6 +36,7 @@ export async function compareWithBase(
 ): Promise<BaseComparison> {
   const { signal } = head.context;
   const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
+  budgetForNodes(baseCluster.nodes.length);
   const base = await openOffline(baseCluster, request.base, ports, signal);
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
@@ -55,7 +57,10 @@ export async function compareWithBase(
 
   redactor.addVisible(known.map(({ name }) => name));
   const configs = [...now, ...old].flatMap(builtOf).map(({ config }) => config);
-  for (const config of configs) redactor.addSource(config, "trusted");
+  for (const config of configs) {
+    checkBudget();
+    redactor.addSource(config, "trusted");
+  }
 
   const clusters = {
     head: head.cluster,
@@ -64,7 +69,10 @@ export async function compareWithBase(
     keys: collectKeys(configs),
     writtenErrors: await findWrittenErrors(now, head),
   };
-  const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));
+  const results = pairNodes(now, old).map((sides) => {
+    checkBudget();
+    return compareSides(sides, clusters);
+  });
   const uncompared = results.filter((result) => "cause" in result);
   return {
     compared: results.filter((result) => "diff" in result),
@@ -88,7 +96,11 @@ async function findWrittenErrors(results: readonly Desired[], { context }: Revis
 /** Lists the names of the placeholders in the configs that could be built. */
 export function listPlaceholders(results: readonly Desired[]): readonly string[] {
   const documents = results.flatMap(builtOf).flatMap(({ config }) => config.documents);
-  return [...new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(({ text }) => placeholderNames(text)))];
+  const namesIn = (root: ConfigNode) => {
+    checkBudget();
+    return scalarsOf(root).flatMap(({ text }) => placeholderNames(text));
+  };
+  return [...new Set(documents.flatMap(({ root }) => namesIn(root)))];
 }
 
 function builtOf(result: Desired) {
