@@ -1,8 +1,8 @@
 /** Formats pull requests for the REST API and webhooks. */
-import { nodeId, presentUser, type RepositoryContext, repositoryUrl } from "./present.ts";
+import { nodeId, presentUser, type RepositoryContext, repositoryUrl, repositoryWebUrl } from "./present.ts";
 import { associationOf, issueWebUrl, presentLabel } from "./present-issue.ts";
 import { presentRepository } from "./present-repository.ts";
-import type { Issue, Pull, Repository } from "./state.ts";
+import type { Issue, Pull, PullReview, Repository } from "./state.ts";
 
 export function presentPull(place: RepositoryContext, issue: Issue, pull: Pull) {
   return {
@@ -114,4 +114,22 @@ function countChanges({ objects, branches }: Repository, { baseRef, headSha }: P
   const base = new Set(objects.history(branches.get(baseRef) ?? ""));
   const ahead = objects.history(headSha).filter((sha) => !base.has(sha));
   return { commits: ahead.length, additions: 0, deletions: 0, changed_files: 0 };
+}
+
+export function presentReview(place: RepositoryContext, number: number, review: PullReview) {
+  const pullUrl = `${repositoryUrl(place)}/pulls/${number}`;
+  const webUrl = `${repositoryWebUrl(place)}/pull/${number}#pullrequestreview-${review.id}`;
+  return {
+    id: review.id,
+    node_id: nodeId("PullRequestReview", review.id),
+    user: presentUser(review.user, place.apiUrl),
+    body: "",
+    state: review.state,
+    html_url: webUrl,
+    pull_request_url: pullUrl,
+    _links: { html: { href: webUrl }, pull_request: { href: pullUrl } },
+    submitted_at: review.submittedAt,
+    commit_id: review.sha,
+    author_association: associationOf(place.repository, review.user),
+  };
 }

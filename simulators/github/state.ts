@@ -148,8 +148,20 @@ export interface Pull {
   headSha: string;
   readonly baseRef: string;
   draft: boolean;
+  /** Oldest first. */
+  readonly reviews: PullReview[];
   /** `commits` are those that the merge added to the base branch. */
   merge?: { readonly by: User; readonly sha: string; readonly commits: readonly string[] };
+}
+
+export interface PullReview {
+  readonly id: number;
+  readonly user: User;
+  /** A dismissal replaces the state, so GitHub no longer says what it was. */
+  state: "APPROVED" | "CHANGES_REQUESTED" | "COMMENTED" | "DISMISSED";
+  /** The head of the pull request when the review was submitted. */
+  readonly sha: string;
+  readonly submittedAt: string;
 }
 
 export interface Comment {

@@ -1,6 +1,6 @@
 import { openIssue } from "../issues.ts";
 import { presentChanges } from "../present-commit.ts";
-import { presentListedPull, presentPull } from "../present-pull.ts";
+import { presentListedPull, presentPull, presentReview } from "../present-pull.ts";
 import {
   type Answer,
   type Call,
@@ -21,6 +21,7 @@ export const pullRoutes: readonly Route[] = [
   { method: "POST", path: "/repos/:owner/:repo/pulls", needs: ["pull_requests=write"], handle: createPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number", needs, handle: readPull },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/files", needs, handle: listFiles },
+  { method: "GET", path: "/repos/:owner/:repo/pulls/:number/reviews", needs, handle: listReviews },
   { method: "GET", path: "/repos/:owner/:repo/commits/:sha/pulls", needs, handle: listMergedPulls },
 ];
 
@@ -39,7 +40,7 @@ function createPull(call: Call): Answer {
   const headSha = repository.branches.get(field("head"));
   if (headSha === undefined) throw invalid("PullRequest", "head", "invalid");
   const head = { headRepository: repository, headOwner: repository.owner, headRef: field("head"), headSha };
-  const pull = { id: call.state.nextId(), ...head, baseRef: field("base"), draft: false };
+  const pull = { id: call.state.nextId(), ...head, baseRef: field("base"), draft: false, reviews: [] };
   const issue = openIssue(call.state, repository, {
     user: call.token.actor,
     title: field("title"),
@@ -68,6 +69,12 @@ function listFiles(call: Call): Answer {
   const base = objects.history(branches.get(pull.baseRef) ?? "");
   const parted = objects.history(pull.headSha).find((sha) => base.includes(sha)) ?? "";
   return { list: presentChanges({ apiUrl: call.apiUrl, repository }, parted, pull.headSha) };
+}
+
+function listReviews(call: Call): Answer {
+  const place = { apiUrl: call.apiUrl, repository: repositoryOf(call) };
+  const { number, pull } = pullOf(call);
+  return { list: pull.reviews.map((review) => presentReview(place, number, review)) };
 }
 
 /** Only for commits on the default branch. For others, GitHub also lists open pull requests. */

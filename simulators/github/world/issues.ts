@@ -1,9 +1,9 @@
-/** User actions: open, comment on, label, merge and close issues and pull requests. */
+/** User actions: open, comment on, review, label, merge and close issues and pull requests. */
 import { findOrAddUser } from "../accounts.ts";
 import { addComment, deleteComment, editComment, threadOf } from "../comments.ts";
 import { addLabel, openIssue, removeLabel, setIssueState, threadOfIssue } from "../issues.ts";
 import { type MergeMethod, mergePull } from "../merges.ts";
-import type { App, Comment, Issue, Repository, State } from "../state.ts";
+import type { App, Comment, Issue, PullReview, Repository, State } from "../state.ts";
 
 export interface IssueActions {
   openPullRequest(pull: {
@@ -20,6 +20,16 @@ export interface IssueActions {
   ): Issue;
   /** @returns the new head of the base branch. @throws Error if both branches changed the same file */
   mergePullRequest(issue: Issue, person: string, method?: MergeMethod): string;
+  /**
+   * Reviews the current head. As on GitHub, a person without write access can approve too.
+   *
+   * @throws Error if the pull request's author approves it or requests changes
+   */
+  reviewPullRequest(
+    issue: Issue,
+    review: { readonly author: string; readonly state: Exclude<PullReview["state"], "DISMISSED"> },
+  ): PullReview;
+  dismissReview(review: PullReview): void;
   closePullRequest(issue: Issue, person: string): void;
   reopenPullRequest(issue: Issue, person: string): void;
   comment(issue: Issue, comment: { readonly author: string; readonly body: string; readonly app?: App }): Comment;
@@ -43,13 +53,25 @@ export function issueActions(state: State): IssueActions {
         user: user(author),
         title,
         body,
-        pull: { ...pull, draft: false },
+        pull: { ...pull, draft: false, reviews: [] },
       });
     },
     openIssue: (repository, { author, title, body = "" }) =>
       openIssue(state, repository, { user: user(author), title, body }),
     mergePullRequest: (issue, person, method = "merge") =>
       mergePull(state, threadOfIssue(state, issue), method, user(person)),
+    reviewPullRequest({ pull, number, user: opener }, { author, state: decision }) {
+      if (pull === undefined) throw new Error(`#${number} isn't a pull request`);
+      if (opener.login === author && decision !== "COMMENTED") throw new Error(`#${number} is by ${author}`);
+
+      const submittedAt = state.now().toISOString();
+      const review = { id: state.nextId(), user: user(author), state: decision, sha: pull.headSha, submittedAt };
+      pull.reviews.push(review);
+      return review;
+    },
+    dismissReview(review) {
+      review.state = "DISMISSED";
+    },
     closePullRequest: (issue, person) =>
       setIssueState(state, threadOfIssue(state, issue), { to: "closed", sender: user(person) }),
     reopenPullRequest: (issue, person) =>
