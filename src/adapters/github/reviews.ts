@@ -1,0 +1,35 @@
+import type { Identity } from "../../chatops/permission.ts";
+import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
+import { awaitApi } from "./github-error.ts";
+
+export interface ApprovingReview {
+  readonly by: Identity;
+  readonly at: string;
+}
+
+/** A review that only comments leaves the person's earlier decision in place. */
+const decisiveStates = ["APPROVED", "CHANGES_REQUESTED", "DISMISSED"];
+
+/**
+ * Lists the people whose latest decision on a pull request approves exactly this commit. Bots are left out.
+ *
+ * Anyone who can read the repository can approve, also after the merge, so check each person's permission.
+ */
+export async function listApprovingReviews(
+  github: GitHub,
+  { number, sha }: { readonly number: number; readonly sha: string },
+  options: GitHubCallOptions,
+): Promise<readonly ApprovingReview[]> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate(rest.pulls.listReviews, { ...repo, pull_number: number, per_page: 100 });
+  const reviews = await awaitApi(call, `read the reviews of pull request ${number}`, "pull-requests: read");
+
+  // GitHub lists the oldest review first, so each person's latest decision stays in the map.
+  const decisions = reviews.filter(({ state }) => decisiveStates.includes(state));
+  const latest = new Map(decisions.map((review) => [review.user?.id, review]));
+
+  return [...latest.values()].flatMap(({ user, state, commit_id, submitted_at: at }) => {
+    if (user?.type !== "User" || state !== "APPROVED" || commit_id !== sha || at === undefined) return [];
+    return [{ by: { login: user.login, id: user.id }, at }];
+  });
+}
