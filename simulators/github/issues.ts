@@ -1,4 +1,5 @@
 /** Issues and pull requests. Each change emits a webhook event. */
+import { dismissStaleReviews } from "./branch-rules.ts";
 import type { Thread } from "./comments.ts";
 import { emitEvent } from "./emit-event.ts";
 import { issueFields } from "./event-fields.ts";
@@ -97,6 +98,7 @@ export function movePulls(
   for (const { repository, issue } of pullsFrom(state, head)) {
     if (issue.pull?.headRef !== push.branch || issue.state !== "open") continue;
     issue.pull.headSha = after;
+    dismissStaleReviews(repository, issue.pull);
     issue.updatedAt = state.now().toISOString();
     tell(state, { repository, issue }, { action: "synchronize", sender, more: { before, after } });
   }

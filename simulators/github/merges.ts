@@ -1,4 +1,5 @@
 /** Merges pull requests in GitHub's three ways. */
+import { enforceMergeRules } from "./branch-rules.ts";
 import type { Thread } from "./comments.ts";
 import type { GitObjects, StoredFile } from "./git-objects.ts";
 import { setIssueState } from "./issues.ts";
@@ -17,6 +18,8 @@ export function mergePull(state: State, thread: Thread, method: MergeMethod, sen
   const known = new Set(objects.history(sha));
   const added = (head: string) => objects.history(head).filter((commit) => !known.has(commit));
   let from = objects.history(pull.headSha).find((commit) => known.has(commit)) ?? "";
+  enforceMergeRules(state, thread, { pull, changed: changedPaths(objects, from, pull.headSha), merger: sender });
+
   for (const to of method === "rebase" ? added(pull.headSha).toReversed() : [pull.headSha]) {
     sha = objects.commit(applyChange(objects, { from, to }, sha), {
       parents: method === "merge" ? [sha, to] : [sha],
@@ -29,6 +32,11 @@ export function mergePull(state: State, thread: Thread, method: MergeMethod, sen
   moveBranch(state, repository, { branch: pull.baseRef, sha, sender, type: "pr_merge" });
   setIssueState(state, thread, { to: "closed", sender });
   return sha;
+}
+
+function changedPaths(objects: GitObjects, from: string, to: string): readonly string[] {
+  const [before, after] = [objects.files(from), objects.files(to)];
+  return Object.keys({ ...before, ...after }).filter((path) => !isSame(before[path], after[path]));
 }
 
 /** Unlike Git, it doesn't merge two changes to one file. */

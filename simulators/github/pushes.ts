@@ -1,4 +1,5 @@
 /** Pushes commits, updates pull requests and emits webhook events. */
+import { enforcePushRules } from "./branch-rules.ts";
 import { emitEvent } from "./emit-event.ts";
 import { presentCommit, pushFields } from "./event-fields.ts";
 import type { FileTree } from "./git-objects.ts";
@@ -17,6 +18,7 @@ export interface Push {
 
 /** @returns the new commit */
 export function pushCommit(state: State, repository: Repository, { branch, files, message, sender }: Push): string {
+  enforcePushRules(repository, branch, sender);
   const known = repository.branches.get(branch);
   const parent = known ?? repository.branches.get(repository.defaultBranch) ?? "";
   const merged: Record<string, FileTree[string] | null> = { ...repository.objects.files(parent), ...files };

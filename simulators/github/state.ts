@@ -38,9 +38,8 @@ export interface Repository {
   plan: "free" | "team" | "enterprise";
   /** All are active, and apply to the default branch. */
   readonly rulesets: Ruleset[];
-  /** The classic protection of the default branch. */
+  /** The classic protection of the default branch. The API reports it, but only rulesets are enforced. */
   protection?: BranchProtection;
-  workflowsApprovePulls: boolean;
   /** Whose workflows from forks need approval. */
   forkApproval: string;
   /** Paths of the workflow files. */
@@ -54,6 +53,7 @@ export interface BranchProtection {
     readonly required_approving_review_count: number;
     readonly require_code_owner_reviews: boolean;
     readonly require_last_push_approval: boolean;
+    readonly dismiss_stale_reviews: boolean;
   };
   readonly allowsForcePushes?: boolean;
   /** They need no pull request. */

@@ -1,3 +1,4 @@
+import { enforcePushRules } from "../branch-rules.ts";
 import { presentGitCommit } from "../present-commit.ts";
 import { moveBranch } from "../pushes.ts";
 import {
@@ -11,7 +12,6 @@ import {
   textOf,
 } from "../route.ts";
 import { readRef, readTree } from "./git.ts";
-import { enforceRules } from "./rulesets.ts";
 
 const needs = ["contents=write"];
 
@@ -56,7 +56,7 @@ function updateRef(call: Call): Answer {
   const branch = (call.parameters["ref"] ?? "").replace("heads/", "");
   const history = objects.history(requiredText(call, "sha", "Reference"));
   if (!history.includes(branches.get(branch) ?? "")) throw new Refusal(422, "Update is not a fast forward");
-  enforceRules(call, branch);
+  enforcePushRules(repositoryOf(call), branch, call.token.actor);
   return move(call, branch, "push");
 }
 

@@ -1,9 +1,9 @@
+import { readOwnerFile } from "../code-owners.ts";
 import { fullName, presentUser } from "../present.ts";
 import { type Answer, type Call, Refusal, type Route, repositoryOf } from "../route.ts";
 import type { Ruleset } from "../state.ts";
 
 const base = "/repos/:owner/:repo";
-const roleIds: Readonly<Record<string, number>> = { maintain: 2, write: 4, admin: 5 };
 
 /** Rulesets and classic protection for the default branch. */
 export const rulesetRoutes: readonly Route[] = [
@@ -16,16 +16,22 @@ export const rulesetRoutes: readonly Route[] = [
     needs: ["administration=read"],
     handle: readProtection,
   },
+  { method: "GET", path: `${base}/codeowners/errors`, needs: ["metadata=read"], handle: listOwnerErrors },
 ];
 
-/** Refuses a push to a branch that takes only pull requests, unless the pusher's role may bypass that. */
-export function enforceRules(call: Call, branch: string): void {
-  const { rulesets, roles, defaultBranch } = repositoryOf(call);
-  const roleId = roleIds[roles.get(call.token.actor.id) ?? ""];
-  const binding = rulesets.filter(({ bypass_actors }) => !bypass_actors.some(({ actor_id }) => actor_id === roleId));
-  const needsPull = binding.some(({ rules }) => rules.some(({ type }) => type === "pull_request"));
+function listOwnerErrors(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const ref = call.query.get("ref") ?? repository.defaultBranch;
+  const file = readOwnerFile(call.state, repository, repository.branches.get(ref) ?? ref);
+  if (file === undefined) throw new Refusal(404, "Not Found");
 
-  if (branch === defaultBranch && needsPull) throw new Refusal(422, "Repository rule violations found");
+  const errors = file.lines.flatMap(({ number: line, source, unknown }) =>
+    unknown.map((name) => {
+      const message = `Unknown owner on line ${line}: make sure ${name} exists and has write access to the repository`;
+      return { line, column: source.indexOf(name) + 1, kind: "Unknown owner", source, message, path: file.path };
+    }),
+  );
+  return { status: 200, body: { errors } };
 }
 
 function rulesetsOf(call: Call): Ruleset[] {
@@ -61,7 +67,7 @@ function readProtection(call: Call): Answer {
 
   const { reviews, allowsForcePushes = false, exempt } = protection;
   const bypass = exempt && { users: exempt.map((user) => presentUser(user, call.apiUrl)), teams: [], apps: [] };
-  const required = reviews && { ...reviews, dismiss_stale_reviews: false, bypass_pull_request_allowances: bypass };
+  const required = reviews && { ...reviews, bypass_pull_request_allowances: bypass };
   const body = { required_pull_request_reviews: required, allow_force_pushes: { enabled: allowsForcePushes } };
   return { status: 200, body: JSON.parse(JSON.stringify(body)) };
 }

@@ -34,7 +34,6 @@ export const settingsRoutes: readonly Route[] = [
   { method: "GET", path: `${scoped}/public-key`, needs: ["environments=read"], handle: readKey },
   { method: "PUT", path: `${scoped}/:secret`, needs: ["environments=write"], handle: writeEnvironmentSecret },
   { method: "GET", path: defaults, needs: ["administration=read"], handle: readDefaults },
-  { method: "PUT", path: defaults, needs: ["administration=write"], handle: writeDefaults },
   { method: "GET", path: forks, needs: ["administration=read"], handle: readForkApproval },
   { method: "PUT", path: forks, needs: ["administration=write"], handle: writeForkApproval },
   { method: "GET", path: `${base}/labels/:name`, needs: ["issues=read"], handle: readLabel },
@@ -78,13 +77,8 @@ function writeEnvironmentSecret(call: Call): Answer {
 }
 
 function readDefaults(call: Call): Answer {
-  const approves = repositoryOf(call).workflowsApprovePulls;
-  return { status: 200, body: { default_workflow_permissions: "read", can_approve_pull_request_reviews: approves } };
-}
-
-function writeDefaults(call: Call): Answer {
-  repositoryOf(call).workflowsApprovePulls = call.body["can_approve_pull_request_reviews"] === true;
-  return { status: 204 };
+  repositoryOf(call);
+  return { status: 200, body: { default_workflow_permissions: "read", can_approve_pull_request_reviews: false } };
 }
 
 function readForkApproval(call: Call): Answer {

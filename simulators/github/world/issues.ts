@@ -18,7 +18,7 @@ export interface IssueActions {
     repository: Repository,
     issue: { readonly author: string; readonly title: string; readonly body?: string },
   ): Issue;
-  /** @returns the new head of the base branch. @throws Error if both branches changed the same file */
+  /** @returns the new head of the base branch. @throws Error if both branches changed the same file, or a ruleset forbids it */
   mergePullRequest(issue: Issue, person: string, method?: MergeMethod): string;
   /**
    * Reviews the current head. As on GitHub, a person without write access can approve too.

@@ -15,7 +15,7 @@ export interface RepositoryActions {
   /** Pull requests from it remain, without a head repository. */
   removeRepository(repository: Repository): void;
   setRole(repository: Repository, login: string, role: Role): void;
-  /** Commits the files to a branch. Null deletes a file. A new branch starts from the default branch. */
+  /** Commits the files to a branch. Null deletes a file. A new branch starts from the default branch. Rulesets apply. */
   push(
     repository: Repository,
     branch: string,
@@ -84,7 +84,6 @@ function createRepository(
     organizationSecrets: {},
     plan: "team",
     rulesets: [],
-    workflowsApprovePulls: false,
     forkApproval: "first_time_contributors",
     disabledWorkflows: new Set(),
     activity: [],
