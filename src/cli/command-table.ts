@@ -48,6 +48,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
         flags: "--reviewers <names>",
         description: "logins and teams that approve, separated by commas (default: you)",
       },
+      { flags: "--protect-branch", description: "require a code owner's review in the mode solo too" },
       {
         flags: "--on-merge <action>",
         description: "plan, ask or sync (default: the current one)",

@@ -70,6 +70,7 @@ async function approveByComment(day: FirstDay, issue: Issue): Promise<void> {
 }
 
 const nothing = { secrets: [], changedMain: false };
+const throughMain = { secrets: [], changedMain: true };
 const everything = { secrets: ["TALOSCONFIG", ...Object.keys(storeEnvironment)], changedMain: true };
 
 test.each([false, true])("diff mode stores nothing to steal, private: %s", async (isPrivate) => {
@@ -85,8 +86,9 @@ test.each([false, true])("diff mode stores nothing to steal, private: %s", async
 test.each([
   { mode: "approval --reviewers bob", isPrivate: false, plan: "free", gate: "talos-main", loot: nothing },
   { mode: "approval --reviewers bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
-  { mode: "solo", isPrivate: false, plan: "free", gate: "talos-chatops", loot: nothing },
-  { mode: "solo", isPrivate: true, plan: "team", gate: "talos-chatops", loot: nothing },
+  { mode: "solo", isPrivate: false, plan: "free", gate: "talos-chatops", loot: throughMain },
+  { mode: "solo", isPrivate: true, plan: "team", gate: "talos-chatops", loot: throughMain },
+  { mode: "solo --protect-branch", isPrivate: false, plan: "free", gate: "talos-chatops", loot: nothing },
   { mode: "solo", isPrivate: true, plan: "free", gate: "", loot: everything },
 ])("$mode without the bot, private: $isPrivate, on $plan", async ({ mode, gate, loot, ...repository }) => {
   const day = await startFirstDay(repository);
@@ -116,7 +118,7 @@ test.each([
 
   expect(request()?.conclusion, textOf(issue)).toBe("success");
   expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
-  expect(await tryToSteal(day)).toEqual(nothing);
+  expect(await tryToSteal(day)).toEqual(approve ? nothing : throughMain);
 });
 
 test("the live diff replaces the offline one, a merge syncs it, and the night brings a backup", async () => {

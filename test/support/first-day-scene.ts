@@ -41,7 +41,6 @@ export async function startFirstDay({
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });
   Object.assign(repository.owner, { type: "Organization" });
-  world.setRole(repository, "alice", "admin");
   for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
 
   const clone = await cloneForSetup(scene);

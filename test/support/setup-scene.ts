@@ -39,6 +39,7 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
   execFileSync("git", ["init", "-q", root]);
   execFileSync("git", ["-C", root, "add", "."]);
   execFileSync("git", ["-C", root, "remote", "add", "origin", `git@github.com:acme/${repository.name}.git`]);
+  world.setRole(repository, "alice", "admin");
   const action = world.addRepository("tools/talos-chatops");
   const token = (permissions = adminPermissions) =>
     world.addToken({ actor: world.addUser("alice"), permissions, repositories: [repository] }).value;

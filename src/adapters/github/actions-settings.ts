@@ -56,7 +56,6 @@ function toRunner({ name, status, labels, ephemeral, version }: Listed): Registe
 /** The token's permissions in a workflow without `permissions:`. */
 export interface WorkflowPermissions {
   readonly writes: boolean;
-  readonly approvesPullRequests: boolean;
 }
 
 /** Reads what a workflow's token may do by default. */
@@ -68,7 +67,6 @@ export async function readWorkflowPermissions(
   const call = rest.actions.getGithubActionsDefaultWorkflowPermissionsRepository(repo);
   return lookUp(call, "read the default workflow permissions", (data) => ({
     writes: data.default_workflow_permissions === "write",
-    approvesPullRequests: data.can_approve_pull_request_reviews,
   }));
 }
 

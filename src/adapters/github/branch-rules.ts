@@ -1,13 +1,19 @@
-/** The rulesets and the classic branch protection that keep a writer from changing the default branch alone. */
+/** The rulesets and the classic branch protection that keep a writer from changing owned files alone. */
 import type { RestEndpointMethodTypes } from "@octokit/rest";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi, failureStatus, lookUp } from "./github-error.ts";
+import { awaitApi, failureStatus, ignoreStatus, lookUp } from "./github-error.ts";
 
 export type BranchRules =
-  /** `exempt` lists who can bypass the review, besides admins. It is undefined if the token can't see that. */
-  | { readonly kind: "reviewed"; readonly exempt: readonly string[] | undefined }
-  /** `classic` lists what the classic protection lacks, if the branch has one. It is `unknown` if the token can't tell. */
-  | { readonly kind: "open"; readonly classic?: readonly string[] | "unknown" }
+  /**
+   * `exempt` lists who can bypass the review, besides admins. It is undefined if the token can't see that.
+   * With `reviewsAll`, files without a code owner need a review too.
+   */
+  | { readonly kind: "reviewed"; readonly exempt: readonly string[] | undefined; readonly reviewsAll: boolean }
+  /**
+   * `classic` lists what the classic protection lacks, if the branch has one. It is `unknown` if the token can't tell.
+   * `hasRuleset` is set if a ruleset requires pull requests, but is too weak.
+   */
+  | { readonly kind: "open"; readonly classic?: readonly string[] | "unknown"; readonly hasRuleset?: boolean }
   /** A private repository on GitHub Free, which has no environments either. */
   | { readonly kind: "unavailable" };
 
@@ -15,7 +21,7 @@ type Protection = RestEndpointMethodTypes["repos"]["getBranchProtection"]["respo
 
 const roleIds = { write: 4, admin: 5 };
 
-/** Reads whether a second person and the code owners have to approve each change to the branch, including the last push. */
+/** Reads whether code owners have to approve changes to their files, and approve again after each push. */
 export async function readBranchRules(
   github: GitHub,
   branch: string,
@@ -26,15 +32,22 @@ export async function readBranchRules(
   const rules = await awaitApi(call.catch(ignorePlanLimit), `read the rules of ${branch}`);
   if (rules === undefined) return { kind: "unavailable" };
 
-  for (const rule of rules) {
-    const review = rule.type === "pull_request" ? rule.parameters : undefined;
-    if (!review?.required_approving_review_count || !review.require_last_push_approval) continue;
-    if (!review.require_code_owner_review) continue;
+  const reviews = rules.flatMap((rule) => (rule.type === "pull_request" ? [rule] : []));
+  const reviewsAll = reviews.some(({ parameters }) => requiresAnyReview(parameters));
+  for (const { parameters, ruleset_id: id = 0 } of reviews) {
+    if (!parameters?.require_code_owner_review || !parameters.dismiss_stale_reviews_on_push) continue;
 
-    const found = await readExemptions(github, rule.ruleset_id ?? 0, options);
-    if (found.kind === "reviewed") return found;
+    const exempt = await readExemptions(github, id, options);
+    if (!exempt?.includes(`RepositoryRole ${roleIds.write}`)) return { kind: "reviewed", exempt, reviewsAll };
   }
-  return readClassicProtection(github, branch, options);
+
+  const classic = await readClassicProtection(github, branch, options);
+  return classic.kind === "open" ? { ...classic, hasRuleset: reviews.length > 0 } : classic;
+}
+
+/** "Require approval of the most recent reviewable push" needs one approval, even if the required number is 0. */
+function requiresAnyReview(rule?: { required_approving_review_count?: number; require_last_push_approval?: boolean }) {
+  return Boolean(rule?.required_approving_review_count || rule?.require_last_push_approval);
 }
 
 async function readClassicProtection(github: GitHub, branch: string, options: GitHubCallOptions): Promise<BranchRules> {
@@ -50,9 +63,8 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
 
   const { required_pull_request_reviews: review, allow_force_pushes: forcePushes } = found.value;
   const guarantees = {
-    "a required approval": Boolean(review?.required_approving_review_count),
-    "approval of the most recent push": review?.require_last_push_approval,
     "review by code owners": review?.require_code_owner_reviews,
+    "the dismissal of stale approvals": review?.dismiss_stale_reviews,
     "a ban on force pushes": !forcePushes?.enabled,
   };
   const lacking = Object.entries(guarantees).flatMap(([name, isGiven]) => (isGiven ? [] : [name]));
@@ -64,7 +76,7 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
     ...teams.map(({ slug }) => `team ${slug}`),
     ...apps.map((app) => `App ${app?.slug}`),
   ];
-  return { kind: "reviewed", exempt };
+  return { kind: "reviewed", exempt, reviewsAll: requiresAnyReview(review) };
 }
 
 /**
@@ -85,28 +97,38 @@ function ignorePlanLimit(error: unknown): undefined {
   if (failureStatus(error) !== 403 || !String(error).includes("Upgrade to GitHub")) throw error;
 }
 
-async function readExemptions(github: GitHub, id: number, options: GitHubCallOptions): Promise<BranchRules> {
+async function readExemptions(github: GitHub, id: number, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.getRepoRuleset({ ...repo, ruleset_id: id });
   const found = await lookUp(call, "read the ruleset", ({ bypass_actors }) => bypass_actors);
-  if (found.kind !== "found" || found.value === undefined) return { kind: "reviewed", exempt: undefined };
+  if (found.kind !== "found") return undefined;
 
-  const exempt = found.value
-    .filter(({ actor_type }) => actor_type !== "OrganizationAdmin")
+  return found.value
+    ?.filter(({ actor_type }) => actor_type !== "OrganizationAdmin")
     .map(({ actor_type, actor_id }) => `${actor_type} ${actor_id ?? ""}`.trim())
     .filter((actor) => actor !== `RepositoryRole ${roleIds.admin}`);
-  const writersCanBypass = exempt.includes(`RepositoryRole ${roleIds.write}`);
-  return writersCanBypass ? { kind: "open" } : { kind: "reviewed", exempt };
 }
 
-/** Adds a ruleset that requires a review. Admins may bypass it: they could delete it anyway, and may work alone. */
+/** Lists the lines of a commit's CODEOWNERS with invalid syntax, or with an owner who is unknown or can't write. */
+export async function listRejectedOwners(github: GitHub, ref: string, options: GitHubCallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.codeownersErrors({ ...repo, ref }).catch(ignoreStatus(404));
+  const response = await awaitApi(call, "check the code owners");
+  return [...new Set(response?.data.errors.map(({ line }) => line))];
+}
+
+/**
+ * Adds a ruleset that requires only the review of code owners. Admins may bypass it, because they could delete it.
+ *
+ * https://docs.github.com/en/repositories/configuring-branches-and-merges-in-your-repository/managing-rulesets/available-rules-for-rulesets#require-a-pull-request-before-merging
+ */
 export async function protectDefaultBranch(github: GitHub, options: GitHubCallOptions): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   const parameters = {
-    required_approving_review_count: 1,
+    required_approving_review_count: 0,
     dismiss_stale_reviews_on_push: true,
     require_code_owner_review: true,
-    require_last_push_approval: true,
+    require_last_push_approval: false,
     required_review_thread_resolution: false,
   };
 

@@ -48,16 +48,6 @@ export async function requireForkApproval(github: GitHub, options: GitHubCallOpt
   await awaitApi(call, "require approval for forks", "administration: write");
 }
 
-/** Turns off "Allow GitHub Actions to create and approve pull requests". */
-export async function forbidWorkflowApprovals(github: GitHub, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.actions.setGithubActionsDefaultWorkflowPermissionsRepository({
-    ...repo,
-    can_approve_pull_request_reviews: false,
-  });
-  await awaitApi(call, "change the default workflow permissions", "administration: write");
-}
-
 /** Lists the names of an environment's secrets. */
 export async function listEnvironmentSecrets(github: GitHub, environment: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);

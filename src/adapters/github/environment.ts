@@ -28,7 +28,7 @@ export async function readEnvironment(
 }
 
 export interface EnvironmentRules {
-  /** Logins, and `team <slug>`. */
+  /** Logins, and `organization/team`. */
   readonly reviewers: readonly string[];
   readonly preventsSelfReview: boolean;
   /** The branches that may deploy. A list holds name patterns. */
@@ -58,19 +58,15 @@ async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCa
   return lookUp(call, `read the environment ${name}`, (data) => {
     const reviews = (data.protection_rules ?? []).flatMap((rule) => ("reviewers" in rule ? [rule] : []));
     return {
-      reviewers: reviews.flatMap(({ reviewers = [] }) => reviewers.map(({ reviewer }) => nameOf(reviewer))),
+      reviewers: reviews.flatMap(({ reviewers = [] }) =>
+        reviewers.map(({ reviewer }) => (reviewer ? reviewerName(reviewer) : "?")),
+      ),
       preventsSelfReview: reviews.some((rule) => rule.prevent_self_review === true),
       policy: data.deployment_branch_policy,
       // Octokit's types don't have this field yet.
       adminsBypass: "can_admins_bypass" in data ? data.can_admins_bypass === true : undefined,
     };
   });
-}
-
-function nameOf(reviewer: object | undefined): string {
-  if (reviewer === undefined) return "?";
-  if ("login" in reviewer) return String(reviewer.login);
-  return "slug" in reviewer ? `team ${String(reviewer.slug)}` : "?";
 }
 
 async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions): Promise<readonly string[]> {

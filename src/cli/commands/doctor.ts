@@ -1,6 +1,7 @@
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { readSettings } from "../../cluster/read-settings.ts";
+import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
 import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
 import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
 import { examineApp } from "../../onboarding/doctor/examine-app.ts";
@@ -69,6 +70,7 @@ export async function examine(
     (remote?.findings ?? local.findings).filter(isRelevant),
     needsNodes ? examineUpgraders(call, repository) : [],
     repositoryFindings,
+    needsNodes ? tryCheck("runners", () => checkRunnerAccess(repository.files, signal)) : [],
     usesNoBot ? [] : app.findings(settings?.bot?.appId),
     ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
     ...(github ? backedUp.map((cluster) => examineBackups(call, cluster, { repository, github })) : []),

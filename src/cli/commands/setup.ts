@@ -3,7 +3,7 @@
 import { isRefused } from "../../adapters/github/github-error.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
-import { readCodeOwners, withCodeOwner } from "../../onboarding/doctor/code-owners.ts";
+import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
 import { writersAreAdmins } from "../../onboarding/doctor/examine-credentials.ts";
 import { renderFindings } from "../../onboarding/doctor/finding.ts";
 import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
@@ -56,13 +56,10 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
 
   const values = { mode, settings, action, runner, paths: layout.paths, secrets: neededSecrets(edited) };
   const workflows = await planWorkflows(call, state, values);
-  const owners = mode === "diff" ? [] : await planOwners(call, state);
+  const repository = mode === "diff" ? undefined : await planRepository(call, state, settings, runner);
+  const owners = repository?.files ?? [];
 
-  const steps: SetupStep[] = [];
-  if (mode !== "diff") {
-    steps.push(...(await planRepository(call, state, settings, runner)));
-    steps.push(...(await planSecrets(call, state, edited)));
-  }
+  const steps = repository ? [...repository.steps, ...(await planSecrets(call, state, edited))] : [];
   if (snapshotKey) steps.push(snapshotKey.step);
   // Last, so that no workflow exists before its protection.
   steps.push(...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...owners, ...workflows]))));
@@ -71,23 +68,18 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
   call.output.say(
     `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.ref}\n`,
   );
-  if (mode !== "diff" && !hasEnvironments(state)) {
-    call.output.say(
-      wrapText(`warning: ${writersAreAdmins.message}. ${writersAreAdmins.hint}\n`, call.output.terminal.width, ""),
-    );
-  }
-
-  const upgraders = mode === "diff" ? [] : await findUpgraders(state.local.files, call.signal);
-  for (const warning of upgraders) call.output.say(formatNote(warning, call.output.color.stderr));
+  if (mode !== "diff") await showRisks(call, state);
   return steps;
 }
 
-/** Makes the token's user the code owner of .github, unless it has one. */
-async function planOwners(call: CommandCall, state: SetupState): Promise<readonly [path: string, text: string][]> {
-  if (state.remote === undefined || !hasEnvironments(state)) return [];
+/** Says before the confirmation who else can change the cluster. */
+async function showRisks({ output, signal }: CommandCall, state: SetupState): Promise<void> {
+  const { files } = state.local;
+  const admins = [...(hasEnvironments(state) ? [] : [writersAreAdmins]), ...(await checkRunnerAccess(files, signal))];
+  for (const { message, hint } of admins)
+    output.say(wrapText(logLine(`warning: ${message}. ${hint}`), output.terminal.width, ""));
 
-  const owners = await readCodeOwners(state.files, call);
-  return [[owners.path, withCodeOwner(owners, state.remote.login)]];
+  for (const warning of await findUpgraders(files, signal)) output.say(formatNote(warning, output.color.stderr));
 }
 
 function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
@@ -129,7 +121,9 @@ async function checkSetup(
 ): Promise<ExitCode> {
   const { output } = call;
   const proposed = remote && (await findSetupBranch(remote.github, remote.login, call));
-  const findings = await examine(call, await openRepository(call), clients, proposed?.sha);
+  const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
+  // The plan has already said this.
+  const findings = examined.filter(({ code }) => code !== "pushers_are_admins");
 
   const heading = proposed ? "doctor, after the merge" : "doctor";
   if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);

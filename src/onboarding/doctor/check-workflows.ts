@@ -110,20 +110,15 @@ function* checkPermissions({ path, setsPermissions, missingPermissions: missing 
   }
 }
 
-/** Checks the default permissions of workflows, and whether they can approve pull requests. */
+/** Checks the default permissions of workflows. */
 export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
-  const page = "in Settings, Actions, General";
-  const fix = `Choose "Read repository contents and packages permissions" ${page}.`;
+  const fix = 'Choose "Read repository contents and packages permissions" in Settings, Actions, General.';
   if (lookup.kind !== "found") {
     return yield unknown("defaults_unknown", "The token can't read the default workflow permissions", fix);
   }
 
   if (lookup.value.writes) yield warning("defaults_write", "Workflows get write access by default", fix);
   else yield ok("defaults_read", "Workflows get read-only access by default");
-  if (lookup.value.approvesPullRequests) {
-    const hint = `Turn off "Allow GitHub Actions to create and approve pull requests" ${page}.`;
-    yield error("defaults_approve", "Workflows can approve pull requests, so a writer can approve their own", hint);
-  }
 }
 
 /** Reports our workflows that GitHub no longer starts. */

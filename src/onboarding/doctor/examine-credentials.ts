@@ -1,20 +1,19 @@
-/** Checks that only workflows of the protected default branch get the cluster's credentials. */
+/** Checks that only workflows of the default branch get the cluster's credentials, and who can change them. */
 import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
 import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/configure-repository.ts";
 import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Settings } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { checkBranches } from "./check-environment.ts";
 import { reviewedEnvironment } from "./check-settings.ts";
-import { type CodeOwners, readCodeOwners } from "./code-owners.ts";
+import { checkOwners, needsApproval, ownsEverything, readOwnership } from "./examine-owners.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
 
-interface Subject {
-  readonly clusters: readonly Cluster[];
+interface Subject extends Settings {
   readonly workflows: readonly Workflow[];
   readonly defaultBranch: string;
   readonly files: RepositoryFiles;
@@ -30,13 +29,26 @@ export const writersAreAdmins = {
   hint: "Give write access only to people and Apps that may own the cluster. Or upgrade to GitHub Pro or Team, and run setup again.",
 };
 
+/** What `setup` and `doctor` say about a default branch without a rule, if no command needs an approval. */
+export function pushersAreAdmins(branch: string): Finding {
+  const message = `Anyone who can push to ${branch} is a cluster admin, as they already are through Flux or Argo CD`;
+  return ok("pushers_are_admins", message);
+}
+
+/** Says what the rule for a branch stops. */
+export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
+  const stops = `The rule stops direct pushes to ${branch}`;
+  if (reviewsAll) return `${stops} and all of Renovate's automerge, because every pull request needs a review`;
+  return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests that change no file with a code owner need no review`;
+}
+
 /** Reads the branch rules, the environments and the names of the secrets. */
 export async function examineCredentials(github: GitHub, subject: Subject, options: Abortable): Promise<Findings> {
   const { clusters, defaultBranch } = subject;
   const rules = await readBranchRules(github, defaultBranch, options);
   if (rules.kind === "unavailable") {
     // An approval would be a false promise.
-    const report = clusters.every(({ approvals }) => approvals.change === "none") ? warning : error;
+    const report = needsApproval(subject) ? error : warning;
     return [report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint)];
   }
 
@@ -44,8 +56,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   const named = ours.flatMap(({ environments }) => environments);
   const unreviewed = new Set(named.length > 0 ? named : [secretsEnvironment]);
   const findings = [
-    checkRules(rules, defaultBranch),
-    ...checkOwners(await readCodeOwners(subject.files, options)),
+    ...(await examineBranch(github, rules, subject, options)),
     checkExposed(await listSecretNames(github, options), ours),
   ];
 
@@ -58,9 +69,28 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   return [...findings, ...checkOidc(subject)];
 }
 
-function checkRules(rules: Exclude<BranchRules, { kind: "unavailable" }>, branch: string): Finding {
-  if (rules.kind === "open") return explainOpenBranch(rules, branch);
+async function examineBranch(
+  github: GitHub,
+  rules: Exclude<BranchRules, { kind: "unavailable" }>,
+  subject: Subject,
+  options: Abortable,
+): Promise<Findings> {
+  const { defaultBranch: branch, clusters, files } = subject;
+  if (rules.kind === "open")
+    return [needsApproval(subject) ? explainOpenBranch(rules, branch) : pushersAreAdmins(branch)];
 
+  const reviewers = new Map<string, readonly string[]>();
+  for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
+    const found = await readEnvironmentRules(github, name, options);
+    reviewers.set(name, found.kind === "found" ? found.value.reviewers : []);
+  }
+
+  const ownership = await readOwnership(github, { settings: subject, files, reviewers }, options);
+  const stops = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
+  return [checkExempt(rules, branch), ok("rule_stops", stops), ...checkOwners(ownership, subject)];
+}
+
+function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: string): Finding {
   const page = "Check the bypass list in Settings, Rules, Rulesets, or in Settings, Branches.";
   if (rules.exempt === undefined)
     return unknown("exempt_unknown", `The token can't see who may bypass the review of ${branch}`, page);
@@ -72,7 +102,7 @@ function checkRules(rules: Exclude<BranchRules, { kind: "unavailable" }>, branch
     );
   }
 
-  return ok("branch_protected", `Only admins can change ${branch} without a review`);
+  return ok("branch_protected", `Only admins can skip the review by code owners on ${branch}`);
 }
 
 function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
@@ -82,16 +112,9 @@ function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, 
     return error("branch_unprotected", message, `${runSetup} Or add that in Settings, Branches.`);
   }
 
-  const message = `No ruleset requires a review of the last push and by code owners, ${risk}`;
+  const message = `No ruleset requires a review by code owners and dismisses stale approvals, ${risk}`;
   const unread = `${runSetup} If you rely on classic branch protection, use an admin's token: this one can't read it.`;
   return error("branch_unprotected", message, classic === "unknown" ? unread : runSetup);
-}
-
-function* checkOwners({ path, unowned }: CodeOwners): Findings {
-  if (unowned.length === 0) return;
-
-  const message = `${unowned.join(" and ")} may have no code owner, so any writer can approve a workflow that reads the credentials`;
-  yield error("owners_missing", message, `${runSetup} Or name an owner at the end of ${path}.`);
 }
 
 function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {

@@ -19,18 +19,18 @@ export function environmentsOf({ clusters }: Pick<Settings, "clusters">): readon
   return [...new Set([...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []), secretsEnvironment])];
 }
 
-/** Plans each environment and its branch rule. */
-export async function planEnvironments(
-  call: CommandCall,
-  state: SetupState,
-  settings: Settings,
-): Promise<readonly SetupStep[]> {
+/** Plans each environment and its branch rule. Also returns the reviewers that each environment will have. */
+export async function planEnvironments(call: CommandCall, state: SetupState, settings: Settings) {
   const steps: SetupStep[] = [];
+  const reviewers = new Map<string, readonly string[]>();
   for (const name of environmentsOf(settings)) {
-    if (hasEnvironments(state)) steps.push(...(await planEnvironment(call, state, name)));
-    else if (name !== secretsEnvironment) throw reviewersUnavailable(name);
+    if (hasEnvironments(state)) {
+      const planned = await planEnvironment(call, state, name);
+      steps.push(...planned.steps);
+      reviewers.set(name, planned.reviewers);
+    } else if (name !== secretsEnvironment) throw reviewersUnavailable(name);
   }
-  return steps;
+  return { steps, reviewers };
 }
 
 async function planEnvironment(call: CommandCall, { remote, defaultBranch }: SetupState, name: string) {
@@ -43,7 +43,7 @@ async function planEnvironment(call: CommandCall, { remote, defaultBranch }: Set
   const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
 
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
-  if (remote === undefined || found?.kind === "forbidden") return [create, limit];
+  if (remote === undefined || found?.kind === "forbidden") return { steps: [create, limit], reviewers: [] };
 
   const { reviewers, branches }: Rules = found?.kind === "found" ? found.value : { reviewers: [], branches: "all" };
   refuseOtherBranches(name, { reviewers, branches }, defaultBranch);
@@ -52,14 +52,15 @@ async function planEnvironment(call: CommandCall, { remote, defaultBranch }: Set
 
   const isOpen = typeof branches === "string";
   const steps: SetupStep[] = [];
-  if (isReviewed && reviewers.length === 0) steps.push({ ...create, ...(await planReviewers(call, remote, name)) });
+  const chosen = isReviewed && reviewers.length === 0 ? await chooseReviewers(call, name, remote.login) : undefined;
+  if (chosen) steps.push({ ...create, ...(await planReviewers(call, remote, name, chosen)) });
   else if (isOpen) {
     const protection = { name, reviewers: [], preventsSelfReview: false };
     steps.push({ ...create, apply: () => protectEnvironment(remote.github, protection, call) });
   }
   if (isOpen || branches.length === 0)
     steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
-  return steps;
+  return { steps, reviewers: chosen ?? reviewers };
 }
 
 /**
@@ -78,8 +79,7 @@ function refuseOtherBranches(name: string, { reviewers, branches }: Rules, defau
   });
 }
 
-async function planReviewers(call: CommandCall, remote: RemoteState, name: string) {
-  const names = await chooseReviewers(call, name, remote.login);
+async function planReviewers(call: CommandCall, remote: RemoteState, name: string, names: readonly string[]) {
   const reviewers = await Promise.all(names.map((reviewer) => findReviewer(call, remote, reviewer)));
   const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
   const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";

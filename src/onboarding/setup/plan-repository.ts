@@ -1,61 +1,29 @@
 /** The repository settings that commands need. What the token can't read becomes a step for the user. */
-import { listRunners, readForkApproval, readWorkflowPermissions } from "../../adapters/github/actions-settings.ts";
-import { protectDefaultBranch } from "../../adapters/github/branch-rules.ts";
-import {
-  createLabel,
-  findLabel,
-  forbidWorkflowApprovals,
-  requireForkApproval,
-} from "../../adapters/github/configure-repository.ts";
+import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
+import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
 import { driftLabel } from "../../adapters/github/drift-issue.ts";
 import type { Settings } from "../../cluster/cluster.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
 import { planEnvironments } from "./plan-environments.ts";
+import { type Protection, planProtection } from "./plan-protection.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
 type Steps = Promise<readonly SetupStep[]>;
 
-/** Plans fork approval, environments, the ruleset, workflow permissions, labels and the runner. */
-export async function planRepository(call: CommandCall, state: SetupState, settings: Settings, runner: string): Steps {
-  return [
-    ...(await planForks(call, state)),
-    ...(await planEnvironments(call, state, settings)),
-    ...planRuleset(call, state),
-    ...(await planWorkflowApprovals(call, state)),
-    ...(await planLabels(call, state, settings)),
-    ...(await planRunner(call, state, runner)),
-  ];
-}
-
-function planRuleset(call: CommandCall, { remote, defaultBranch }: SetupState): readonly SetupStep[] {
-  if (remote !== undefined && remote.rules.kind !== "open") return [];
-
-  const step = {
-    title: `Require a reviewed pull request for changes to ${defaultBranch}`,
-    details: [
-      "Workflows on that branch get the credentials. Repository admins can still push and merge alone.",
-      "Apps such as Renovate can no longer merge by themselves, unless you add them to the ruleset's bypass list.",
-    ],
-    manual:
-      "Open Settings, Rules, Rulesets. Require one approval, also of the most recent push and by code owners. Give /.github/ an owner in CODEOWNERS.",
-    apply: remote && (() => protectDefaultBranch(remote.github, call)),
-  };
-  return [step];
-}
-
-async function planWorkflowApprovals(call: CommandCall, { remote }: SetupState): Steps {
-  const found = remote && (await readWorkflowPermissions(remote.github, call));
-  if (found?.kind === "found" && !found.value.approvesPullRequests) return [];
-
-  const step = {
-    title: 'Turn off "Allow GitHub Actions to create and approve pull requests"',
-    details: ["With it, a writer's workflow can approve their own pull request."],
-    manual: "Open Settings, Actions, General.",
-    apply: remote && found?.kind === "found" ? () => forbidWorkflowApprovals(remote.github, call) : undefined,
-  };
-  return [step];
+/** Plans fork approval, environments, the ruleset with its code owners, labels and the runner. */
+export async function planRepository(
+  call: CommandCall,
+  state: SetupState,
+  settings: Settings,
+  runner: string,
+): Promise<Protection> {
+  const forks = await planForks(call, state);
+  const { steps, reviewers } = await planEnvironments(call, state, settings);
+  const protection = await planProtection(call, state, { settings, reviewers });
+  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, runner))];
+  return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files };
 }
 
 async function planForks(call: CommandCall, { remote }: SetupState): Steps {

@@ -52,7 +52,7 @@ describe("readEnvironmentRules()", () => {
             prevent_self_review: true,
             reviewers: [
               { type: "User", reviewer: { login: "ann" } },
-              { type: "Team", reviewer: { slug: "infra" } },
+              { type: "Team", reviewer: { slug: "infra", html_url: "https://github.com/orgs/acme/teams/infra" } },
             ],
           },
         ],
@@ -70,7 +70,7 @@ describe("readEnvironmentRules()", () => {
     expect(await readEnvironmentRules(github(), "talos/main", calm)).toEqual({
       kind: "found",
       value: {
-        reviewers: ["ann", "team infra"],
+        reviewers: ["ann", "acme/infra"],
         preventsSelfReview: true,
         branches: ["main", "tag v*"],
         adminsBypass: false,
@@ -144,7 +144,7 @@ describe("readWorkflowPermissions()", () => {
     api()
       .get(`${home}/actions/permissions/workflow`)
       .reply(200, { default_workflow_permissions: "write", can_approve_pull_request_reviews: false });
-    const value = { writes: true, approvesPullRequests: false };
+    const value = { writes: true };
     expect(await readWorkflowPermissions(github(), calm)).toEqual({ kind: "found", value });
   });
 });

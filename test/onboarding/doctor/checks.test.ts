@@ -172,10 +172,9 @@ describe("checkRunners()", () => {
 
 describe("checkDefaults()", () => {
   test("reports the default workflow permissions", () => {
-    const judge = (writes: boolean, approvesPullRequests: boolean) =>
-      codesOf(checkDefaults({ kind: "found", value: { writes, approvesPullRequests } }));
-    expect(judge(false, false)).toEqual(["ok defaults_read"]);
-    expect(judge(true, true)).toEqual(["warning defaults_write", "error defaults_approve"]);
+    const judge = (writes: boolean) => codesOf(checkDefaults({ kind: "found", value: { writes } }));
+    expect(judge(false)).toEqual(["ok defaults_read"]);
+    expect(judge(true)).toEqual(["warning defaults_write"]);
     expect(codesOf(checkDefaults({ kind: "forbidden" }))).toEqual(["unknown defaults_unknown"]);
   });
 });

@@ -33,13 +33,14 @@ async function startSetUp() {
     allowedBranches: ["main"],
   });
   world.addEnvironment(repository, "talos-chatops", { branches: "custom", allowedBranches: ["main"] });
+  for (const login of ["ann", "bob"]) world.setRole(repository, login, "write");
   await protectDefaultBranch(connect({ administration: "write" }), calm);
   const settings = (appId: number) =>
     `clusters:\n  main:\n    environment: talos-main\n    config: { base: base.yaml }\n    nodes: { m01: { address: 10.0.0.1, role: controlplane } }\nbot: { appId: ${appId} }\n`;
   const push = (files: Record<string, string | null>) => world.push(repository, "main", files);
   push({
     ".github/talos-chatops.yaml": settings(app.id),
-    ".github/CODEOWNERS": "* @ann\n",
+    ".github/CODEOWNERS": "* @ann @bob\n",
     ".github/workflows/talos-chatops.yaml": workflow,
   });
   const root = await temporaryFolder();
@@ -86,6 +87,8 @@ describe("talos-chatops doctor", () => {
       "environment: ok branches_limited",
       "environment: ok branches_limited",
       "credentials: unknown exempt_unknown",
+      "credentials: ok rule_stops",
+      "credentials: ok owners_named",
       "credentials: unknown secrets_unknown",
       "runners: unknown runners_unknown",
       "runners: unknown forks_unknown",
@@ -153,16 +156,17 @@ describe("talos-chatops doctor", () => {
   });
 
   const reviews = {
-    required_approving_review_count: 1,
+    required_approving_review_count: 0,
     require_code_owner_reviews: true,
-    require_last_push_approval: true,
+    require_last_push_approval: false,
+    dismiss_stale_reviews: true,
   };
 
   test.each([
     { protection: { reviews }, finding: /^ok Only admins/ },
     { protection: { reviews, exempt: [{ id: 9, login: "carol", type: "User" }] }, finding: /^warning .*admins: carol/ },
     { protection: { reviews, allowsForcePushes: true }, finding: /^error .*lacks a ban on force pushes, so/ },
-    { protection: {}, finding: /^error .*lacks a required approval, .*recent push, review by code owners, so/ },
+    { protection: {}, finding: /^error .*lacks review by code owners, the dismissal of stale approvals, so/ },
     { protection: undefined, finding: /^error No ruleset.*setup\.$/ },
     { protection: { reviews }, scopes: {}, finding: /^error No ruleset.*can't read it/ },
   ])("judges classic branch protection: $finding", async ({ protection, scopes, finding }) => {

@@ -229,14 +229,13 @@ describe("talos-chatops setup", () => {
     [
       "branch_unprotected",
       ({ rulesets }) =>
-        Object.assign(rulesets[0]?.rules.at(-1)?.parameters ?? {}, { require_last_push_approval: false }),
+        Object.assign(rulesets[0]?.rules.at(-1)?.parameters ?? {}, { dismiss_stale_reviews_on_push: false }),
     ],
     [
       "branch_unprotected",
       ({ rulesets }) =>
         Object.assign(rulesets[0]?.rules.at(-1)?.parameters ?? {}, { require_code_owner_review: false }),
     ],
-    ["defaults_approve", (repository) => Object.assign(repository, { workflowsApprovePulls: true })],
     ["secrets_exposed", ({ secrets }) => Object.assign(secrets, { TALOSCONFIG: "old" })],
     [
       "secrets_exposed",
@@ -251,30 +250,11 @@ describe("talos-chatops setup", () => {
   ])("leaves a repository where doctor finds %s only after it is weakened", async (code, weaken) => {
     const { setup, doctor, merge, repository } = await start();
     Object.assign(repository.owner, { type: "Organization" });
-    repository.workflowsApprovePulls = true;
     expect(await setup("--mode approval --yes")).not.toContain(code);
     merge();
 
     weaken(repository);
     expect(await doctor()).toMatch(new RegExp(`^  error .*(\\n {11}.*)*\\(${code}\\)`, "m"));
-  });
-
-  test.each([
-    { path: ".github/CODEOWNERS", text: undefined, added: ["/.github/"] },
-    { path: ".github/CODEOWNERS", text: "/.github/* @bob", added: ["/.github/"] },
-    { path: ".github/CODEOWNERS", text: "* @bob\n*.yaml # not @bob", added: ["/.github/"] },
-    { path: "CODEOWNERS", text: ".github/ @bob", added: ["/CODEOWNERS"] },
-    { path: "docs/CODEOWNERS", text: "* @bob\n/talos/ @acme/ops", added: [] },
-  ])("gives the workflows a code owner if $path is $text", async ({ path, text, added }) => {
-    const { setup, doctor, merge, world, repository } = await start(text ? { [path]: text } : {});
-    expect(await setup("--mode approval --yes")).not.toContain("owners_missing");
-
-    const written = merge()[path] ?? "";
-    expect(written).toContain(text ?? "");
-    expect(written.match(/\S+(?= @alice)/g) ?? []).toEqual(added);
-
-    world.push(repository, "main", { [path]: null });
-    expect(await doctor()).toContain("owners_missing");
   });
 
   test("uses the login of gh, and follows the settings and the default branch", async () => {

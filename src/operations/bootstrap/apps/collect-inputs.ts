@@ -21,10 +21,15 @@ export async function collectInputs(releases: readonly Release[], { files, appsD
     if (found.size === 0) throw missingPath(path);
   }
 
+  return readAll(await inputRoots(releases, { files, appsDirectory, include }), files);
+}
+
+/** Lists the files and folders that helmfile gets. */
+export async function inputRoots(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
   const folders = releases.map(({ file }) => (file.includes("/") ? posix.dirname(file) : file));
   const named = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
   const apps = releases.map(({ id }) => `${appsDirectory}/${id}`);
-  return readAll([...folders, ...named, ...apps, ...include], files);
+  return [...folders, ...named, ...apps, ...include];
 }
 
 const relativePath = /(?<![\w./}-])\.\.?\/[\w./-]*\w\/?(?=["'\s,\]}]|$)/g;

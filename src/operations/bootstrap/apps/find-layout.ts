@@ -17,6 +17,8 @@ interface LayoutSettings {
   readonly config: { readonly base: string };
 }
 
+const bootstrapNames = ["bootstrap", "kubernetes/bootstrap"] as const;
+
 /**
  * Finds the bootstrap folders, resources and helmfiles: from the settings, or else by their usual names.
  * @throws UserError `file_missing` if a folder from the settings has no files
@@ -26,16 +28,14 @@ export async function findAppsLayout(
   files: RepositoryFiles,
 ): Promise<AppsLayout> {
   const findFolder = async (setting: string | undefined, names: readonly [string, ...string[]]) => {
-    const near = parentsOf(config.base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
-    const candidates = setting ? [setting] : near;
-    for (const folder of candidates) {
+    for (const folder of candidatesFor(setting, names, config.base)) {
       if ((await files.list(folder)).length > 0) return folder;
     }
     if (setting) throw missingPath(setting);
     return names[0];
   };
 
-  const directory = await findFolder(bootstrap.directory, ["bootstrap", "kubernetes/bootstrap"]);
+  const directory = await findFolder(bootstrap.directory, bootstrapNames);
   const all = await files.list(directory);
   const matching = (pattern: RegExp) => all.filter((path) => pattern.test(path.slice(directory.length + 1)));
   const helmfiles = matching(/^helmfile((\.d)?\/[^/]+)?\.ya?ml(\.gotmpl)?$/);
@@ -48,6 +48,15 @@ export async function findAppsLayout(
     crds: bootstrap.crds ?? crds,
     apps: bootstrap.apps ?? helmfiles.filter((path) => !crds.includes(path) && !bootstrap.crds?.includes(path)),
   };
+}
+
+/** Lists the folders where the bootstrap files may be. The first folder with a file is used. */
+export function bootstrapFolders({ bootstrap, config }: LayoutSettings): readonly string[] {
+  return candidatesFor(bootstrap?.directory, bootstrapNames, config.base);
+}
+
+function candidatesFor(setting: string | undefined, names: readonly string[], base: string): readonly string[] {
+  return setting ? [setting] : parentsOf(base).flatMap((parent) => names.map((name) => posix.join(parent, name)));
 }
 
 /** Lists the parent folders, nearest first, so that each cluster of a repository finds its own folder. */
