@@ -130,7 +130,14 @@ describe("the code owners", () => {
 
 test("setup keeps an owner of all files if a rule of yours may depend on that line", async () => {
   const { repository, setup, merge } = await setUp({ [owners]: "* @bob @alice\n" }, "--mode solo");
-  const rules = [{ type: "pull_request", parameters: { require_code_owner_review: true } }];
+  const parameters = {
+    required_approving_review_count: 0,
+    require_code_owner_review: true,
+    dismiss_stale_reviews_on_push: false,
+    require_last_push_approval: false,
+    required_review_thread_resolution: false,
+  };
+  const rules = [{ type: "pull_request", parameters }];
   repository.rulesets.push({
     id: 1,
     name: "Mine",
