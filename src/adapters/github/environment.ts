@@ -35,7 +35,7 @@ export async function readEnvironment(
 }
 
 export interface EnvironmentRules {
-  /** Logins, and `team <slug>`. */
+  /** Logins, and `organization/team`. */
   readonly reviewers: readonly string[];
   readonly preventsSelfReview: boolean;
   /** The branches that may deploy. A list holds name patterns. */
@@ -56,7 +56,7 @@ export async function readEnvironmentRules(
   let branches: EnvironmentRules["branches"] = "all";
   if (policy?.protected_branches) branches = "protected";
   else if (policy) branches = await readPatterns(github, name, options);
-  return { kind: "found", value: { ...rules, reviewers: reviewers.map(nameOf), branches } };
+  return { kind: "found", value: { ...rules, reviewers: reviewers.map(reviewerName), branches } };
 }
 
 async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCallOptions) {
@@ -72,10 +72,6 @@ async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCa
       adminsBypass: "can_admins_bypass" in data ? data.can_admins_bypass === true : undefined,
     };
   });
-}
-
-function nameOf(reviewer: { readonly login: string } | { readonly slug: string }): string {
-  return "login" in reviewer ? reviewer.login : `team ${reviewer.slug}`;
 }
 
 async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions): Promise<readonly string[]> {
