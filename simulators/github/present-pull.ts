@@ -47,7 +47,14 @@ export function presentListedPull(place: RepositoryContext, issue: Issue, pull: 
     updated_at: updatedAt,
     closed_at: closedAt,
     author_association: associationOf(repository, user),
-    auto_merge: null,
+    auto_merge: pull.autoMergeBy
+      ? {
+          enabled_by: presentUser(pull.autoMergeBy, apiUrl),
+          merge_method: "merge",
+          commit_title: title,
+          commit_message: "",
+        }
+      : null,
     merged_at: pull.merge ? closedAt : null,
     merge_commit_sha: pull.merge?.sha ?? null,
     head: {

@@ -150,6 +150,8 @@ export interface Pull {
   draft: boolean;
   /** Oldest first. */
   readonly reviews: PullReview[];
+  /** The person who has turned on auto-merge. GitHub names them as the merger too. */
+  autoMergeBy?: User;
   /** `commits` are those that the merge added to the base branch. */
   merge?: { readonly by: User; readonly sha: string; readonly commits: readonly string[] };
 }
@@ -172,8 +174,6 @@ export interface Comment {
   readonly app?: App;
   readonly createdAt: string;
   updatedAt: string;
-  /** Hidden by someone with write access. */
-  isMinimized?: boolean;
   readonly reactions: Reaction[];
 }
 

@@ -1,4 +1,3 @@
-import { nodeId } from "../present.ts";
 import { type Answer, type Call, type Route, textOf } from "../route.ts";
 import { createCheckRuns } from "./graphql-checks.ts";
 import { readRepository } from "./graphql-repository.ts";
@@ -6,10 +5,7 @@ import { readRepository } from "./graphql-repository.ts";
 /** Supports only the queries below, those about a repository, and new check runs. */
 export const graphqlRoutes: readonly Route[] = [{ method: "POST", path: "/graphql", needs: [], handle: query }];
 
-const queries = new Map([
-  ["{ viewer { login databaseId } }", readViewer],
-  ["query ($ids: [ID!]!) { nodes(ids: $ids) { ... on IssueComment { isMinimized } } }", readMinimized],
-]);
+const queries = new Map([["{ viewer { login databaseId } }", readViewer]]);
 
 function query(call: Call): Answer {
   const asked = (textOf(call, "query") ?? "").replace(/\s+/g, " ").trim();
@@ -20,18 +16,4 @@ function query(call: Call): Answer {
 
 function readViewer({ token: { actor } }: Call): object {
   return { data: { viewer: { login: actor.login, databaseId: actor.id } } };
-}
-
-function readMinimized({ body, state, token }: Call): object {
-  const ids: readonly string[] = Object(body["variables"]).ids;
-  const comments = state.repositories
-    .filter(({ id, isPrivate }) => !isPrivate || token.repositories.has(id))
-    .flatMap(({ issues }) => [...issues.values()].flatMap((issue) => issue.comments));
-
-  const nodes = ids.map((wanted) => {
-    const comment = comments.find(({ id }) => nodeId("IssueComment", id) === wanted);
-    return comment ? { isMinimized: comment.isMinimized === true } : null;
-  });
-  if (!nodes.includes(null)) return { data: { nodes } };
-  return { data: { nodes }, errors: [{ type: "NOT_FOUND", message: "Could not resolve to a node." }] };
 }

@@ -1,0 +1,59 @@
+import { describe, expect, it } from "vitest";
+import { openMergeHistory } from "../../../src/action/command/merge-history.ts";
+import { findApprover } from "../../../src/on-merge/find-approver.ts";
+import { allPermissions, startTestGitHub } from "../../support/github.ts";
+import { quietJob } from "../../support/quiet-job.ts";
+import { mergeScene } from "../../support/world/merge-scene.ts";
+
+/** carol's pull request. bob reviews the environment in person, and dave as a member of a team. */
+async function openPull({ pusher = "carol", hasTeamToken = true } = {}) {
+  const { world, repository, server } = await startTestGitHub({ files: { "talos/base.yaml": "" } });
+  for (const login of ["bob", "carol", "dave"]) world.setRole(repository, login, "write");
+  const reviewers = [world.addUser("bob"), world.addTeam("acme", "infra", ["dave"])];
+  world.addEnvironment(repository, "talos-main", { reviewers, preventsSelfReview: true });
+
+  world.push(repository, "change", { "talos/base.yaml": "a" }, { author: pusher });
+  const issue = world.openPullRequest({ base: repository, branch: "change", author: "carol" });
+  const job = quietJob({
+    GITHUB_API_URL: server.url,
+    "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, { ...allPermissions, actions: "read" }).value,
+    "INPUT_TEAM-TOKEN": hasTeamToken ? world.addWorkflowToken(repository, { members: "read" }).value : "",
+  });
+
+  async function mergeBy(login: string) {
+    const sha = world.mergePullRequest(issue, login, "squash");
+    const cluster = { ...(await mergeScene()).cluster, environment: "talos-main" };
+    const history = openMergeHistory(cluster, job.repository, job.publisher);
+    const [merge] = await Array.fromAsync(history.list(sha));
+    return findApprover(merge ?? expect.fail("no merge"), 0, { cluster, history, sha });
+  }
+  return { world, issue, mergeBy };
+}
+
+const noReviewer = expect.stringContaining("No reviewer of talos-main");
+
+describe("findApprover() on GitHub", () => {
+  it.each(["bob", "dave"])("accepts a merge by the reviewer %s", async (login) => {
+    expect(await (await openPull()).mergeBy(login)).toMatchObject({ approver: { login } });
+  });
+
+  it("doesn't take a person for a member of a team that it can't read", async () => {
+    expect(await (await openPull({ hasTeamToken: false })).mergeBy("dave")).toEqual(noReviewer);
+  });
+
+  it("doesn't accept a reviewer who has pushed the commit to another person's pull request", async () => {
+    expect(await (await openPull({ pusher: "bob" })).mergeBy("bob")).toEqual(noReviewer);
+  });
+
+  it("doesn't accept a reviewer who has only turned on auto-merge", async () => {
+    const { world, issue, mergeBy } = await openPull();
+    Object.assign(issue.pull ?? {}, { autoMergeBy: world.addUser("bob") });
+    expect(await mergeBy("bob")).toEqual(noReviewer);
+  });
+
+  it("doesn't accept a review that was dismissed", async () => {
+    const { world, issue, mergeBy } = await openPull();
+    world.dismissReview(world.reviewPullRequest(issue, { author: "bob", state: "APPROVED" }));
+    expect(await mergeBy("carol")).toEqual(noReviewer);
+  });
+});
