@@ -1,4 +1,4 @@
-import { looksRandom } from "./looks-secret.ts";
+import { isOpaqueWord, isPassword, looksRandom } from "./looks-secret.ts";
 
 /** A range of text that looks like a secret. */
 export interface Shape {
@@ -8,8 +8,8 @@ export interface Shape {
 }
 
 export interface ShapeOptions {
-  /** Except in `text`, UUIDs identify hardware and stay visible. `written`: in Git, where a shape must not hide code. */
-  readonly context: "written" | "setting" | "text";
+  /** In a setting, UUIDs identify hardware and stay visible. */
+  readonly context: "setting" | "text";
   readonly isPublic: (token: string) => boolean;
 }
 
@@ -19,7 +19,11 @@ const shortestShape = "a://b@";
 export function findShapes(text: string, options: ShapeOptions): readonly Shape[] {
   if (text.length < shortestShape.length) return [];
 
-  const shapes = [...findPem(text, options), ...findFormats(text), ...findRandom(text, options)];
+  const shapes = [
+    ...findPem(text, pem),
+    ...findFormats(text, [...formats, urlUser, ...namedFormats]),
+    ...findRandom(text, options),
+  ];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
 
   // Shapes may overlap: one that ends inside a key must not uncover its rest.
@@ -31,14 +35,41 @@ export function findShapes(text: string, options: ShapeOptions): readonly Shape[
   });
 }
 
+/**
+ * Finds the secrets in text from Git: PEM blocks, and whole words that are tokens, random or named like a password.
+ *
+ * A part of a word never counts, or a writer could hide a host, an image or a path by making it look random.
+ */
+export function findWrittenShapes(text: string, isPublic: ShapeOptions["isPublic"]): readonly Shape[] {
+  const isHash = ({ start, end }: Shape) => /^[0-9a-f]+$/.test(text.slice(start, end));
+  const random = findRandom(text, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
+  const isWholeWord = ({ start, end }: Shape) =>
+    /^[\s"'=:,([{]?$/.test(text.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text.charAt(end));
+
+  const words = [...findFormats(text, formats), ...random, ...findPasswords(text)].filter(isWholeWord);
+  const opaque = [...words, ...findFormats(text, [urlUser])].filter(({ start, end }) =>
+    isOpaqueWord(text.slice(start, end)),
+  );
+  return [...findPem(text, strictPem), ...opaque];
+}
+
+/** `name=value`, `name: value`, `"name": "value"` */
+const assignment = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=([^\s"'&,]{1,200}))/g;
+
+function findPasswords(text: string): Shape[] {
+  return [...text.matchAll(assignment)].flatMap(({ 0: before, 1: name = "", 2: value = "", index }) =>
+    isPassword(name, value) ? shapeAt(index + before.length, value) : [],
+  );
+}
+
 const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
 /** Ends where the base64 does. */
 const strictPem =
   /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
 
-function findPem(text: string, { context }: ShapeOptions): Shape[] {
+function findPem(text: string, pattern: RegExp): Shape[] {
   if (!text.includes("-----BEGIN")) return [];
-  return [...text.matchAll(context === "written" ? strictPem : pem)].map((match) => ({
+  return [...text.matchAll(pattern)].map((match) => ({
     start: match.index,
     end: match.index + match[0].length,
     kind: match[1] === "CERTIFICATE" ? "certificate" : "secret",
@@ -57,16 +88,19 @@ const formats: readonly RegExp[] = [
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
   /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
   /\b(tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[0-9A-Z]{16}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,
-  // user and password of a URL
-  /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi,
+];
+
+const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
+
+const namedFormats: readonly RegExp[] = [
   /\b(?:authorization["']?\s*[:=]\s*["']?)?(?:bearer|basic)\s+([\w.~+/=-]{12,})/dgi,
   // name=value, "name": "value", ?name=value
   /(?:token|secret|passw(?:or)?d|passphrase|pwd|(?<![a-z])(?:pass|pw|md5)|credentials?|(?:private|api|access|auth|encryption)[-_]?key)["']?(?:\s*=\s*|"\s*:\s*)["']?((?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)[^\s"'&,;<>]{4,})/dgi,
 ];
 
-function findFormats(text: string): Shape[] {
+function findFormats(text: string, patterns: readonly RegExp[]): Shape[] {
   // matchAll() copies its pattern, which costs far more than searching a short text.
-  return formats
+  return patterns
     .filter((format) => text.search(format) >= 0)
     .flatMap((format) =>
       [...text.matchAll(format)].flatMap((match) => {

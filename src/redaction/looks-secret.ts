@@ -61,12 +61,18 @@ export function isNamedSecret(name: string, value: string): boolean {
   return namesSecret(name) && (!isHarmless(value) || (passwordName.test(name) && /^[0-9]{4}/.test(value)));
 }
 
-/** A name such as `secretName` or `token-file` only points to a secret, and a toleration has a `key` too. */
-const pointsElsewhere = /^key$|secrets$|(?:name|ref|file|path|url|uri|endpoint|dir|mode|type|provider)s?$/i;
+/** A name such as `secretName` or `token-file` only points to a secret. */
+const passwordWord =
+  /(?:pass(?:w(?:or)?d|phrase)?|token|secret|psk|(?<![a-z])pin|(?:api|auth|access|private|encryption)[-_]?key)$/i;
 
-/** As `isNamedSecret`, but only for names that mean the secret itself. An approver has to see the others. */
+/** Checks for one word that can't be a URL, a path, a flag or a command. Hiding it hides nothing that a reader could judge. */
+export function isOpaqueWord(text: string): boolean {
+  return /^(?![-/])[^\s"'`|;&<>(){}[\],$]+$/.test(text) && !text.includes("://");
+}
+
+/** As `isNamedSecret`, for text that an approver has to see. Its author chooses both the name and the value. */
 export function isPassword(name: string, value: string): boolean {
-  return isNamedSecret(name, value) && !pointsElsewhere.test(name);
+  return passwordWord.test(name) && isOpaqueWord(value) && isNamedSecret(name, value);
 }
 
 const harmless: readonly RegExp[] = [

@@ -18,7 +18,7 @@ export function redactFileDocuments(file: FileDiff, secrets: KnownSecrets): read
 
 function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecrets) {
   const show = (node: ScalarNode, place: Place) =>
-    node.text.startsWith("ENC[") ? placeholder() : redactWritten(node, place, secrets);
+    /^ENC\[\S+\]$/.test(node.text) ? placeholder() : redactWritten(node, place, secrets);
 
   // Without a label, two different secrets would look the same.
   const replaced = new Set(document.changes.flatMap(({ live }) => (live ? scalarsOf(live) : [])));

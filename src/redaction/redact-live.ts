@@ -16,8 +16,8 @@ export function redactLive(
 ): string {
   const { sources } = secrets;
   const text = scalarText(live);
+  if (text !== "" && place.class === "text") return redactLines(text, desired, place, secrets);
   if (text === "" || sources.hasValue(text, place)) return asOld(redactWritten(live, place, secrets));
-  if (place.class === "text") return redactLines(text, desired, place, secrets);
 
   const hidden = asOld(placeholder("", placeholderKind(place)));
   if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
@@ -45,23 +45,26 @@ function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undef
 /** Shows the lines that a trusted revision has. Adjacent other lines share a placeholder, which hides their number. */
 function redactLines(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
   const { sources } = secrets;
-  const trusted = splitLines(desired ? piecesOf(desired) : []).filter((line) =>
-    sources.hasLine(joinWritten(line), place),
-  );
+  const desiredLines = splitLines(desired ? piecesOf(desired) : []);
+  const trusted = desiredLines.filter((line) => sources.hasLine(joinWritten(line), place));
   const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
   const hidden = [{ text: placeholder() }];
 
   const lines: (readonly SecretPiece[])[] = [];
   for (const line of text.replace(/\n$/, "").split("\n")) {
-    const pieces = sources.hasLine(line, place) ? [{ text: line }] : (unchanged.get(line) ?? hidden);
+    const pieces = unchanged.get(line) ?? (sources.hasLine(line, place) ? [{ text: line }] : hidden);
     const continuesHidden = lines.at(-1) === hidden && (pieces === hidden || line === "");
     if (!continuesHidden) lines.push(pieces);
   }
   if (lines.every((line) => line === hidden)) return asOld(placeholder());
 
-  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]);
-  if (!text.endsWith("\n")) pieces.pop();
-  return asOld(showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)));
+  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
+  const shown = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
+
+  // A line that stays must look like the desired one. A hidden block of lines makes the positions useless.
+  const kept = new Set<unknown>(shown.length === lines.length ? trusted : []);
+  const labelled = shown.map((line, index) => (kept.has(lines[index]) ? line : asOld(line)));
+  return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");
 }
 
 /** Splits at the line breaks that are written in Git. */

@@ -1,12 +1,14 @@
 /** Redacts a value that Git doesn't have. It may be a resolved secret, so only ordinary settings are shown. */
+
 import { isReference } from "../config/secrets/find-references.ts";
 import type { ScalarNode } from "../config/tree/config-node.ts";
 import { isForSecrets, namingKeys, type Place, placeholderKind } from "./classify-path.ts";
 import type { KnownSecrets, Scrubber } from "./known-secrets.ts";
 import { isNamedSecret, namesSecret } from "./looks-secret.ts";
+import type { ValueMatch } from "./match-values.ts";
 import { placeholder, scalarText } from "./placeholders.ts";
 import { redactUrl, urlSecrets } from "./redact-url.ts";
-import { findPasswords, isSwitch } from "./redact-written.ts";
+import { isSwitch } from "./redact-written.ts";
 
 /** Redacts a value by its place and shape, and removes the known secrets. */
 export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
@@ -17,7 +19,7 @@ export function redactUnknown(node: ScalarNode, place: Place, secrets: KnownSecr
   if (isHidden(node, place)) return hidden;
 
   if (place.class === "arguments") return redactArgument(text, place.key, secrets.forLive);
-  if (place.class === "public") return secrets.forLive.replace(text, "public", findPasswords(text));
+  if (place.class === "public") return secrets.forLive.replace(text, "public", findNamedSecrets(text));
   return isNamedSecret(place.key, text) ? hidden : redactUrl(text, secrets.forLive);
 }
 
@@ -45,4 +47,17 @@ function splitArgument(text: string, key: string): { before: string; name: strin
   if (match === null) return { before: "", name: key, value: text };
   const [, before = "", name = "", value = ""] = match;
   return { before, name, value };
+}
+
+/** `name=value`, `"name": "value"`, `--name value`, `ENV{NAME}="value"` */
+const namedValue =
+  /(?<![\w.-])([\w.-]+)["'}]?(?:[ \t]*[:=]{1,2}[ \t]*|[ \t]+)["']{0,3}(?=([^\s"',=:][^\s"',]{0,199}))/g;
+
+/** Finds the values of names such as `password`, in text of unknown syntax. */
+function findNamedSecrets(text: string): readonly ValueMatch[] {
+  return [...text.matchAll(namedValue)].flatMap(({ 0: before, 1: name = "", 2: value = "", index }) => {
+    const isLogin = /^(-u|--user)$/.test(name) && value.includes(":");
+    const start = index + before.length;
+    return isLogin || isNamedSecret(name, value) ? { start, end: start + value.length, value } : [];
+  });
 }
