@@ -2,6 +2,7 @@
 
 import type { Node } from "../cluster/cluster.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
+import type { SchematicFacts } from "../config/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../config/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../config/tree/machine-config.ts";
 import type { Note } from "../shared/errors.ts";
@@ -18,13 +19,13 @@ import type { NodeDiff } from "./node-diff.ts";
 
 /**
  * Compares a node's config and image with the repository. If only the image differs, the node is `unchanged`.
- * @param schematic the YAML of the desired image's schematic, if the repository lacks it
+ * @param schematic what the factory says about the desired image's schematic, if the repository lacks it
  */
 export function compareNode(
   desired: DesiredNode,
   live: LiveNode,
   liveConfig: LiveConfig,
-  schematic?: string,
+  schematic?: SchematicFacts,
 ): NodeDiff {
   const documents = compareConfigs(desired.config, liveConfig.config);
   const kubernetes = compareKubernetes(desired, liveConfig.config);

@@ -1,6 +1,7 @@
 /** Renders and reads the nodes in parallel, resolves the secrets, then compares each node. */
 
 import pMap from "p-map";
+import type { Node } from "../cluster/cluster.ts";
 import type { OptionalWorkers } from "../cluster/optional-workers.ts";
 import { type Desired, desireNodes, resolveDesired } from "../config/desire-nodes.ts";
 import type { IdentifiedNode } from "../config/identify-nodes.ts";
@@ -24,7 +25,7 @@ import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts
 import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
-import { renderControlPlane, withKeys } from "./with-keys.ts";
+import { readKeyHolder, renderControlPlane, withKeys } from "./with-keys.ts";
 
 /** Compares each node's desired config with its live one, and teaches the redactor the secrets of both. */
 export async function compareWithLive(
@@ -58,11 +59,14 @@ export async function compareWithLive(
     const built = followsNodes
       ? await desireForRunning(request, { cluster, nodes, context }, forGit, readings)
       : forGit;
-    const { stores } = await access;
+    const { stores, liveNodes } = await access;
     const marked = request.defaultBranch ? markProposals(built, trusted?.built ?? []) : built;
     const resolved = await resolveDesired(marked, stores, context.signal);
     const others = trusted?.built ?? (await renderControlPlane(built, context, cluster));
-    const desired = withKeys(resolved, { others, readings, isProposed: request.defaultBranch !== undefined });
+    const readingOf = async (node: Node) =>
+      readings[nodes.findIndex(({ name }) => name === node.name)] ?? liveNodes.read(node, context);
+    const live = await readKeyHolder([...built, ...others], readingOf);
+    const desired = withKeys(resolved, { others, live, isProposed: request.defaultBranch !== undefined });
 
     const source = request.defaultBranch ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
@@ -204,14 +208,14 @@ async function lookUpSchematic(result: Desired, reading: LiveReading | undefined
   const { image = "", schematic } = result.desired;
   const schematicId = parseImageReference(image)?.installer?.schematic ?? "";
   if (!isSchematicId(schematicId) || schematicId === schematic?.id) return undefined;
-  return (await lookUp<SchematicFacts>({ schematicId }, reading.live.schematicId)).schematic;
+  return lookUp<SchematicFacts>({ schematicId }, reading.live.schematicId);
 }
 
 function compareLiveNode(
   result: Desired,
   reading: LiveReading | undefined,
   redactor: Redactor,
-  schematic?: string,
+  schematic?: SchematicFacts,
 ): Compared {
   checkBudget();
   if (result.kind === "failed") return invalid(result.name, result.error);

@@ -1,8 +1,10 @@
 /** Tells each node what the other configs say about the cluster's secrets, so that its diff can find them. */
-import type { Cluster } from "../cluster/cluster.ts";
+
+import type { Cluster, Node } from "../cluster/cluster.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
+import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { collectKeys } from "../diff/dangers/secret-rules.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
@@ -11,15 +13,15 @@ import { ignoreUserError } from "../shared/errors.ts";
 interface KeySources {
   /** More configs from Git. For a pull request, those of the default branch. */
   readonly others: readonly Desired[];
-  /** In the order of the nodes. */
-  readonly readings: readonly (LiveReading | undefined)[];
+  /** The live config of a control plane node, if one answers. */
+  readonly live: readonly MachineConfig[];
   readonly isProposed: boolean;
 }
 
 /** Adds the cluster's keys to each node, and for a pull request the node's config on the default branch. */
-export function withKeys(nodes: readonly Desired[], { others, readings, isProposed }: KeySources): readonly Desired[] {
+export function withKeys(nodes: readonly Desired[], { others, live, isProposed }: KeySources): readonly Desired[] {
   const written = [...nodes, ...others].flatMap(builtOf).map(({ config }) => config);
-  const keys = collectKeys(written, readKeyHolder(nodes, readings));
+  const keys = collectKeys(written, live);
   const configs = new Map(others.flatMap(builtOf).map(({ node, config }) => [node.name, config]));
 
   return nodes.map((result) => {
@@ -38,19 +40,21 @@ export async function renderControlPlane(built: readonly Desired[], context: Ren
   return desireNodes(cluster, first, context, { concurrency: 1 });
 }
 
-/** Parses the live config of one node, if possible of a control plane node. */
-function readKeyHolder(nodes: readonly Desired[], readings: KeySources["readings"]) {
-  const read = nodes.flatMap((result, index) => {
-    const reading = readings[index];
-    return result.kind === "built" && reading?.kind === "read" ? { node: result.desired.node, live: reading.live } : [];
-  });
-  const holder = read.find(({ node }) => node.role === "controlplane") ?? read[0];
-
-  try {
-    return holder ? [parseLiveConfig(holder.node, holder.live).config] : [];
-  } catch (error) {
-    return ignoreUserError(error) ?? [];
+/**
+ * Parses the live config of a control plane node, because only those have all keys.
+ *
+ * @param read returns the reading that the plan has of a node, or else asks that node
+ */
+export async function readKeyHolder(nodes: readonly Desired[], read: (node: Node) => Promise<LiveReading>) {
+  for (const { node } of nodes.flatMap(builtOf).filter(({ node }) => node.role === "controlplane")) {
+    const reading = await read(node);
+    try {
+      if (reading.kind === "read") return [parseLiveConfig(node, reading.live).config];
+    } catch (error) {
+      ignoreUserError(error);
+    }
   }
+  return [];
 }
 
 function builtOf(result: Desired) {

@@ -18,7 +18,7 @@ import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Readonly<Record<string, string>>;
 
-const caKey = btoa("the key of the Talos CA");
+const caKey = btoa("-----BEGIN KEY----- of the Talos CA");
 const values: Files = {
   "ak://talos/CA_KEY": caKey,
   "ak://talos/TOKEN": "abcdef.0123456789abcdef",
@@ -136,6 +136,10 @@ const granting: readonly (readonly [line: string, head: string, base?: string])[
   ],
   ["Remote control through a kernel argument: `talos.config.inline`", kernel("talos.config.inline=KLUv")],
   [
+    "Remote control through a kernel argument: `ds=nocloud-net;s=a.example`",
+    kernel("ds=nocloud-net;s=http://a.example/"),
+  ],
+  [
     "A kernel argument that sends logs: `talos.logging.kernel=a.example:5`",
     kernel("talos.logging.kernel=tcp://a.example:5/"),
   ],
@@ -152,8 +156,8 @@ const granting: readonly (readonly [line: string, head: string, base?: string])[
   ],
   ["A new registry mirror", kind("RegistryMirrorConfig", 'name: x, endpoints: [{url: "https://a.example"}]')],
   [
-    "A new host for manifests: `github.com/carol` in `cluster.extraManifests[1]`",
-    manifests("https://github.com/cilium/a", "https://github.com/carol/a"),
+    "A new or changed URL of a manifest: `github.com/cilium` in `cluster.extraManifests[1]`",
+    manifests("https://github.com/cilium/a", "https://github.com/cilium/fork"),
     manifests("https://github.com/cilium/a"),
   ],
   ["A new host for logs: `a.example:514`", kind("KmsgLogConfig", 'name: a, url: "tcp://a.example:514"')],
@@ -182,8 +186,8 @@ const ordinary: readonly (readonly [head: string, base: string])[] = [
   [kubelet("a.example/kubelet:v1.35.3"), kubelet("a.example/kubelet:v1.35.2")],
   [kubelet("ak://talos/REGISTRY:v1.35.3"), kubelet("ak://talos/REGISTRY:v1.35.2")],
   [installer("a.example/installer:v1.13.9"), installer("a.example/installer:v1.13.8")],
-  [manifests("https://a.example/1", "https://a.example/3"), manifests("https://a.example/1", "https://a.example/2")],
-  [manifests("https://a.example/1", "https://a.example/2"), manifests("https://a.example/1")],
+  [manifests("https://a.example/1"), manifests("https://a.example/1", "https://a.example/2")],
+  [kernel("talos.config=none"), ""],
   [file("/var/a", "new ak://talos/PASSWORD"), file("/var/a", "old ak://talos/PASSWORD")],
   [apiAccess("kube-system"), apiAccess("kube-system, default")],
   ["", at("machine.pods", "[{metadata: {name: a}}]")],
@@ -217,14 +221,17 @@ describe.each(modes)("a plan (%s)", (mode) => {
     expect(grantsOf(await diff(mode, head))).toEqual([expect.stringContaining("A key of the cluster")]);
   });
 
-  test("finds a key in a copy of its SOPS file", async () => {
-    const base = {
-      "controlplane.yaml": config("controlplane", '  ca: { key: "ref+sops://secrets#/certs/os/key" }\n'),
-      secrets: caKey,
-    };
-    const head = { copy: caKey, "w1.yaml": annotation("ref+sops://copy#/certs%3Aos/key") };
-    expect(grantsOf(await diff(mode, head, base))).toEqual([expect.stringContaining("A key of the cluster")]);
-  });
+  test.each(["certs%3Aos/key", "certs/os/key#/../../../other", "%43erts/0/os/key"])(
+    "finds a key in a copy of its SOPS file, as %s",
+    async (pointer) => {
+      const base = {
+        "controlplane.yaml": config("controlplane", '  ca: { key: "ref+sops://secrets#/certs/os/key" }\n'),
+        secrets: caKey,
+      };
+      const head = { copy: caKey, "w1.yaml": annotation(`ref+sops://copy#/${pointer}`) };
+      expect(grantsOf(await diff(mode, head, base))).toEqual([expect.stringContaining("A key of the cluster")]);
+    },
+  );
 });
 
 test("the cases cover every rule", () => {
@@ -233,8 +240,12 @@ test("the cases cover every rule", () => {
 });
 
 describe("a live plan", () => {
-  test("finds a key under another name of its store", async () => {
-    const safe = await diff("pull request", patch(annotation("ak://item-4711")));
+  test.each([
+    { reference: "ak://item-4711", only: "all" },
+    { reference: "ak://item-4711|b64dec", only: "all" },
+    { reference: "ak://item-4711", only: "w1" },
+  ])("finds a key under another name of its store: $reference for $only", async ({ reference, only }) => {
+    const safe = await diff("pull request", patch(annotation(reference)), {}, { only });
     expect(grantsOf(safe)).toEqual([expect.stringContaining("A key of the cluster")]);
   });
 
@@ -260,6 +271,19 @@ describe("a live plan", () => {
       return grantsOf(safe).map((line) => line.replace(guess, "GUESS"));
     };
     expect(await linesFor(secret)).toEqual(await linesFor(`x${secret.slice(1)}`));
+  });
+
+  test("doesn't tell whether a secret before a host has a slash", async () => {
+    const mirror = (url: string) => patch(at("machine.registries.mirrors.x.endpoints", `["${url}"]`));
+    const linesFor = async (login: string) =>
+      grantsOf(
+        await diff(
+          "pull request",
+          { login, ...mirror("https://ref+sops://login#/a+@a.example") },
+          mirror("https://a.example"),
+        ),
+      );
+    expect(await linesFor("plain")).toEqual(await linesFor("b.example/"));
   });
 
   test.each([

@@ -79,6 +79,6 @@ function encodePath(path: ConfigPath): string {
 /** Finds the scalar at a path of map keys and list positions. A null counts as missing. */
 export function scalarBelow(node: ConfigNode | undefined, [step, ...rest]: readonly string[]): ScalarNode | undefined {
   if (step === undefined) return node?.kind === "scalar" && node.value !== null ? node : undefined;
-  if (node?.kind === "list") return scalarBelow(node.items[Number(step)], rest);
+  if (node?.kind === "list") return /^\d+$/.test(step) ? scalarBelow(node.items[Number(step)], rest) : undefined;
   return node?.kind === "map" ? scalarBelow(node.entries.get(step), rest) : undefined;
 }

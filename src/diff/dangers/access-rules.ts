@@ -12,7 +12,8 @@ const installerPlaces = ["machine.install.image", "UnattendedInstallConfig:insta
 
 /** The second place is that of a schematic's file, which is compared as it is written. */
 const kernelArguments = ["machine.install.extraKernelArgs.*", "customization.extraKernelArgs.*"];
-const remoteArgument = /(?:^|[\s"'])((?:siderolink\.|talos\.config)[\w.-]*)=?(\S*)/;
+const remoteArgument =
+  /(?:^|[\s"'])(?!talos\.config=none(?!\S))((?:siderolink\.|talos\.config)[\w.-]*|ds=nocloud\S*;s)=?(\S*)/;
 const logArgument = /(?:^|[\s"'])(talos\.(?:logging\.kernel|events\.sink))=(\S*)/;
 
 const pods = ["machine.pods.*", "KubeStaticPodConfig:pod"];
@@ -34,7 +35,7 @@ const kubeletFlag = (name: string) => [`machine.kubelet.extraArgs.${name}`, `Kub
 const loginFlags = [
   ...["oidc-issuer-url", "oidc-client-id", "oidc-ca-file", "authentication-config", "token-auth-file"],
   ...["authentication-token-webhook-config-file", "client-ca-file", "requestheader-client-ca-file"],
-  "service-account-key-file",
+  ...["service-account-key-file", "anonymous-auth", "authorization-mode"],
 ];
 
 export const installerHostRule: ConfigRule & ImageRule = {
@@ -96,14 +97,15 @@ export const accessRules: readonly ConfigRule[] = [
     find: newHosts(hostOfUrl, at("machine.registries.mirrors.*.endpoints.*", "RegistryMirrorConfig:endpoints.*.url")),
   },
   {
-    change: "A new host for manifests",
-    reason: "Its manifests are applied with the rights of an admin.",
-    find: newHosts(
-      hostOfUrl,
-      at(
-        ...["cluster.extraManifests.*", "cluster.network.cni.urls.*", "cluster.externalCloudProvider.manifests.*"],
-        ...["KubeExternalManifestConfig:url", ...kubeletSetting("staticPodURL"), ...kubeletFlag("manifest-url")],
+    // A known host proves nothing: GitHub serves the commit of any fork under the parent's name.
+    change: "A new or changed URL of a manifest",
+    reason: "Talos applies the manifest with the rights of an admin.",
+    find: showing(
+      added(
+        at("cluster.extraManifests.*", "cluster.network.cni.urls.*", "cluster.externalCloudProvider.manifests.*"),
+        at("KubeExternalManifestConfig:url", ...kubeletSetting("staticPodURL"), ...kubeletFlag("manifest-url")),
       ),
+      (node) => hostOfUrl(maskedText(node)),
     ),
   },
   {
@@ -179,8 +181,10 @@ function showing(find: ConfigRule["find"], show: (node: ConfigNode | undefined) 
 function newHosts(hostOf: HostOf, read: Read): ConfigRule["find"] {
   const writtenHost = ({ node }: WatchedValue) => hostOf(maskedText(node));
   const toHost = (value: WatchedValue) => {
+    // Parsing a secret before an `@` would tell whether it has a slash.
     const isResolved = value.node?.kind === "scalar" && value.node.value instanceof Secret;
-    return { ...value, text: isResolved ? hostOf(value.text) : writtenHost(value) };
+    const host = writtenHost(value);
+    return { ...value, text: isResolved && !host.includes("@") ? hostOf(value.text) : host };
   };
 
   return ({ live, desired }) => {

@@ -5,6 +5,7 @@ import type { DesiredNode } from "../../config/desired-node.ts";
 import { parseImageReference } from "../../config/images/image-reference.ts";
 import { imagePlace } from "../../config/images/kubernetes-images.ts";
 import { hasPlaceholder } from "../../config/placeholder.ts";
+import type { SchematicFacts } from "../../config/schematic/create-schematic-lookup.ts";
 import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -30,6 +31,7 @@ export interface CurrentNode extends Omit<ImagePair["live"], "schematic"> {
 
 export interface NodeConfigChange
   extends Pick<ImagePair, "architectures" | "factory">,
+    Pick<SchematicFacts, "schematicProblem">,
     Pick<DesiredNode, "keys" | "trusted"> {
   /** Undefined if the config stays. */
   readonly config: MachineConfig | undefined;
@@ -64,19 +66,20 @@ export function findDangers(node: Node, current: CurrentNode, change: NodeConfig
 
 /**
  * Finds what a sync to the desired state would need consent for.
- * @param fromFactory the YAML of the image's schematic, if the repository lacks it
+ * @param fromFactory what the factory says about the image's schematic, if the repository lacks it
  */
 export function findDesiredDangers(
   { node, config, image, schematic, keys, trusted }: DesiredNode,
   current: CurrentNode,
   differs: { readonly config: boolean; readonly image: boolean },
-  fromFactory?: string,
+  fromFactory?: SchematicFacts,
 ): Risks {
   const describesImage = parseImageReference(image ?? "")?.installer?.schematic === schematic?.id;
   return findDangers(node, current, {
     config: differs.config ? config : undefined,
     image: differs.image ? image : undefined,
-    schematic: describesImage ? schematic?.text : fromFactory,
+    schematic: describesImage ? schematic?.text : fromFactory?.schematic,
+    schematicProblem: fromFactory?.schematicProblem,
     bootConfig: config,
     keys,
     trusted,
@@ -133,7 +136,7 @@ function pairImages(node: Node, current: CurrentNode, change: NodeConfigChange):
     architectures: change.architectures,
     factory: change.factory,
     schematic,
-    isUnreadable: !isSameSchematic && schematic === undefined && isKnown(change.schematic),
+    isUnreadable: !isSameSchematic && schematic === undefined && isKnown(change.schematic ?? change.schematicProblem),
     unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),
   };
 }

@@ -19,7 +19,7 @@ export interface ImagePair {
   };
   readonly image: ImageReference;
   readonly schematic: Schematic | undefined;
-  /** The image has a new schematic whose text is known, but can't be parsed. */
+  /** The image has a new schematic that can't be parsed, or that the factory didn't return. */
   readonly isUnreadable: boolean;
   /** The host of the Image Factory in the settings. */
   readonly factory?: string;

@@ -18,7 +18,12 @@ export const officialHosts = ["factory.talos.dev", "gcr.io/etcd-development", "g
 export function hostOfUrl(url: string): string {
   const address = url.toLowerCase().replace(/^[a-z][a-z\d+.-]*:\/\/|[?#].*/gs, "");
   const [authority = "", account = "", ...rest] = address.split("/");
-  const host = authority.slice(authority.lastIndexOf("@") + 1);
+  const hostStart = authority.lastIndexOf("@") + 1;
+  const host = authority.slice(hostStart);
+
+  // A reference before the `@` can hold another host and a slash.
+  const references = authority.slice(0, hostStart).match(/<[^<>]*>/g);
+  if (references) return `${references.join("")}@${host}`;
   if (!sharedHosts.includes(host)) return host;
 
   const leavesAccount = rest.some((step) => /^(\.|%2e){2}$/.test(step));

@@ -113,7 +113,9 @@ const minKeyLength = 16;
 /** Recognizes a key by its reference. Its value only tells that a store has two names for it, such as a title and an id. */
 function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => boolean {
   const references = [...collectKeys([live, desired]).references, ...(keys?.references ?? [])].map(secretPath);
-  const values = (keys?.values ?? []).map((key) => key.reveal()).filter(({ length }) => length >= minKeyLength);
+  const encoded = (keys?.values ?? []).map((key) => key.reveal()).filter(({ length }) => length >= minKeyLength);
+  // The filter `b64dec` turns a key into PEM.
+  const values = encoded.flatMap((value) => [value, Buffer.from(value, "base64").toString()]);
 
   return ({ reference, text }) => {
     const path = secretPath(reference);
@@ -128,12 +130,11 @@ function isClusterKey({ live, desired, keys }: ConfigPair): (use: SecretUse) => 
  * A SOPS file can be copied, but a value in it can be decrypted only under its own keys. So only those count.
  */
 function secretPath(reference: string): string {
-  const [scheme = "", path = ""] = nameReference(reference)
-    .toLowerCase()
-    .replace(/^ref\+/, "")
-    .split("://");
+  const [, scheme = "", path = ""] = /^(?:ref\+)?(.*?):\/\/(.*)/s.exec(nameReference(reference)) ?? [];
   const isSops = scheme === "sops";
-  const steps = percentDecode(isSops ? path.replace(/^[^#]*/, "") : path).split(/[/#:]/);
+  const steps = percentDecode(isSops ? (path.split("#")[1] ?? "") : path)
+    .toLowerCase()
+    .split(/[/#:]/);
   const names = steps.filter((step) => !/^\.?$/.test(step) && !(isSops && /^\d+$/.test(step)));
   return `${scheme}/${posix.join(...names.map((name) => name.replace(/\.json$/, "")))}/`;
 }

@@ -46,6 +46,12 @@ describe.each(lines)("%s, with only the schematic's id", (line) => {
     });
   });
 
+  it("needs consent to access if the schematic of a node without extensions can't be read", async () => {
+    const { scene, factory } = await withNewId(schematic(), undefined);
+    const { findings } = await scene.prepare(line, { factory });
+    expect(findings).toContainEqual(expect.objectContaining({ severity: "error", consent: "access" }));
+  });
+
   it("needs no consent for a board that keeps its overlay", async () => {
     const { scene, factory } = await withNewId(`${board}${iscsi}`, `${board}${iscsi}`);
     expect(codesOf((await scene.prepare(line, { factory })).findings)).not.toContain("error dangerous_change");

@@ -121,7 +121,8 @@ async function dangersOf(
   const { config: active } = parseLiveConfig(node, reading.live);
   const bootConfig = config && bootsWithDesired(node.name, plan) ? config : active;
   const architectures = target?.image === undefined ? undefined : await architecturesOf(target.image);
-  const change = { config, image: target?.image, schematic: target?.schematic, bootConfig, architectures };
+  const { image, schematic, schematicProblem } = target ?? {};
+  const change = { config, image, schematic, schematicProblem, bootConfig, architectures };
   const context = { keys: desired?.keys, trusted: desired?.trusted, factory: new URL(revision.cluster.factory).host };
   return findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
 }
