@@ -1,5 +1,7 @@
 /** Decides who stands behind a merge. A merge needs the same people as a `/talos sync` would. */
+
 import type { Identity } from "../chatops/permission.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import { recordedCommand } from "../operations/continue-operation.ts";
 import type { Branch, Merge } from "./merge-ports.ts";
 
@@ -7,13 +9,6 @@ export interface MergePeople {
   /** Has permission for `sync`. */
   readonly requester: Identity;
   readonly approver: Identity;
-}
-
-interface Involved {
-  readonly merge: Merge;
-  /** They have merged the last commit themselves, or approved it in a review. */
-  readonly consenting: readonly Identity[];
-  maySync(person: Identity): Promise<boolean>;
 }
 
 /**
@@ -28,47 +23,35 @@ export async function findApprover(merge: Merge, plannedAt: number, branch: Bran
   const reviewers = reviews.map(({ by }) => by);
   const maySync = (person: Identity) => history.mayRun(person, recordedCommand({ command: "sync" }));
 
-  const requester = await findFirst([merge.by, ...reviewers], maySync);
+  const permitted = await keep([merge.by, ...reviewers], maySync);
+  const [requester] = permitted;
   if (requester === undefined) return `${merge.by.login} has no permission to run sync`;
   if (cluster.approvals.change === "none") return { requester, approver: requester };
 
-  const involved = { merge, consenting: merge.isAutomatic ? reviewers : [merge.by, ...reviewers], maySync };
-  const find = cluster.approvals.change === "comment" ? findSecondPerson : findReviewer;
-  const approver = await find(involved, branch);
-  return typeof approver === "string" ? approver : { requester, approver };
+  const approvers =
+    cluster.approvals.change === "comment"
+      ? { includes: maySync, preventsSelfReview: true }
+      : await history.readReviewers();
+  if (approvers === undefined) return "The cluster has no environment with reviewers";
+
+  const consenting = merge.isAutomatic ? reviewers : [merge.by, ...reviewers];
+  const candidates = await keep(consenting, approvers.includes);
+  if (candidates.length === 0)
+    return `No ${nameApprover(cluster)} has approved or merged the last commit after its plan`;
+
+  const isSeconded = ({ id }: Identity) => consenting.some((other) => other.id !== id && permitted.includes(other));
+  const mayApprove = async (person: Identity) =>
+    !approvers.preventsSelfReview || isSeconded(person) || !(await history.mayHavePushed(person, merge));
+  const [approver] = await keep(candidates, mayApprove);
+  if (approver) return { requester, approver };
+  return `${candidates[0]?.login} may have pushed to the branch, so a second person had to approve or merge it too`;
 }
 
-/** Finds a required reviewer of the cluster's environment. */
-async function findReviewer({ merge, consenting }: Involved, { cluster, history }: Branch) {
-  const reviewers = await history.readReviewers();
-  if (reviewers === undefined) return "The cluster has no environment with reviewers";
-
-  const pusher = reviewers.preventsSelfReview ? await pusherOf(merge, history) : undefined;
-  const others = consenting.filter(({ id }) => id !== pusher?.id);
-  const reviewer = await findFirst(others, reviewers.includes);
-  if (reviewer) return reviewer;
-
-  const except = others.length < consenting.length ? ` other than ${pusher?.login}, who pushed it,` : "";
-  return `No reviewer of ${cluster.environment}${except} has approved or merged the last commit after its plan`;
+function nameApprover({ approvals, environment }: Cluster): string {
+  return approvals.change === "comment" ? "person with permission" : `reviewer of ${environment}`;
 }
 
-/** Finds a person with permission, besides another one who has pushed, merged or approved the commit. */
-async function findSecondPerson({ merge, consenting, maySync }: Involved, { history }: Branch) {
-  const pusher = await pusherOf(merge, history);
-  const others = consenting.filter(({ id }) => id !== pusher.id);
-  const second = await findFirst(others, maySync);
-
-  const rest = [pusher, merge.by, ...consenting].filter(({ id }) => id !== second?.id);
-  if (second && (await findFirst(rest, maySync))) return second;
-  return "No second person with permission has approved or merged the last commit after its plan";
-}
-
-/** The author of a pull request says nothing, because every writer can push to its branch. */
-async function pusherOf(merge: Merge, history: Branch["history"]): Promise<Identity> {
-  return (await history.findPusher(merge)) ?? merge.by;
-}
-
-async function findFirst(people: readonly Identity[], test: (person: Identity) => Promise<boolean>) {
-  for (const person of people) if (await test(person)) return person;
-  return undefined;
+async function keep(people: readonly Identity[], test: (person: Identity) => Promise<boolean>) {
+  const answers = await Promise.all(people.map(test));
+  return people.filter((_, index) => answers[index]);
 }

@@ -69,8 +69,8 @@ export interface MergeHistory {
   listPlans(merge: Merge): Promise<readonly string[]>;
   /** The reviews that approve the last commit. */
   listReviews(merge: Merge): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
-  /** Who pushed the last commit, if GitHub says. */
-  findPusher(merge: Merge): Promise<Identity | undefined>;
+  /** False only if GitHub names another person or an App for each push to the branch. Its author says nothing. */
+  mayHavePushed(person: Identity, merge: Merge): Promise<boolean>;
   /** Undefined if the environment is missing. */
   readReviewers(): Promise<Reviewers | undefined>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */

@@ -76,6 +76,9 @@ async function examine(
   const lock = await context.lock.read(context);
   if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
 
+  // It may have said that the sync has failed.
+  if (lock.hasInvalidJournal) return { kind: "broken", reason: "has a journal that was changed or deleted" };
+
   const { record } = lock;
   const isRunning = lock.kind === "operation" && !lock.expired;
   if (isRunning || (record && !isStopped(record))) return { kind: "busy", reason: "has an unfinished operation" };

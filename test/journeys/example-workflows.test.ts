@@ -1,8 +1,9 @@
 /** The workflows in examples/, unchanged, with each way to log in to Akeyless. */
-import { readMasks } from "../../simulators/runner/workflow-commands.ts";
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
+import { readMasks } from "../../simulators/runner/workflow-commands.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";

@@ -68,6 +68,7 @@ describe("a merge", () => {
   it("doesn't grant its own permission", async () => {
     const { open, label, merge, read, cluster } = await start();
     const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });
+    expect(last(pull)).toContain("Merging requests approval");
     await merge(pull, "carol");
     expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("settings have changed"), []]);
   });

@@ -82,10 +82,10 @@ describe.concurrent("Renovate's pull request", () => {
     expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
   });
 
-  it("is merged by Renovate after two reviews, synced early through the bot, and paused for a newer merge", async () => {
+  it("is merged by Renovate after a review, synced early through the bot, and paused for a newer merge", async () => {
     const { scene, pull, versions } = await start(`${window}    approvals: { change: comment }\n`);
     await pull.plan();
-    for (const author of ["alice", "carol"]) scene.world.reviewPullRequest(pull.issue, { author, state: "APPROVED" });
+    scene.world.reviewPullRequest(pull.issue, { author: "alice", state: "APPROVED" });
     await pull.merge("squash", beforeWindow, "renovate[bot]");
     const waiting = pull.issue.comments.at(-1);
     expect(waiting?.body).toMatch(/paused.*approved by \*\*alice/s);

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import type { Cluster } from "../../src/cluster/cluster.ts";
 import { findHold } from "../../src/on-merge/find-hold.ts";
 import type { ClusterReport } from "../../src/on-merge/merge-ports.ts";
+import type { LockState } from "../../src/operations/ports/cluster-lock.ts";
 import { type FleetScene, fleetScene } from "../support/world/fleet-scene.ts";
 import type { MergeScene, Values } from "../support/world/merge-scene.ts";
 
@@ -30,9 +31,8 @@ function expectSynced(fleet: Fleet): void {
   expect(changes(fleet.at("production"))).not.toEqual([]);
 }
 
-function lockByPerson(scene: MergeScene): void {
+function setLock(scene: MergeScene, state: LockState): void {
   const contextOf = scene.contextOf.bind(scene);
-  const state = { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" } as const;
   scene.contextOf = (process) => {
     const context = contextOf(process);
     return { ...context, lock: { ...context.lock, read: async () => state } };
@@ -190,7 +190,11 @@ describe("a cluster with `after`", () => {
   it.each<[string, (staging: MergeScene) => unknown]>([
     ["is unhealthy (node_not_ready", ({ world }) => Object.assign(world.at("w1"), { kubeletReady: false })],
     ["doesn't match the default branch", (staging) => staging.drift("w1")],
-    ["is locked", lockByPerson],
+    [
+      "is locked",
+      (staging) => setLock(staging, { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" }),
+    ],
+    ["has a journal that was changed", (staging) => setLock(staging, { kind: "free", hasInvalidJournal: true })],
   ])("doesn't get a change to its own files while staging %s", async (reason, harm) => {
     const fleet = await start();
     await harm(fleet.at("staging"));

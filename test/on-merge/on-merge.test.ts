@@ -202,7 +202,7 @@ describe("the people behind a merge", () => {
     { change: "environment", preventsSelfReview: true, pusher: "renovate", merger: "bob", approver: "bob" },
     { change: "comment", pusher: "carol", merger: "alice", approver: "alice" },
     { change: "comment", pusher: "carol", reviewer: "alice", merger: "carol", approver: "alice" },
-    { change: "comment", pusher: "renovate", reviewer: "alice", merger: "carol", approver: "carol" },
+    { change: "comment", pusher: "renovate", merger: "carol", approver: "carol" },
     { change: "none", pusher: "carol", merger: "carol", approver: "carol" },
     { change: "none", pusher: "renovate", reviewer: "carol", merger: "renovate", approver: "carol" },
   ])("approve it: %j", async ({ approver, ...people }) => {
@@ -215,10 +215,10 @@ describe("the people behind a merge", () => {
     { change: "environment", pusher: "github-actions", merger: "carol", reason: "No reviewer of main" },
     { change: "environment", pusher: "carol", reviewer: "alice", merger: "carol", reason: "No reviewer of main" },
     { change: "environment", pusher: "carol", merger: "bob", isAutomatic: true, reason: "No reviewer of main" },
-    { change: "environment", preventsSelfReview: true, pusher: "bob", merger: "bob", reason: "other than bob" },
-    { change: "comment", pusher: "carol", merger: "carol", reason: "No second person" },
-    { change: "comment", pusher: "github-actions", reviewer: "carol", merger: "carol", reason: "No second person" },
-    { change: "comment", pusher: "carol", reviewer: "mallory", merger: "carol", reason: "No second person" },
+    { change: "environment", preventsSelfReview: true, pusher: "bob", merger: "bob", reason: "bob may have pushed" },
+    { change: "comment", pusher: "carol", merger: "carol", reason: "carol may have pushed" },
+    { change: "comment", pusher: "carol", reviewer: "carol", merger: "carol", reason: "carol may have pushed" },
+    { change: "comment", pusher: "carol", reviewer: "mallory", merger: "carol", reason: "carol may have pushed" },
     {
       change: "none",
       pusher: "renovate",

@@ -1,9 +1,10 @@
 /** Connects the on-merge journey to GitHub. */
 
 import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
-import { findPusher, readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
+import { listPushers, readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listMerges } from "../../adapters/github/merges.ts";
+import { actionsLogin } from "../../adapters/github/own-comments.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { listApprovingReviews } from "../../adapters/github/reviews.ts";
@@ -86,7 +87,11 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
       const reviews = await listApprovingReviews(github, { number, sha }, { signal });
       return reviews.map(({ by, at }) => ({ by, at: Date.parse(at) }));
     },
-    findPusher: ({ headRef: branch, headSha: sha }) => findPusher(github, { branch, sha }, { signal }),
+    async mayHavePushed({ id }, { headRef: branch, headSha: sha }) {
+      const pushers = await listPushers(github, { branch, sha }, { signal });
+      // Any writer can push with a workflow's token.
+      return pushers?.some((pusher) => !pusher || pusher.id === id || pusher.login === actionsLogin) ?? true;
+    },
     readReviewers: () => readReviewers(cluster, repository, publisher),
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {

@@ -3,7 +3,6 @@
 import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
 import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
@@ -17,6 +16,7 @@ import { pullRequestTarget } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
 import type { CommandResult } from "./command-result.ts";
 import { diffCluster } from "./diff-cluster.ts";
+import type { ForecastRequest } from "./forecast-sync.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces } from "./publish-diff.ts";
@@ -162,11 +162,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
   return diffs;
 }
 
-async function prepareReview(
-  diff: PlanResult,
-  request: Selection & { readonly cluster: Cluster },
-  job: Job,
-): Promise<ReviewContext> {
+async function prepareReview(diff: PlanResult, request: ForecastRequest, job: Job): Promise<ReviewContext> {
   const { cluster, selectors, target } = request;
   const isPartial = selectors.some((selector) => selector !== "all");
   if (diff.safe.mode === "offline" || isPartial || !diff.safe.nodes.some(differs)) return {};

@@ -17,13 +17,18 @@ import type { Job } from "../job/open-job.ts";
 import type { Selection } from "../job/repository.ts";
 import { findUncompared } from "./add-receipt.ts";
 
+export interface ForecastRequest extends Selection {
+  readonly cluster: Cluster;
+  readonly changedPaths: readonly string[];
+}
+
 /** The diff is worth posting without a forecast, especially if the cluster is in trouble. */
 const timeoutMs = 30_000;
 
 /** Predicts what a sync of the diff would do, and what would block or delay it. It gives up after 30 seconds. */
 export async function forecastSync(
   diff: PlanResult,
-  { cluster, files, selectors, hasOthers, target }: Selection & { readonly cluster: Cluster },
+  { cluster, files, selectors, hasOthers, target, changedPaths }: ForecastRequest,
   job: Job,
 ): Promise<Safe<SyncForecast>> {
   const command = recordedCommand({ command: "sync" });
@@ -32,7 +37,9 @@ export async function forecastSync(
   const blockers = findUncompared(diff.safe).map(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
-  const onMerge = cluster.onMerge === "sync" && blockers.length > 0 ? "ask" : cluster.onMerge;
+  const mustAsk = blockers.length > 0 || changedPaths.includes(job.repository.settingsPath);
+  let onMerge = cluster.onMerge === "sync" && mustAsk ? "ask" : cluster.onMerge;
+  if (target.otherBase !== undefined) onMerge = "plan";
   const known = {
     command: commandText,
     onMerge,
@@ -57,7 +64,10 @@ export async function forecastSync(
   };
   const planned = await planSync(spec, job);
   for (const id of planned.writeIds ?? []) diff.redactor.allow(id);
-  return diff.redactor.data({ ...known, ...planned });
+
+  // A merge never gives consent.
+  const needsConsent = planned.command !== undefined && planned.command !== commandText;
+  return diff.redactor.data({ ...known, ...planned, onMerge: needsConsent ? "plan" : onMerge });
 }
 
 function describeApprover({ approvals, environment = "the environment" }: Cluster): string | undefined {

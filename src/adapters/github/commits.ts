@@ -112,18 +112,25 @@ export async function readLastPush(github: GitHub, branch: string, options: GitH
   return last && { at: last.timestamp, sha: last.after, isMerge: last.activity_type.endsWith("_merge") };
 }
 
-/** Finds the account that first pushed a commit to the branch. Undefined if GitHub doesn't list that push. */
-export async function findPusher(
+/**
+ * Lists the accounts that have pushed to a branch, from its creation up to this commit.
+ *
+ * @returns undefined if GitHub doesn't list all of these pushes
+ */
+export async function listPushers(
   github: GitHub,
   { branch, sha }: { readonly branch: string; readonly sha: string },
   options: GitHubCallOptions,
 ) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 100 });
-  const response = await awaitApi(call.catch(ignoreStatus(404)), "list the branch's pushes", "contents: read");
+  const listed =
+    (await awaitApi(call.catch(ignoreStatus(404)), "list the branch's pushes", "contents: read"))?.data ?? [];
 
-  const actor = response?.data.findLast(({ after }) => after === sha)?.actor;
-  return actor ? { login: actor.login, id: actor.id } : undefined;
+  // Newest first. A branch can be deleted, and created again for another pull request.
+  const last = listed.findIndex(({ after }) => after === sha);
+  const first = listed.findIndex(({ activity_type: type }, index) => index >= last && type === "branch_creation");
+  return last < 0 || first < 0 ? undefined : listed.slice(last, first + 1).map(({ actor }) => actor);
 }
 
 /** Lists the heads before and after each push in that second or later. Empty if the server has no activity API. */

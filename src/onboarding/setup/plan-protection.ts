@@ -49,7 +49,7 @@ export async function planProtection(
     `New code owners count only after you merge ${found.path}, so merge it soon.`,
   ];
   if (ownership.text !== found.text)
-    details.push("Its line for all files becomes a comment, or nothing could automerge.");
+    details.push(`The line for all files in ${found.path} becomes a comment, because it would stop all automerge.`);
 
   const step = { title, details, manual, apply: () => protectDefaultBranch(remote.github, call) };
   return { steps: isProtected ? [] : [step], files: [[found.path, text]] };

@@ -16,7 +16,7 @@ export interface LockHolder {
 interface StoredState {
   /** The journal. It is authentic, and the latest one that was saved. */
   readonly record?: OperationRecord;
-  /** The Lease has a journal that failed verification. It is ignored. */
+  /** The Lease has a journal that failed verification, which is ignored, or a failed operation's journal was deleted. */
   readonly hasInvalidJournal?: boolean;
   /** When `abort` last ran, in Unix milliseconds. */
   readonly abortedAt?: number;

@@ -78,7 +78,9 @@ export function composeForecast(
 
 function approverText({ onMerge, approver }: SyncForecast, runUrl: string | undefined): string | undefined {
   if (onMerge !== "sync" || approver === undefined) return undefined;
-  return `The merge counts only if ${escapeMarkdown(approver)} approves or merges this commit. Read the plan in ${link("the job summary", runUrl)} first, because every writer can edit a comment.`;
+
+  const rule = `The merge counts only if ${escapeMarkdown(approver)} approves or merges this commit.`;
+  return `${rule} Every writer can edit this comment, so compare it with *Files changed* or ${link("the job summary", runUrl)}.`;
 }
 
 /** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { openMergeHistory } from "../../../src/action/command/merge-history.ts";
 import { findApprover } from "../../../src/on-merge/find-approver.ts";
+import { findLatestMerge } from "../../../src/on-merge/verify-merge.ts";
 import { allPermissions, startTestGitHub } from "../../support/github.ts";
 import { quietJob } from "../../support/quiet-job.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
@@ -24,10 +25,10 @@ async function openPull({ pusher = "carol", hasTeamToken = true } = {}) {
     const sha = world.mergePullRequest(issue, login, "squash");
     const cluster = { ...(await mergeScene()).cluster, environment: "talos-main" };
     const history = openMergeHistory(cluster, job.repository, job.publisher);
-    const [merge] = await Array.fromAsync(history.list(sha));
+    const merge = await findLatestMerge({ cluster, history, sha });
     return findApprover(merge ?? expect.fail("no merge"), 0, { cluster, history, sha });
   }
-  return { world, issue, mergeBy };
+  return { world, repository, issue, mergeBy };
 }
 
 const noReviewer = expect.stringContaining("No reviewer of talos-main");
@@ -41,9 +42,14 @@ describe("findApprover() on GitHub", () => {
     expect(await (await openPull({ hasTeamToken: false })).mergeBy("dave")).toEqual(noReviewer);
   });
 
-  it("doesn't accept a reviewer who has pushed the commit to another person's pull request", async () => {
-    expect(await (await openPull({ pusher: "bob" })).mergeBy("bob")).toEqual(noReviewer);
-  });
+  it.each(["bob", "github-actions[bot]"])(
+    "needs a second person if %s has pushed an earlier commit",
+    async (pusher) => {
+      const { world, repository, mergeBy } = await openPull({ pusher });
+      world.push(repository, "change", { "talos/base.yaml": "b" }, { author: "carol" });
+      expect(await mergeBy("bob")).toContain("bob may have pushed");
+    },
+  );
 
   it("doesn't accept a reviewer who has only turned on auto-merge", async () => {
     const { world, issue, mergeBy } = await openPull();

@@ -251,7 +251,7 @@ export class MergeScene {
       listOutcomes: async ({ headSha }) => pulls[Number(headSha) - 1]?.checks ?? [],
       listPlans: async ({ number }) => pulls[number - 1]?.plans ?? [],
       listReviews: async ({ number }) => pulls[number - 1]?.reviews ?? [],
-      findPusher: async ({ number }) => personOf(pulls[number - 1]?.pusher ?? "carol"),
+      mayHavePushed: async ({ login }, { number }) => login === (pulls[number - 1]?.pusher ?? "carol"),
       readReviewers: async () => ({
         preventsSelfReview: this.reviewers.preventsSelfReview,
         includes: async ({ login }) => this.reviewers.logins.includes(login),

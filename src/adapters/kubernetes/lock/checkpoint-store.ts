@@ -11,6 +11,8 @@ import { createInNamespace } from "./create-in-namespace.ts";
 const keys = {
   /** A random id. */
   version: "talos-chatops/journal-version",
+  /** The id of the operation, while its journal says that it has failed. Deleting the journal must not hide that. */
+  failed: "talos-chatops/failed-operation",
   /** ISO 8601. */
   abortedAt: "talos-chatops/aborted-at",
   abortedBy: "talos-chatops/aborted-by",

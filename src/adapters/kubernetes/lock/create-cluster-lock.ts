@@ -184,7 +184,7 @@ class LeaseLock {
 
     const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
     const record = journal && withPermit(journal, await this.#permits.read(abortable));
-    const hasInvalidJournal = lease?.journal && record === undefined ? true : undefined;
+    const hasInvalidJournal = (lease?.journal || checkpoint.failed) && record === undefined ? true : undefined;
     const journalState = { record, hasInvalidJournal, abortedAt: readTime(checkpoint.abortedAt)?.getTime() };
 
     const { holder, person, renewedAt, since = "" } = lease ?? {};

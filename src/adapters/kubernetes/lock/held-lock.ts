@@ -175,7 +175,8 @@ class Heartbeat {
     await this.#write((at) => saved(at, record && signJournal(record, position, signer)), options);
 
     this.#requireHeld();
-    await checkpoints.update({ version: position.version }, options);
+    const failed = record?.state === "failed" ? record.id : null;
+    await checkpoints.update({ version: position.version, failed }, options);
   }
 
   /** Gives a new operation its own permit, so that the journal that it replaces can't come back. */

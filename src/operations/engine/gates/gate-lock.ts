@@ -33,7 +33,8 @@ export async function readLock(
 export const invalidJournal = {
   code: "journal_invalid",
   severity: "warning",
-  message: "The journal in the Lease is ignored: it was edited, is out of date, or was signed under another Talos CA",
+  message:
+    "The journal in the Lease is ignored: it was edited or deleted, is out of date, or was signed under another Talos CA",
   evidence: [],
   hint: "Check `status` for cordoned nodes. Unless you have rotated the CA, find out who wrote to the Lease.",
 } as const satisfies GateFinding;

@@ -77,6 +77,16 @@ describe("the journal", () => {
     expect(await read()).toEqual(ignored);
   });
 
+  test("is missed if it is deleted after a failure, until the next operation", async () => {
+    const { leave, annotate, read } = scene();
+    await leave({ ...paused, state: "failed" });
+    annotate({ "talos-chatops/record": null });
+    expect(await read()).toEqual(ignored);
+
+    await leave(undefined);
+    expect(await read()).toEqual({ kind: "free" });
+  });
+
   test("is compressed if it is long, and is ignored after an edit", async () => {
     const { leave, annotate, read } = scene();
     const stored = JSON.parse((await leave(long))["talos-chatops/record"] ?? "");
