@@ -53,8 +53,9 @@ export function findWrittenShapes(text: string, isPublic: ShapeOptions["isPublic
   return [...findPem(text, strictPem), ...opaque];
 }
 
-/** `name=value`, `name: value`, `"name": "value"` */
-const assignment = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=([^\s"'&,]{1,200}))/g;
+/** `name=value`, `name: value`, `"name": "value"`. In a shell, the words after `name=value` are a command. */
+const assignment =
+  /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=((?<=["']|: )\w[\w ]{0,200}(?=["']|$)|[^\s"'&,]{1,200}))/gm;
 
 function findPasswords(text: string): Shape[] {
   return [...text.matchAll(assignment)].flatMap(({ 0: before, 1: name = "", 2: value = "", index }) =>

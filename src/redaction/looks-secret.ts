@@ -65,8 +65,9 @@ export function isNamedSecret(name: string, value: string): boolean {
 const passwordWord =
   /(?:pass(?:w(?:or)?d|phrase)?|token|secret|psk|(?<![a-z])pin|(?:api|auth|access|private|encryption)[-_]?key)$/i;
 
-/** Checks for one word that can't be a URL, a path, a flag or a command. Hiding it hides nothing that a reader could judge. */
+/** Checks for a word or a passphrase that has no URL, path or flag. Hiding it hides nothing that a reader could judge. */
 export function isOpaqueWord(text: string): boolean {
+  if (/^\w[\w ]*$/.test(text)) return true;
   return /^(?![-/])[^\s"'`|;&<>(){}[\],$]+$/.test(text) && !text.includes("://");
 }
 

