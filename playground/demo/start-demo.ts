@@ -70,8 +70,8 @@ function actionsOf(scene: Scene): Omit<PageActions, "restart"> {
     next({ author }) {
       const { act } = suggestNext(scene);
       if (act === undefined) throw new Error("Wait for the current command to finish");
-      const body = act(person(author));
-      if (body !== undefined) world.comment(issue, { author, body });
+      const body = act();
+      if (body !== undefined) world.comment(issue, { author: person(author), body });
     },
     review: (review) => {
       world.review(runOf(repository, review.run), review.environment, person(review.person), review.state);

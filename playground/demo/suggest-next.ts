@@ -5,7 +5,7 @@ import type { Scene } from "./scene.ts";
 
 export interface Suggestion extends PageGuide {
   /** What the button does. Returns the command to comment, if there is one. */
-  readonly act?: (person: string) => string | undefined;
+  readonly act?: () => string | undefined;
 }
 
 const upgrade = { button: "Upgrade talos-m02", act: () => upgradeCommand };
@@ -64,8 +64,9 @@ function suggestBadFlag({ cluster, issue, jobs, merge }: Scene): Suggestion {
     return {
       title: badFlag.title,
       text: badFlag.story,
-      button: "Merge the bad flag",
-      act: (person) => void merge(person),
+      button: "Merge the bad flag as bob",
+      // Only a reviewer's merge is an approval.
+      act: () => void merge("bob"),
     };
   }
 

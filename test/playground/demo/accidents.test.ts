@@ -46,7 +46,7 @@ describe.concurrent("the demo's accidents", () => {
     const { cluster, issue } = scene;
     const configs = cluster.nodes.map(({ config }) => Buffer.from(config ?? []).toString());
 
-    suggestNext(scene).act?.("alice");
+    suggestNext(scene).act?.();
     await expect.poll(() => suggestNext(scene).button).toBe("Check the cluster's health");
 
     const changed = [...new Set(cluster.writes().map(({ node }) => node))];

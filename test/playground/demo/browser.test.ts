@@ -66,7 +66,7 @@ describe("the demo page", () => {
 
     await page.getByLabel("Act as").selectOption("alice");
     await button("Merge").tap();
-    // The nodes have manual changes, which a merge doesn't approve.
+    // alice is no reviewer, so her merge approves nothing.
     await button("Approve as bob").waitFor();
     scene().runner.online = false;
     await button("Approve as bob").tap();
