@@ -31,7 +31,7 @@ describe.concurrent("the plan comment", () => {
     expect(own).toContain("\n/talos sync\n");
     expect(own).not.toMatch(/v1\.11\.4` →|installer|behind/);
     expect(own).toContain("**yes**, for pending changes");
-    expect(pending).toMatch(/\*\*yes\*\*, to upgrade.*^\+\s*image: .*talos-chatops signed/ms);
+    expect(pending).toMatch(/\*\*yes\*\*, to upgrade.*^\+\s*image: /ms);
     expect(pending).not.toContain("mtu");
   });
 
@@ -40,11 +40,11 @@ describe.concurrent("the plan comment", () => {
       settings: (text) => `${text.replace("operations: {", "operations: { drain: false,")}    onMerge: sync\n`,
     });
     const change = (text: string) => text.replaceAll("v1.34.3", "v1.34.4").replaceAll("v1.11.5", "v1.11.6");
-    const { own } = await plan(scene, openPull(scene, { branch: "renovate", path, change }));
+    const { own, check } = await plan(scene, openPull(scene, { branch: "renovate", path, change }));
 
     expect(own).toContain("may change | `Deployment kube-system/coredns`");
     expect(own).toContain("talos-m01 goes down without a drain");
-    expect(own).toMatch(/signed \w{64} \S+ \w{64} \w{16}(,\w{16})+ -->/);
+    expect(check?.output.summary).toMatch(/receipt \d+ \S+ \w{64} \w{16}(,\w{16})+ -->/);
   });
 
   it("estimates from an earlier operation, and names a lock", async () => {

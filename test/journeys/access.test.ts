@@ -14,6 +14,7 @@ type Edits = Readonly<Record<string, (text: string) => string>>;
 async function start(edits: Edits, options: ChatopsOptions = {}) {
   const scene = await startChatops({ speed: 200, settings: (text) => `${text}    onMerge: sync\n`, ...options });
   const { world, repository, issue } = scene;
+  world.setRole(repository, "bob", "write");
   const mainSha = () => repository.branches.get("main") ?? "";
   const files = repository.objects.files(mainSha());
   const edited = Object.entries(edits).map(([path, edit]) => [path, edit(files[path]?.content.toString() ?? "")]);
@@ -29,7 +30,7 @@ async function start(edits: Edits, options: ChatopsOptions = {}) {
       (await scene.answer(scene.say(`/talos ${line}`), { approver: undefined, ...given })).comments.join("\n"),
     merge() {
       const before = mainSha();
-      world.mergePullRequest(issue, "alice", "squash");
+      world.mergePullRequest(issue, "bob", "squash");
       return run({ event: pushEvent(scene.from, { branch: "main", before }) });
     },
   };

@@ -63,8 +63,6 @@ describe.concurrent("the bot with several clusters and runners", () => {
     });
     const request = await scene.requestOf(scene.say("/talos reboot talos-m01 talos-m02"));
     await scene.approve(request);
-    await scene.until(() => scene.runsOf(request).length === 2);
-    await scene.approve(request);
     expect(await scene.concluded(request)).toBe("success");
     const outcomes = (await scene.notesOf(request)).map(({ phase, outcome }) => `${phase} ${outcome}`);
     expect(outcomes).toEqual(["plan planned", "operate handed-over", "plan planned", "operate succeeded"]);

@@ -12,8 +12,8 @@ describe.concurrent("the bot's requests", () => {
     await scene.approve(first.request, { ...first.notes[0], digest: "0".repeat(64) } as (typeof first.notes)[number]);
     const second = await scene.runNext(first.request);
     expect(outputs(second)).toMatchObject({ outcome: "refused" });
-    expect(second.comments.join()).toContain("plan_unseen");
-    expect(second.notes).toMatchObject([{ outcome: "planned" }, { outcome: "refused", code: "plan_unseen" }]);
+    expect(second.comments.join()).toContain("plan_changed");
+    expect(second.notes.at(-1)).toMatchObject({ outcome: "refused", code: "plan_changed" });
     expect(scene.cluster.writes()).toEqual([]);
   });
 

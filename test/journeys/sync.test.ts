@@ -22,7 +22,7 @@ it("the CLI syncs Talos, config and Kubernetes with one reboot per node, and dif
       .replaceAll("v1.36.3", "v1.36.4"),
   );
 
-  const { code, stdout, stderr } = await run("sync", "--yes");
+  const { code, stdout, stderr } = await run("sync", "--yes", "--allow", "access");
   expect(code, stdout + stderr).toBe(0);
   expect(stdout).not.toContain("upgrade-k8s");
   const rebooted = cluster.writes().flatMap(({ method, node }) => (method === "Reboot" ? [node] : []));
@@ -43,12 +43,15 @@ it("/talos sync pauses outside a window without failing the job, and --now doesn
       `${text}    factory: ${factory.url}\n    windows: [{ from: "${from}", to: "${time(7)}", timezone: UTC }]\n`,
     template: (text) => text.replace("factory.talos.dev", new URL(factory.url).host),
   });
-  const paused = await scene.answer(scene.say("/talos sync talos-m02"));
-  expect(paused.jobs.at(-1)?.step).toMatchObject({ exitCode: 0, outputs: { outcome: "paused" } });
+  const paused = await scene.answer(scene.say("/talos sync talos-m02 --allow access"));
+  expect(paused.jobs.at(-1)?.step).toMatchObject({
+    exitCode: 0,
+    outputs: { outcome: "paused" },
+  });
   expect(paused.comments.at(-1)).toContain(`${from} UTC`);
   expect(scene.cluster.writes()).toEqual([]);
 
-  const { jobs } = await scene.answer(scene.say("/talos sync talos-m02 --now"));
+  const { jobs } = await scene.answer(scene.say("/talos sync talos-m02 --allow access --now"));
   expect(jobs.at(-1)?.step?.outputs).toMatchObject({ outcome: "succeeded" });
   const { version, activeConfig } = scene.cluster.node("talos-m02").machine;
   expect([version, String(Buffer.from(activeConfig ?? []))]).toEqual(["v1.11.5", expect.stringMatching(/mtu: "?1400/)]);

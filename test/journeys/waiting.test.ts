@@ -42,7 +42,7 @@ describe.concurrent("a merge that pauses for a check", () => {
 
     setBackup("idle");
     await pull.schedule();
-    expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*alice\*\*/s);
+    expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
     expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
     expect(pull.issue.comments).toHaveLength(2);
     expect([...scene.repository.runs.values()].filter(({ event }) => event === "workflow_dispatch")).toEqual([]);
@@ -61,7 +61,7 @@ describe.concurrent("a merge that pauses for a check", () => {
 
     setBackup("idle");
     expect(await scene.concluded(await resume())).toBe("success");
-    expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*alice\*\*/s);
+    expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
     expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
   });
 });

@@ -21,7 +21,10 @@ describe("choosePolicy()", () => {
   });
 
   it("takes approval by comment only for a request of the bot", async () => {
-    expect(await choose("comment", { hasBot: true })).toEqual({ kind: "comment" });
+    expect(await choose("comment", { hasBot: true })).toEqual({
+      kind: "comment",
+      checkUrl: expect.stringContaining("/runs/"),
+    });
     await expect(choose("comment")).rejects.toMatchObject(unavailable("commands given to the bot"));
   });
 

@@ -60,6 +60,8 @@ describe("readEnvironment()", () => {
     expect(await readEnvironment(github, "talos-main", calm)).toEqual({
       kind: "found",
       reviewers: 2,
+      userIds: [world.addUser("alice").id],
+      teams: ["acme/infra"],
       preventsSelfReview: true,
       limitsBranches: true,
     });
