@@ -40,9 +40,9 @@ export async function findApprover(merge: Merge, plannedAt: number, branch: Bran
     return `No ${nameApprover(cluster)} has approved or merged the last commit after its plan`;
 
   const isSeconded = ({ id }: Identity) => consenting.some((other) => other.id !== id && permitted.includes(other));
-  const mayApprove = async (person: Identity) =>
-    !approvers.preventsSelfReview || isSeconded(person) || !(await history.mayHavePushed(person, merge));
-  const [approver] = await keep(candidates, mayApprove);
+  const isIndependent = async (person: Identity) =>
+    !approvers.preventsSelfReview || !(await history.mayHavePushed(person, merge));
+  const [approver = candidates.find(isSeconded)] = await keep(candidates, isIndependent);
   if (approver) return { requester, approver };
   return `${candidates[0]?.login} may have pushed to the branch, so a second person had to approve or merge it too`;
 }
