@@ -30,7 +30,7 @@ export async function findApprover(merge: Merge, plannedAt: number, branch: Bran
 
   const approvers =
     cluster.approvals.change === "comment"
-      ? { includes: maySync, preventsSelfReview: true }
+      ? { includes: async (person: Identity) => permitted.includes(person), preventsSelfReview: true }
       : await history.readReviewers();
   if (approvers === undefined) return "The cluster has no environment with reviewers";
 
