@@ -15,6 +15,11 @@ export type Desired =
   | { readonly kind: "built"; readonly name: string; readonly desired: DesiredNode }
   | { readonly kind: "failed"; readonly name: string; readonly error: UserError };
 
+/** Returns a node's desired state as a list for `flatMap`. It is empty if the node has failed. */
+export function builtOf(result: Desired): readonly DesiredNode[] {
+  return result.kind === "built" ? [result.desired] : [];
+}
+
 export interface DesireOptions {
   readonly concurrency: number;
   readonly onRendered?: (node: string) => void;

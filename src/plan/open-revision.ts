@@ -2,7 +2,7 @@ import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { clusterAt } from "../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { type Desired, type DesireOptions, desireNodes } from "../config/desire-nodes.ts";
+import { builtOf, type Desired, type DesireOptions, desireNodes } from "../config/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
@@ -80,9 +80,7 @@ export function withoutUploads(
     rendering ??= openBase(cluster, defaultBranch, ports, signal).then((base) =>
       desireNodes(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
     );
-    const schematics = (await rendering).map((result) =>
-      result.kind === "built" ? result.desired.schematic : undefined,
-    );
+    const schematics = (await rendering).flatMap(builtOf).map(({ schematic }) => schematic);
     const known = schematics.find((schematic) => schematic?.text === text);
     if (known !== undefined) return known.id;
 

@@ -1,7 +1,7 @@
 /** Tells each node what the other configs say about the cluster's secrets, so that its diff can find them. */
 
 import type { Cluster, Node } from "../cluster/cluster.ts";
-import { type Desired, desireNodes } from "../config/desire-nodes.ts";
+import { builtOf, type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
@@ -55,8 +55,4 @@ export async function readKeyHolder(nodes: readonly Desired[], read: (node: Node
     }
   }
   return [];
-}
-
-function builtOf(result: Desired) {
-  return result.kind === "built" ? [result.desired] : [];
 }

@@ -4,11 +4,9 @@ import { type ConfigNode, nodeAt } from "../../config/tree/config-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { Secret } from "../../config/tree/secret.ts";
 import { added, apiServerFlag, at, type ConfigRule, compareValues, type Read, readMatching } from "./config-rule.ts";
-import type { ImageRule } from "./image-rules.ts";
+import { type ImageRule, installerPlaces } from "./image-rules.ts";
 import { type HostOf, hostOfImage, hostOfUrl, maskedText, officialHosts } from "./read-host.ts";
 import { hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
-
-const installerPlaces = ["machine.install.image", "UnattendedInstallConfig:installer.image"];
 
 /** The second place is that of a schematic's file, which is compared as it is written. */
 const kernelArguments = ["machine.install.extraKernelArgs.*", "customization.extraKernelArgs.*"];

@@ -34,6 +34,9 @@ export interface ImageRule extends DangerRule {
   readonly findInUpgrade: (pair: ImagePair) => string | undefined;
 }
 
+/** Where a config names its installer, written as for `valuesAt`. */
+export const installerPlaces = ["machine.install.image", "UnattendedInstallConfig:installer.image"];
+
 /** Both a config and an upgrade can make these changes. */
 export const installerRules: readonly (ConfigRule & ImageRule)[] = [
   {
@@ -98,7 +101,7 @@ function kernelArgument(pattern: RegExp): Pick<ConfigRule & ImageRule, "find" | 
 }
 
 function customInstaller(config: MachineConfig): readonly WatchedValue[] {
-  return valuesAt(config, "machine.install.image", "UnattendedInstallConfig:installer.image").flatMap((value) => {
+  return valuesAt(config, ...installerPlaces).flatMap((value) => {
     const image = parseImageReference(value.text);
     return image !== undefined && isCustomInstaller(value.text) ? [{ ...value, text: image.repository }] : [];
   });

@@ -1,7 +1,7 @@
 /** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
-import type { Desired } from "../../config/desire-nodes.ts";
+import { builtOf, type Desired } from "../../config/desire-nodes.ts";
 import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
 import { isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
@@ -114,7 +114,7 @@ function hasMoreGaps(side: Cluster, other: Cluster): boolean {
 
 /** Describes an added node. Errors that other nodes had don't count, and none does if the layout is in doubt. */
 function compareNew(head: DesiredNode, { head: cluster, baseNodes }: ClusterSides) {
-  const others = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired : []));
+  const others = baseNodes.flatMap(builtOf);
   const oldNotes = others.flatMap(({ notes }) => notes);
   const isDoubtful = baseNodes.length === 0 && (cluster.detected?.doubts.length ?? 0) > 0;
   const notes = excuseOldErrors(head.notes, oldNotes).map((note) => (isDoubtful ? withoutError(note) : note));

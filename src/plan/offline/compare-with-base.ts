@@ -3,7 +3,7 @@
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import { clusterAt } from "../../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
+import { builtOf, type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { placeholderNames } from "../../config/placeholder.ts";
 import { type ConfigNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
@@ -101,8 +101,4 @@ export function listPlaceholders(results: readonly Desired[]): readonly string[]
     return scalarsOf(root).flatMap(({ text }) => placeholderNames(text));
   };
   return [...new Set(documents.flatMap(({ root }) => namesIn(root)))];
-}
-
-function builtOf(result: Desired) {
-  return result.kind === "built" ? [result.desired] : [];
 }

@@ -59,7 +59,7 @@ export type NextStep =
       /** Gaps in the environment's protection rules. */
       readonly warnings: readonly string[];
     }
-  /** A second person approves by comment. `plan` is the start of the digest. */
+  /** A second person approves by comment. `checkUrl` leads to the bot's check run, which has the plan. */
   | { readonly kind: "comment-approval"; readonly checkUrl: string }
   /** After a merge. Both are Markdown from `describeNotice`. */
   | { readonly kind: "notice"; readonly state: string; readonly text: string }
