@@ -98,7 +98,6 @@ var init_package = __esm({
         "@octokit/plugin-retry": "8.1.1",
         "@octokit/plugin-throttling": "11.0.5",
         "@octokit/rest": "22.0.1",
-        "@octokit/webhooks-methods": "6.0.0",
         "age-encryption": "0.3.1",
         bottleneck: "2.19.5",
         commander: "15.1.0",
@@ -125,6 +124,7 @@ var init_package = __esm({
         "@bufbuild/protoc-gen-es": "2.17.0",
         "@kubernetes/client-node": "2.0.1",
         "@octokit/webhooks-examples": "7.6.1",
+        "@octokit/webhooks-methods": "6.0.0",
         "@octokit/webhooks-schemas": "7.6.1",
         "@stryker-mutator/core": "10.1.1",
         "@stryker-mutator/vitest-runner": "10.1.1",
@@ -1523,14 +1523,14 @@ var init_schemas = __esm({
         const shape = zod.def.shape;
         const propValues = {};
         for (const key in shape) {
-          const field = shape[key]._zod;
-          if (field.values) {
+          const field2 = shape[key]._zod;
+          if (field2.values) {
             if (!Object.prototype.hasOwnProperty.call(propValues, key)) {
               assignProp(propValues, key, /* @__PURE__ */ new Set());
             }
-            for (const v of field.values)
+            for (const v of field2.values)
               propValues[key].add(v);
-            if (field.optin !== void 0)
+            if (field2.optin !== void 0)
               propValues[key].add(void 0);
           }
         }
@@ -3347,15 +3347,15 @@ var require_light = __commonJS({
           });
         }
         next(id5) {
-          var current, next;
-          current = this._jobs[id5];
-          next = current + 1;
-          if (current != null && next < this.status.length) {
-            this.counts[current]--;
+          var current2, next;
+          current2 = this._jobs[id5];
+          next = current2 + 1;
+          if (current2 != null && next < this.status.length) {
+            this.counts[current2]--;
             this.counts[next]++;
             return this._jobs[id5]++;
-          } else if (current != null) {
-            this.counts[current]--;
+          } else if (current2 != null) {
+            this.counts[current2]--;
             return delete this._jobs[id5];
           }
         }
@@ -3366,13 +3366,13 @@ var require_light = __commonJS({
           return this.counts[initial]++;
         }
         remove(id5) {
-          var current;
-          current = this._jobs[id5];
-          if (current != null) {
-            this.counts[current]--;
+          var current2;
+          current2 = this._jobs[id5];
+          if (current2 != null) {
+            this.counts[current2]--;
             delete this._jobs[id5];
           }
-          return current != null;
+          return current2 != null;
         }
         jobStatus(id5) {
           var ref;
@@ -4761,7 +4761,7 @@ function expand(template, context) {
   var operators = ["+", "#", ".", "/", ";", "?", "&"];
   template = template.replace(
     /\{([^\{\}]+)\}|([^\{\}]+)/g,
-    function(_, expression, literal3) {
+    function(_, expression, literal2) {
       if (expression) {
         let operator = "";
         const values = [];
@@ -4785,7 +4785,7 @@ function expand(template, context) {
           return values.join(",");
         }
       } else {
-        return encodeReserved(literal3);
+        return encodeReserved(literal2);
       }
     }
   );
@@ -8754,20 +8754,20 @@ function editDistance(from, to, limit2) {
   let beforePrevious = [];
   let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let row = 1; row <= from.length; row++) {
-    const current = [row];
+    const current2 = [row];
     for (let column = 1; column <= to.length; column++) {
       const same = from[row - 1] === to[column - 1];
       const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      current.push(
+      current2.push(
         Math.min(
           at(previous, column) + 1,
-          at(current, column - 1) + 1,
+          at(current2, column - 1) + 1,
           at(previous, column - 1) + (same ? 0 : 1),
           swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY
         )
       );
     }
-    [beforePrevious, previous] = [previous, current];
+    [beforePrevious, previous] = [previous, current2];
   }
   return Math.min(limit2, at(previous, to.length));
 }
@@ -9246,7 +9246,7 @@ var init_maintenance_commands = __esm({
         isRecovery: true,
         sources: everywhere,
         args: [node],
-        flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun],
+        flags: [{ ...confirm, description: "repeat the node's name to allow a disk that has partitions" }, dryRun, allow],
         summary: "add a new or wiped machine to the cluster",
         description: "Sends a machine in maintenance mode its config, and waits until it is Ready. With --confirm it is destructive, and also needs permission for replace.",
         examples: [
@@ -9263,7 +9263,7 @@ var init_maintenance_commands = __esm({
         isRecovery: true,
         sources: typed,
         args: [node],
-        flags: [confirm, dryRun],
+        flags: [confirm, dryRun, allow],
         summary: "replace a dead node with a new machine",
         description: "Removes the node's etcd member and its Node object, then joins the new machine. The old machine must be off.",
         examples: [
@@ -9540,7 +9540,7 @@ var init_read_commands = __esm({
           }
         ],
         summary: "get the ISO for a node's schematic",
-        description: "The CLI downloads it from the Image Factory. On GitHub, the reply links to it.",
+        description: "The CLI downloads it from the Image Factory. On GitHub, the reply links to the image for the default branch.",
         examples: [{ line: "download-image talos-m01", does: "the ISO with this node's extensions and version" }]
       }
     };
@@ -9640,6 +9640,7 @@ var init_consents = __esm({
     "use strict";
     consentReasons = {
       keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
+      access: "A key of the cluster, or the control of a node, goes to another place or host.",
       identity: "The cluster or a node gets another name, endpoint or role.",
       network: "A network setting changes that the whole cluster depends on.",
       "control-plane": "etcd or a control plane component can stop serving the cluster.",
@@ -11269,9 +11270,9 @@ function blockString({ comment, type, value }, ctx, onComment, onChompKeep) {
     return quotedString(value, ctx);
   }
   const indent = ctx.indent || (ctx.forceBlockIndent || containsDocumentMarker(value) ? "  " : "");
-  const literal3 = blockQuote === "literal" ? true : blockQuote === "folded" || type === Scalar.BLOCK_FOLDED ? false : type === Scalar.BLOCK_LITERAL ? true : !lineLengthOverLimit(value, lineWidth, indent.length);
+  const literal2 = blockQuote === "literal" ? true : blockQuote === "folded" || type === Scalar.BLOCK_FOLDED ? false : type === Scalar.BLOCK_LITERAL ? true : !lineLengthOverLimit(value, lineWidth, indent.length);
   if (!value)
-    return literal3 ? "|\n" : ">\n";
+    return literal2 ? "|\n" : ">\n";
   let chomp;
   let endStart;
   for (endStart = value.length; endStart > 0; --endStart) {
@@ -11320,7 +11321,7 @@ function blockString({ comment, type, value }, ctx, onComment, onChompKeep) {
     if (onComment)
       onComment();
   }
-  if (!literal3) {
+  if (!literal2) {
     const foldedValue = value.replace(/\n+/g, "\n$&").replace(/(?:^|\n)([\t ].*)(?:([\n\t ]*)\n(?![\n\t ]))?/g, "$1$2").replace(/\n+/g, `$&${indent}`);
     let literalFallback = false;
     const foldOptions = getFoldOptions(ctx, true);
@@ -15459,11 +15460,11 @@ function _visit(path5, item, visitor) {
   let ctrl = visitor(item, path5);
   if (typeof ctrl === "symbol")
     return ctrl;
-  for (const field of ["key", "value"]) {
-    const token2 = item[field];
+  for (const field2 of ["key", "value"]) {
+    const token2 = item[field2];
     if (token2 && "items" in token2) {
       for (let i = 0; i < token2.items.length; ++i) {
-        const ci = _visit(Object.freeze(path5.concat([[field, i]])), token2.items[i], visitor);
+        const ci = _visit(Object.freeze(path5.concat([[field2, i]])), token2.items[i], visitor);
         if (typeof ci === "number")
           i = ci - 1;
         else if (ci === BREAK2)
@@ -15473,7 +15474,7 @@ function _visit(path5, item, visitor) {
           i -= 1;
         }
       }
-      if (typeof ctrl === "function" && field === "key")
+      if (typeof ctrl === "function" && field2 === "key")
         ctrl = ctrl(item, path5);
     }
   }
@@ -15490,8 +15491,8 @@ var init_cst_visit = __esm({
     visit2.REMOVE = REMOVE2;
     visit2.itemAtPath = (cst, path5) => {
       let item = cst;
-      for (const [field, index] of path5) {
-        const tok = item?.[field];
+      for (const [field2, index] of path5) {
+        const tok = item?.[field2];
         if (tok && "items" in tok) {
           item = tok.items[index];
         } else
@@ -15501,8 +15502,8 @@ var init_cst_visit = __esm({
     };
     visit2.parentCollection = (cst, path5) => {
       const parent = visit2.itemAtPath(cst, path5.slice(0, -1));
-      const field = path5[path5.length - 1][0];
-      const coll = parent?.[field];
+      const field2 = path5[path5.length - 1][0];
+      const coll = parent?.[field2];
       if (coll && "items" in coll)
         return coll;
       throw new Error("Parent collection not found");
@@ -17259,6 +17260,141 @@ var init_browser = __esm({
   }
 });
 
+// src/shared/memoize.ts
+function memoize(compute) {
+  const results = /* @__PURE__ */ new Map();
+  let totalLength = 0;
+  return (text4) => {
+    const result = results.get(text4) ?? compute(text4);
+    if (!results.delete(text4)) totalLength += text4.length;
+    results.set(text4, result);
+    for (const oldest of results.keys()) {
+      if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
+      results.delete(oldest);
+      totalLength -= oldest.length;
+    }
+    return result;
+  };
+}
+var maxEntries, maxTotalLength;
+var init_memoize = __esm({
+  "src/shared/memoize.ts"() {
+    "use strict";
+    maxEntries = 256;
+    maxTotalLength = 1024 * 1024;
+  }
+});
+
+// src/cluster/parse-documents.ts
+function createParser({ merge: merge5 }) {
+  return memoize((text4) => {
+    const lineCounter = new LineCounter();
+    const composer = new Composer({ merge: merge5, schema: "core", uniqueKeys: false, logLevel: "silent" });
+    keepFirstProblem(composer);
+    const overruns = [];
+    const documents = [...composer.compose(readTokens(text4, lineCounter, overruns))];
+    if (!text4.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text4);
+    documents.at(-1)?.errors.unshift(...overruns);
+    return { documents, lineCounter };
+  });
+}
+function keepFirstProblem(composer) {
+  const report = composer["onError"];
+  const reported = /* @__PURE__ */ new Set();
+  composer["onError"] = (source, code2, message, isWarning = false) => {
+    if (!reported.has(isWarning)) report(source, code2, message, isWarning);
+    reported.add(isWarning);
+  };
+}
+function* readTokens(text4, lineCounter, overruns) {
+  const parser2 = new Parser(lineCounter.addNewLine);
+  lineCounter.addNewLine(0);
+  let count = 0;
+  for (const lexeme of new Lexer().lex(text4)) {
+    const tokens2 = [...parser2.next(lexeme)];
+    yield* tokens2;
+    if (tokens2.some(({ type }) => type === "error")) break;
+    if (++count > maxTokens || parser2.stack.length > maxOpenTokens) {
+      overruns.push(new YAMLParseError([parser2.offset, parser2.offset], "RESOURCE_EXHAUSTION", "too large"));
+      yield { type: "document", offset: parser2.offset, start: [] };
+      return;
+    }
+  }
+  yield* parser2.end();
+}
+function dropAddedNewline(node3, text4) {
+  if (isMap(node3)) dropAddedNewline(node3.items.at(-1)?.value, text4);
+  if (isSeq(node3)) dropAddedNewline(node3.items.at(-1), text4);
+  if (!isScalar(node3) || !node3.type?.startsWith("BLOCK") || node3.range?.[1] !== text4.length) return;
+  const isLastLineText = String(node3.value).endsWith(`${text4.at(-1)}
+`);
+  if (isLastLineText) node3.value = String(node3.value).slice(0, -1);
+}
+var maxTokens, maxOpenTokens, parseDocuments, parseWithMergeKeys;
+var init_parse_documents = __esm({
+  "src/cluster/parse-documents.ts"() {
+    "use strict";
+    init_browser();
+    init_memoize();
+    maxTokens = 1e6;
+    maxOpenTokens = 200;
+    parseDocuments = createParser({ merge: false });
+    parseWithMergeKeys = createParser({ merge: true });
+  }
+});
+
+// required:node:async_hooks
+var require_node_async_hooks = __commonJS({
+  "required:node:async_hooks"(exports2, module2) {
+    module2.exports = __require("node:async_hooks");
+  }
+});
+
+// src/shared/diff-budget.ts
+function spendOn(file, work) {
+  const account = current.getStore();
+  if (account === void 0) return work();
+  const before = check(account);
+  try {
+    return work();
+  } finally {
+    account.msByFile.set(file, (account.msByFile.get(file) ?? 0) + account.readUsage().cpuMs - before.cpuMs);
+  }
+}
+function check(account) {
+  const { start, readUsage, nodes: nodes3 } = account;
+  const seconds2 = Math.round(basicBudget.seconds + nodes3 * budgetPerNode.seconds);
+  const mebibytes = basicBudget.mebibytes + nodes3 * budgetPerNode.mebibytes;
+  const usage = readUsage();
+  if (usage.cpuMs - start.cpuMs > seconds2 * 1e3) account.overrun ??= tooLarge(`${seconds2} seconds`, account);
+  if (usage.memoryBytes - start.memoryBytes > mebibytes * 2 ** 20) {
+    account.overrun ??= tooLarge(`${mebibytes} MiB of memory`, account);
+  }
+  if (account.overrun) throw account.overrun;
+  return usage;
+}
+function tooLarge(limit2, { msByFile }) {
+  const slowest = [...msByFile].toSorted(([, a], [, b]) => b - a).map(([path5]) => path5);
+  const [file] = slowest;
+  const cause = file === void 0 ? "" : `. The slowest files to read: ${slowest.slice(0, 2).join(", ")}`;
+  return new UserError(`Cannot finish the diff: it needs more than ${limit2}${cause}`, {
+    code: "diff_too_large",
+    hint: "Make these files smaller, split the pull request, or select fewer nodes.",
+    location: file === void 0 ? void 0 : { file }
+  });
+}
+var import_node_async_hooks, basicBudget, budgetPerNode, current;
+var init_diff_budget = __esm({
+  "src/shared/diff-budget.ts"() {
+    "use strict";
+    import_node_async_hooks = __toESM(require_node_async_hooks(), 1);
+    init_errors();
+    basicBudget = { seconds: 20, mebibytes: 512 };
+    budgetPerNode = { seconds: 0.25, mebibytes: 1 };
+    current = new import_node_async_hooks.AsyncLocalStorage();
+  }
+});
+
 // required:node:path
 var require_node_path = __commonJS({
   "required:node:path"(exports2, module2) {
@@ -17700,7 +17836,8 @@ var init_settings_schema = __esm({
 // src/cluster/read-node-list.ts
 async function readNodeList({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
   const text4 = await files.read(file, options2);
-  const lineCounter = new LineCounter();
+  const source = text4?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
+  const { documents, lineCounter } = spendOn(file, () => parseWithMergeKeys(source));
   const invalid4 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
     code: "config_invalid",
     hint: `Fix the file. See docs/guides/${layout}.md.`,
@@ -17711,8 +17848,7 @@ async function readNodeList({ layout, file, schema: schema11, toEntries: toEntri
       code: "file_missing",
       hint: `Check config.${layout} in the settings.`
     });
-  const source = text4.replace(/^ *- ENC\[.*,type:comment\]$/gm, "");
-  const document = parseDocument(source, { lineCounter, merge: true, uniqueKeys: false, logLevel: "silent" });
+  const [document = new Document()] = documents;
   if (document.errors[0]) return invalid4("it isn't valid YAML", document.errors[0].pos[0]);
   const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps2) => document.getIn(steps2, true)).find(isNode)?.range?.[0];
   let data;
@@ -17739,7 +17875,9 @@ var init_read_node_list = __esm({
     "use strict";
     init_browser();
     init_mini();
+    init_diff_budget();
     init_errors();
+    init_parse_documents();
     maxNodes2 = 1e3;
   }
 });
@@ -17760,7 +17898,7 @@ function parseTalenv(source) {
   let length = 0;
   return source.split(/\r?\n/).flatMap((written, index) => {
     if (/^\s*(#|$)|^---$/.test(written)) return [];
-    const [, name3, single, double, bare] = assignment2.exec(written) ?? [];
+    const [, name3, single, double, bare] = assignment3.exec(written) ?? [];
     const text4 = single ?? expand2(double ?? bare ?? "");
     length += text4.length;
     if (name3 === void 0 || length > maxLength) return { name: void 0, text: "", line: index + 1 };
@@ -17768,13 +17906,13 @@ function parseTalenv(source) {
     return { name: name3, text: text4, line: index + 1 };
   });
 }
-var import_node_path2, maxLength, assignment2;
+var import_node_path2, maxLength, assignment3;
 var init_talenv = __esm({
   "src/cluster/talenv.ts"() {
     "use strict";
     import_node_path2 = __toESM(require_node_path(), 1);
     maxLength = 1e6;
-    assignment2 = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
+    assignment3 = /^\s*(?:export )?([\w.]+)\s*[:=]\s*(?:'([^']*)'|"([^"\\]*)"|(?!["'\s])(|.*?\S))(?:\s+#.*|\s*)$/;
   }
 });
 
@@ -17802,10 +17940,10 @@ function talconfigSchema(variables2) {
     return text5 === null ? whole : text5 || (fallback ?? whole);
   });
   const text4 = (rule, isValid) => pipe(pipe(optional(unknown()), transform(substitute)), string2().check(refine(isValid, rule)));
-  const isAddress2 = (address4) => isUnknown2(address4) || addressPattern.test(address4);
+  const isAddress2 = (address4) => isUnknown(address4) || addressPattern.test(address4);
   const node3 = object(
     {
-      hostname: text4("must be a host name", (name3) => isUnknown2(name3) || namePattern.test(name3)),
+      hostname: text4("must be a host name", (name3) => isUnknown(name3) || namePattern.test(name3)),
       ipAddress: text4("must be an IP address or a host name", (list5) => addressesOf(list5).every(isAddress2)),
       controlPlane: text4("must be true or false", (flag) => isTrue(flag) || isFalse(flag))
     },
@@ -17825,7 +17963,7 @@ function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, positio
     name: usableName(fileName),
     fileName,
     role: role2,
-    address: isUnknown2(address4) ? fileName : address4,
+    address: isUnknown(address4) ? fileName : address4,
     position,
     variables: {}
   });
@@ -17835,13 +17973,13 @@ function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, positio
 }
 function hostOf(hostname) {
   if (isEncrypted(hostname)) return void 0;
-  return isUnknown2(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
+  return isUnknown(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
 }
 function toName(text4) {
   const words2 = text4.match(/[\w.]+/g) ?? [];
   return namePattern.exec(words2.join("-"))?.[0];
 }
-var isEncrypted, isUnknown2, isTrue, isFalse;
+var isEncrypted, isUnknown, isTrue, isFalse;
 var init_read_talhelper_nodes = __esm({
   "src/cluster/read-talhelper-nodes.ts"() {
     "use strict";
@@ -17850,7 +17988,7 @@ var init_read_talhelper_nodes = __esm({
     init_settings_schema();
     init_talenv();
     isEncrypted = (text4) => text4.startsWith("ENC[");
-    isUnknown2 = (text4) => isEncrypted(text4) || /\$|:\/\//.test(text4);
+    isUnknown = (text4) => isEncrypted(text4) || /\$|:\/\//.test(text4);
     isTrue = (flag) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
     isFalse = (flag) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
   }
@@ -18076,13 +18214,13 @@ function register2(registry2) {
     createOptionalMacro({
       functionDesc: "optional.or(optional)",
       evaluate: evaluateOptional,
-      typeCheck(check2, macro, ctx) {
-        const l = ensureOptionalType(check2, macro.receiver, ctx, invalidOrReceiver);
-        const r = ensureOptionalType(check2, macro.arg, ctx, invalidOrArg);
+      typeCheck(check3, macro, ctx) {
+        const l = ensureOptionalType(check3, macro.receiver, ctx, invalidOrReceiver);
+        const r = ensureOptionalType(check3, macro.arg, ctx, invalidOrArg);
         if (!(macro.receiver.maybeAsync || macro.arg.maybeAsync)) macro.ast.setMeta("async", false);
-        const unified = l.unify(check2.registry, r);
+        const unified = l.unify(check3.registry, r);
         if (unified) return unified;
-        throw check2.createError(
+        throw check3.createError(
           "incompatible_argument_type",
           `${macro.functionDesc} argument must be compatible type, got '${l}' and '${r}'`,
           macro.arg
@@ -18106,13 +18244,13 @@ function register2(registry2) {
         return ev.run(macro.arg, ctx);
       },
       evaluate: evaluateOptional,
-      typeCheck(check2, macro, ctx) {
-        const l = ensureOptionalType(check2, macro.receiver, ctx, invalidOrValueReceiver).valueType;
-        const r = check2.check(macro.arg, ctx);
+      typeCheck(check3, macro, ctx) {
+        const l = ensureOptionalType(check3, macro.receiver, ctx, invalidOrValueReceiver).valueType;
+        const r = check3.check(macro.arg, ctx);
         if (!(macro.receiver.maybeAsync || macro.arg.maybeAsync)) macro.ast.setMeta("async", false);
-        const unified = l.unify(check2.registry, r);
+        const unified = l.unify(check3.registry, r);
         if (unified) return unified;
-        throw check2.createError(
+        throw check3.createError(
           "incompatible_argument_type",
           `${macro.functionDesc} argument must be compatible type, got '${l}' and '${r}'`,
           macro.arg
@@ -18723,34 +18861,34 @@ function _createPlaceholderType(name3) {
 }
 function splitByComma(str) {
   const parts = [];
-  let current = "";
+  let current2 = "";
   let depth = 0;
   for (const char of str) {
     if (char === "<") depth++;
     else if (char === ">") depth--;
     else if (char === "," && depth === 0) {
-      parts.push(current.trim());
-      current = "";
+      parts.push(current2.trim());
+      current2 = "";
       continue;
     }
-    current += char;
+    current2 += char;
   }
-  if (current) parts.push(current.trim());
+  if (current2) parts.push(current2.trim());
   return parts;
 }
 function createRegistry(opts) {
   return new Registry(opts);
 }
-function protobufjsFieldToCelType(field) {
+function protobufjsFieldToCelType(field2) {
   let fieldType;
-  if (field.map) {
-    const keyType = protobufjsTypeToCelType(field.keyType, field.resolvedKeyType);
-    const valueType = protobufjsTypeToCelType(field.type, field.resolvedType);
+  if (field2.map) {
+    const keyType = protobufjsTypeToCelType(field2.keyType, field2.resolvedKeyType);
+    const valueType = protobufjsTypeToCelType(field2.type, field2.resolvedType);
     fieldType = `map<${keyType}, ${valueType}>`;
   } else {
-    fieldType = protobufjsTypeToCelType(field.type, field.resolvedType);
+    fieldType = protobufjsTypeToCelType(field2.type, field2.resolvedType);
   }
-  return { type: field.repeated ? `list<${fieldType}>` : fieldType };
+  return { type: field2.repeated ? `list<${fieldType}>` : fieldType };
 }
 function protobufjsTypeToCelType(protoType, resolvedType) {
   switch (protoType) {
@@ -19561,16 +19699,16 @@ var init_registry = __esm({
       findBinaryOverload(op, left, right) {
         return this.operatorCandidates(op).findBinaryOverload(left, right);
       }
-      #toCelFieldType(field) {
-        if (typeof field === "string") return { type: field };
-        if (field.id) return protobufjsFieldToCelType(field);
-        return field;
+      #toCelFieldType(field2) {
+        if (typeof field2 === "string") return { type: field2 };
+        if (field2.id) return protobufjsFieldToCelType(field2);
+        return field2;
       }
       #toCelFieldDeclaration(typename, fields, k, requireKnownTypes = false) {
         try {
-          const field = this.#toCelFieldType(fields[k]);
-          if (typeof field?.type !== "string") throw new Error(`unsupported declaration`);
-          return this.#parseTypeString(field.type, requireKnownTypes);
+          const field2 = this.#toCelFieldType(fields[k]);
+          if (typeof field2?.type !== "string") throw new Error(`unsupported declaration`);
+          return this.#parseTypeString(field2.type, requireKnownTypes);
         } catch (e) {
           e.message = `Field '${k}' in type '${typename}' has unsupported declaration: ${JSON.stringify(fields[k])}`;
           throw e;
@@ -19602,12 +19740,12 @@ var init_registry = __esm({
               if (this.size !== keys.length) for (const k of keys) this.get(k);
               return super[Symbol.iterator]();
             }
-            get(field) {
-              let v = super.get(field);
-              if (v !== void 0 || this.has(field)) return v;
-              const dec = conversions[field];
+            get(field2) {
+              let v = super.get(field2);
+              if (v !== void 0 || this.has(field2)) return v;
+              const dec = conversions[field2];
               if (dec === void 0) return;
-              v = this.#raw instanceof Map ? this.#raw.get(field) : this.#raw?.[field];
+              v = this.#raw instanceof Map ? this.#raw.get(field2) : this.#raw?.[field2];
               if (dec && v && typeof v === "object") {
                 switch (v.constructor) {
                   case void 0:
@@ -19616,7 +19754,7 @@ var init_registry = __esm({
                     v = dec.convert(v);
                 }
               }
-              return super.set(field, v), v;
+              return super.set(field2, v), v;
             }
           }
         }[name3];
@@ -20215,11 +20353,11 @@ function runComprehension(items, args, ev, ctx) {
   return continueLoop(ev, ctx, args, items, accu, 0);
 }
 function iterateLoop(ev, ctx, args, items, accu, i) {
-  const condition2 = args.condition;
+  const condition = args.condition;
   const step = args.step;
   const len = items.length;
   while (i < len) {
-    if (condition2 && !condition2(accu)) break;
+    if (condition && !condition(accu)) break;
     accu = ev.run(step, ctx.setIterValue(items[i++], ev));
     if (accu instanceof Promise) return continueLoop(ev, ctx, args, items, accu, i);
   }
@@ -20227,47 +20365,47 @@ function iterateLoop(ev, ctx, args, items, accu, i) {
 }
 async function continueLoop(ev, ctx, args, items, accu, i) {
   if (ctx === args.iterCtx) ctx.async = true;
-  const condition2 = args.condition;
+  const condition = args.condition;
   const step = args.step;
   const len = items.length;
   accu = await accu;
   while (i < len) {
-    if (condition2 && !condition2(accu)) return args.result(accu);
+    if (condition && !condition(accu)) return args.result(accu);
     accu = ev.run(step, ctx.setIterValue(items[i++], ev));
     if (accu instanceof Promise) accu = await accu;
   }
   return args.result(accu);
 }
 function iterateQuantifier(ev, ctx, args, items, accu, i, error, stp) {
-  const condition2 = args.condition;
+  const condition = args.condition;
   const step = args.step;
   const len = items.length;
   while (i < len) {
-    if (!condition2(accu)) return args.result(accu);
+    if (!condition(accu)) return args.result(accu);
     stp = ev.tryEval(step, ctx.setIterValue(items[i++], ev));
     if (stp instanceof Promise) return continueQuantifier(ev, ctx, args, items, accu, i, error, stp);
     if (stp instanceof Error && (error ??= stp)) continue;
     accu = stp;
   }
-  if (error && condition2(accu)) throw error;
+  if (error && condition(accu)) throw error;
   return args.result(accu);
 }
 async function continueQuantifier(ev, ctx, args, items, accu, i, error, stp) {
   if (ctx === args.iterCtx) ctx.async = true;
-  const condition2 = args.condition;
+  const condition = args.condition;
   const step = args.step;
   const len = items.length;
   stp = await stp;
   if (stp instanceof Error) error ??= stp;
   else accu = stp;
   while (i < len) {
-    if (!condition2(accu)) return args.result(accu);
+    if (!condition(accu)) return args.result(accu);
     stp = ev.tryEval(step, ctx.setIterValue(items[i++], ev));
     if (stp instanceof Promise) stp = await stp;
     if (stp instanceof Error && (error ??= stp)) continue;
     accu = stp;
   }
-  if (error && condition2(accu)) throw error;
+  if (error && condition(accu)) throw error;
   return args.result(accu);
 }
 function oFieldAccess(left, right, ast, ev) {
@@ -20476,9 +20614,9 @@ var init_operators = __esm({
           const arrLen = arr.length;
           if (arrLen === 0) return ast.setMeta("evaluate", emptyList) && chk.getType("list<T>");
           let valueType = chk.check(arr[0], ctx);
-          const check2 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
+          const check3 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
           for (let i = 1; i < arrLen; i++)
-            valueType = check2(chk, ctx, valueType, arr[i], "heterogeneous_list_element");
+            valueType = check3(chk, ctx, valueType, arr[i], "heterogeneous_list_element");
           return chk.registry.getListType(valueType);
         },
         evaluate(ev, ast, ctx) {
@@ -20490,13 +20628,13 @@ var init_operators = __esm({
           const arr = ast.args;
           const arrLen = arr.length;
           if (arrLen === 0) return ast.setMeta("evaluate", emptyMap) && chk.getType("map<K, V>");
-          const check2 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
+          const check3 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
           let keyType = chk.check(arr[0][0], ctx);
           let valueType = chk.check(arr[0][1], ctx);
           for (let i = 1; i < arrLen; i++) {
             const e = arr[i];
-            keyType = check2(chk, ctx, keyType, e[0], "heterogeneous_map_key");
-            valueType = check2(chk, ctx, valueType, e[1], "heterogeneous_map_value");
+            keyType = check3(chk, ctx, keyType, e[0], "heterogeneous_map_key");
+            valueType = check3(chk, ctx, valueType, e[1], "heterogeneous_map_value");
           }
           return chk.registry.getMapType(keyType, valueType);
         },
@@ -22296,9 +22434,9 @@ function pathsOf(node3) {
 function pathOf(node3) {
   if (node3.op === "id") return variables.some((name3) => name3 === node3.args) ? [node3.args] : void 0;
   if (node3.op !== "." && node3.op !== ".?") return void 0;
-  const [parent, field] = node3.args;
+  const [parent, field2] = node3.args;
   const path5 = pathOf(parent);
-  return path5 && [...path5, field];
+  return path5 && [...path5, field2];
 }
 function nestedMacros(node3) {
   const inner = Math.max(0, ...childNodes(node3.args).map(nestedMacros));
@@ -24443,15 +24581,15 @@ var require_States = __commonJS({
         });
       }
       next(id5) {
-        var current, next;
-        current = this._jobs[id5];
-        next = current + 1;
-        if (current != null && next < this.status.length) {
-          this.counts[current]--;
+        var current2, next;
+        current2 = this._jobs[id5];
+        next = current2 + 1;
+        if (current2 != null && next < this.status.length) {
+          this.counts[current2]--;
           this.counts[next]++;
           return this._jobs[id5]++;
-        } else if (current != null) {
-          this.counts[current]--;
+        } else if (current2 != null) {
+          this.counts[current2]--;
           return delete this._jobs[id5];
         }
       }
@@ -24462,13 +24600,13 @@ var require_States = __commonJS({
         return this.counts[initial]++;
       }
       remove(id5) {
-        var current;
-        current = this._jobs[id5];
-        if (current != null) {
-          this.counts[current]--;
+        var current2;
+        current2 = this._jobs[id5];
+        if (current2 != null) {
+          this.counts[current2]--;
           delete this._jobs[id5];
         }
-        return current != null;
+        return current2 != null;
       }
       jobStatus(id5) {
         var ref;
@@ -25883,26 +26021,26 @@ var require_redact = __commonJS({
     }
     function parsePath(path5) {
       const parts = [];
-      let current = "";
+      let current2 = "";
       let inBrackets = false;
       let inQuotes = false;
       let quoteChar = "";
       for (let i = 0; i < path5.length; i++) {
         const char = path5[i];
         if (!inBrackets && char === ".") {
-          if (current) {
-            parts.push(current);
-            current = "";
+          if (current2) {
+            parts.push(current2);
+            current2 = "";
           }
         } else if (char === "[") {
-          if (current) {
-            parts.push(current);
-            current = "";
+          if (current2) {
+            parts.push(current2);
+            current2 = "";
           }
           inBrackets = true;
         } else if (char === "]" && inBrackets) {
-          parts.push(current);
-          current = "";
+          parts.push(current2);
+          current2 = "";
           inBrackets = false;
           inQuotes = false;
         } else if ((char === '"' || char === "'") && inBrackets) {
@@ -25913,110 +26051,110 @@ var require_redact = __commonJS({
             inQuotes = false;
             quoteChar = "";
           } else {
-            current += char;
+            current2 += char;
           }
         } else {
-          current += char;
+          current2 += char;
         }
       }
-      if (current) {
-        parts.push(current);
+      if (current2) {
+        parts.push(current2);
       }
       return parts;
     }
     function setValue(obj, parts, value) {
-      let current = obj;
+      let current2 = obj;
       for (let i = 0; i < parts.length - 1; i++) {
         const key = parts[i];
-        if (typeof current !== "object" || current === null || !(key in current)) {
+        if (typeof current2 !== "object" || current2 === null || !(key in current2)) {
           return false;
         }
-        if (typeof current[key] !== "object" || current[key] === null) {
+        if (typeof current2[key] !== "object" || current2[key] === null) {
           return false;
         }
-        current = current[key];
+        current2 = current2[key];
       }
       const lastKey = parts[parts.length - 1];
       if (lastKey === "*") {
-        if (Array.isArray(current)) {
-          for (let i = 0; i < current.length; i++) {
-            current[i] = value;
+        if (Array.isArray(current2)) {
+          for (let i = 0; i < current2.length; i++) {
+            current2[i] = value;
           }
-        } else if (typeof current === "object" && current !== null) {
-          for (const key in current) {
-            if (Object.prototype.hasOwnProperty.call(current, key)) {
-              current[key] = value;
+        } else if (typeof current2 === "object" && current2 !== null) {
+          for (const key in current2) {
+            if (Object.prototype.hasOwnProperty.call(current2, key)) {
+              current2[key] = value;
             }
           }
         }
       } else {
-        if (typeof current === "object" && current !== null && lastKey in current && Object.prototype.hasOwnProperty.call(current, lastKey)) {
-          current[lastKey] = value;
+        if (typeof current2 === "object" && current2 !== null && lastKey in current2 && Object.prototype.hasOwnProperty.call(current2, lastKey)) {
+          current2[lastKey] = value;
         }
       }
       return true;
     }
     function removeKey(obj, parts) {
-      let current = obj;
+      let current2 = obj;
       for (let i = 0; i < parts.length - 1; i++) {
         const key = parts[i];
-        if (typeof current !== "object" || current === null || !(key in current)) {
+        if (typeof current2 !== "object" || current2 === null || !(key in current2)) {
           return false;
         }
-        if (typeof current[key] !== "object" || current[key] === null) {
+        if (typeof current2[key] !== "object" || current2[key] === null) {
           return false;
         }
-        current = current[key];
+        current2 = current2[key];
       }
       const lastKey = parts[parts.length - 1];
       if (lastKey === "*") {
-        if (Array.isArray(current)) {
-          for (let i = 0; i < current.length; i++) {
-            current[i] = void 0;
+        if (Array.isArray(current2)) {
+          for (let i = 0; i < current2.length; i++) {
+            current2[i] = void 0;
           }
-        } else if (typeof current === "object" && current !== null) {
-          for (const key in current) {
-            if (Object.prototype.hasOwnProperty.call(current, key)) {
-              delete current[key];
+        } else if (typeof current2 === "object" && current2 !== null) {
+          for (const key in current2) {
+            if (Object.prototype.hasOwnProperty.call(current2, key)) {
+              delete current2[key];
             }
           }
         }
       } else {
-        if (typeof current === "object" && current !== null && lastKey in current && Object.prototype.hasOwnProperty.call(current, lastKey)) {
-          delete current[lastKey];
+        if (typeof current2 === "object" && current2 !== null && lastKey in current2 && Object.prototype.hasOwnProperty.call(current2, lastKey)) {
+          delete current2[lastKey];
         }
       }
       return true;
     }
     var PATH_NOT_FOUND = /* @__PURE__ */ Symbol("PATH_NOT_FOUND");
     function getValueIfExists(obj, parts) {
-      let current = obj;
+      let current2 = obj;
       for (const part of parts) {
-        if (current === null || current === void 0) {
+        if (current2 === null || current2 === void 0) {
           return PATH_NOT_FOUND;
         }
-        if (typeof current !== "object" || current === null) {
+        if (typeof current2 !== "object" || current2 === null) {
           return PATH_NOT_FOUND;
         }
-        if (!(part in current)) {
+        if (!(part in current2)) {
           return PATH_NOT_FOUND;
         }
-        current = current[part];
+        current2 = current2[part];
       }
-      return current;
+      return current2;
     }
     function getValue(obj, parts) {
-      let current = obj;
+      let current2 = obj;
       for (const part of parts) {
-        if (current === null || current === void 0) {
+        if (current2 === null || current2 === void 0) {
           return void 0;
         }
-        if (typeof current !== "object" || current === null) {
+        if (typeof current2 !== "object" || current2 === null) {
           return void 0;
         }
-        current = current[part];
+        current2 = current2[part];
       }
-      return current;
+      return current2;
     }
     function redactPaths(obj, paths2, censor, remove2 = false) {
       for (const path5 of paths2) {
@@ -26041,40 +26179,40 @@ var require_redact = __commonJS({
       const wildcardIndex = parts.indexOf("*");
       if (wildcardIndex === parts.length - 1) {
         const parentParts = parts.slice(0, -1);
-        let current = obj;
+        let current2 = obj;
         for (const part of parentParts) {
-          if (current === null || current === void 0) return;
-          if (typeof current !== "object" || current === null) return;
-          current = current[part];
+          if (current2 === null || current2 === void 0) return;
+          if (typeof current2 !== "object" || current2 === null) return;
+          current2 = current2[part];
         }
-        if (Array.isArray(current)) {
+        if (Array.isArray(current2)) {
           if (remove2) {
-            for (let i = 0; i < current.length; i++) {
-              current[i] = void 0;
+            for (let i = 0; i < current2.length; i++) {
+              current2[i] = void 0;
             }
           } else {
-            for (let i = 0; i < current.length; i++) {
+            for (let i = 0; i < current2.length; i++) {
               const indexPath = [...parentParts, i.toString()];
-              const actualCensor = typeof censor === "function" ? censor(current[i], indexPath) : censor;
-              current[i] = actualCensor;
+              const actualCensor = typeof censor === "function" ? censor(current2[i], indexPath) : censor;
+              current2[i] = actualCensor;
             }
           }
-        } else if (typeof current === "object" && current !== null) {
+        } else if (typeof current2 === "object" && current2 !== null) {
           if (remove2) {
             const keysToDelete = [];
-            for (const key in current) {
-              if (Object.prototype.hasOwnProperty.call(current, key)) {
+            for (const key in current2) {
+              if (Object.prototype.hasOwnProperty.call(current2, key)) {
                 keysToDelete.push(key);
               }
             }
             for (const key of keysToDelete) {
-              delete current[key];
+              delete current2[key];
             }
           } else {
-            for (const key in current) {
+            for (const key in current2) {
               const keyPath = [...parentParts, key];
-              const actualCensor = typeof censor === "function" ? censor(current[key], keyPath) : censor;
-              current[key] = actualCensor;
+              const actualCensor = typeof censor === "function" ? censor(current2[key], keyPath) : censor;
+              current2[key] = actualCensor;
             }
           }
         }
@@ -26086,24 +26224,24 @@ var require_redact = __commonJS({
       const beforeWildcard = parts.slice(0, wildcardIndex);
       const afterWildcard = parts.slice(wildcardIndex + 1);
       const pathArray = [];
-      function traverse(current, pathLength) {
+      function traverse(current2, pathLength) {
         if (pathLength === beforeWildcard.length) {
-          if (Array.isArray(current)) {
-            for (let i = 0; i < current.length; i++) {
+          if (Array.isArray(current2)) {
+            for (let i = 0; i < current2.length; i++) {
               pathArray[pathLength] = i.toString();
-              traverse(current[i], pathLength + 1);
+              traverse(current2[i], pathLength + 1);
             }
-          } else if (typeof current === "object" && current !== null) {
-            for (const key in current) {
+          } else if (typeof current2 === "object" && current2 !== null) {
+            for (const key in current2) {
               pathArray[pathLength] = key;
-              traverse(current[key], pathLength + 1);
+              traverse(current2[key], pathLength + 1);
             }
           }
         } else if (pathLength < beforeWildcard.length) {
           const nextKey = beforeWildcard[pathLength];
-          if (current && typeof current === "object" && current !== null && nextKey in current) {
+          if (current2 && typeof current2 === "object" && current2 !== null && nextKey in current2) {
             pathArray[pathLength] = nextKey;
-            traverse(current[nextKey], pathLength + 1);
+            traverse(current2[nextKey], pathLength + 1);
           }
         } else {
           if (afterWildcard.includes("*")) {
@@ -26111,13 +26249,13 @@ var require_redact = __commonJS({
               const fullPath = [...pathArray.slice(0, pathLength), ...path5];
               return censor(value, fullPath);
             } : censor;
-            redactWildcardPath(current, afterWildcard, wrappedCensor, originalPath, remove2);
+            redactWildcardPath(current2, afterWildcard, wrappedCensor, originalPath, remove2);
           } else {
             if (remove2) {
-              removeKey(current, afterWildcard);
+              removeKey(current2, afterWildcard);
             } else {
-              const actualCensor = typeof censor === "function" ? censor(getValue(current, afterWildcard), [...pathArray.slice(0, pathLength), ...afterWildcard]) : censor;
-              setValue(current, afterWildcard, actualCensor);
+              const actualCensor = typeof censor === "function" ? censor(getValue(current2, afterWildcard), [...pathArray.slice(0, pathLength), ...afterWildcard]) : censor;
+              setValue(current2, afterWildcard, actualCensor);
             }
           }
         }
@@ -26125,16 +26263,16 @@ var require_redact = __commonJS({
       if (beforeWildcard.length === 0) {
         traverse(obj, 0);
       } else {
-        let current = obj;
+        let current2 = obj;
         for (let i = 0; i < beforeWildcard.length; i++) {
           const part = beforeWildcard[i];
-          if (current === null || current === void 0) return;
-          if (typeof current !== "object" || current === null) return;
-          current = current[part];
+          if (current2 === null || current2 === void 0) return;
+          if (typeof current2 !== "object" || current2 === null) return;
+          current2 = current2[part];
           pathArray[i] = part;
         }
-        if (current !== null && current !== void 0) {
-          traverse(current, beforeWildcard.length);
+        if (current2 !== null && current2 !== void 0) {
+          traverse(current2, beforeWildcard.length);
         }
       }
     }
@@ -26145,13 +26283,13 @@ var require_redact = __commonJS({
       const pathStructure = /* @__PURE__ */ new Map();
       for (const path5 of pathsToClone) {
         const parts = parsePath(path5);
-        let current = pathStructure;
+        let current2 = pathStructure;
         for (let i = 0; i < parts.length; i++) {
           const part = parts[i];
-          if (!current.has(part)) {
-            current.set(part, /* @__PURE__ */ new Map());
+          if (!current2.has(part)) {
+            current2.set(part, /* @__PURE__ */ new Map());
           }
-          current = current.get(part);
+          current2 = current2.get(part);
         }
       }
       return pathStructure;
@@ -27374,13 +27512,13 @@ var require_wait = __commonJS({
     var WAIT_MS = 1e4;
     function wait2(state, index, expected, timeout, done) {
       const max = timeout === Infinity ? Infinity : Date.now() + timeout;
-      const check2 = (previous) => {
-        const current = Atomics.load(state, index);
-        if (current >= expected) {
+      const check3 = (previous) => {
+        const current2 = Atomics.load(state, index);
+        if (current2 >= expected) {
           done(null, "ok");
           return;
         }
-        if (previous !== void 0 && current !== previous) {
+        if (previous !== void 0 && current2 !== previous) {
           done(null, "not-equal");
           return;
         }
@@ -27389,7 +27527,7 @@ var require_wait = __commonJS({
           return;
         }
         const remaining = max === Infinity ? WAIT_MS : Math.min(WAIT_MS, Math.max(1, max - Date.now()));
-        const result = Atomics.waitAsync(state, index, current, remaining);
+        const result = Atomics.waitAsync(state, index, current2, remaining);
         if (result.async) {
           result.value.then((res) => {
             if (res === "ok") {
@@ -27397,19 +27535,19 @@ var require_wait = __commonJS({
               done(null, latest >= expected ? "ok" : "not-equal");
               return;
             }
-            check2(current);
+            check3(current2);
           });
         } else {
           setImmediate(done, null, "not-equal");
         }
       };
-      check2();
+      check3();
     }
     function waitDiff(state, index, expected, timeout, done) {
       const max = timeout === Infinity ? Infinity : Date.now() + timeout;
-      const check2 = () => {
-        const current = Atomics.load(state, index);
-        if (current !== expected) {
+      const check3 = () => {
+        const current2 = Atomics.load(state, index);
+        if (current2 !== expected) {
           done(null, "ok");
           return;
         }
@@ -27425,13 +27563,13 @@ var require_wait = __commonJS({
               done(null, "ok");
               return;
             }
-            check2();
+            check3();
           });
         } else {
-          setImmediate(check2);
+          setImmediate(check3);
         }
       };
-      check2();
+      check3();
     }
     module2.exports = { wait: wait2, waitDiff };
   }
@@ -27902,8 +28040,8 @@ var require_thread_stream = __commonJS({
       }
     }
     function write(stream, maxBytes, cb) {
-      const current = Atomics.load(stream[kImpl].state, WRITE_INDEX);
-      let offset = current;
+      const current2 = Atomics.load(stream[kImpl].state, WRITE_INDEX);
+      let offset = current2;
       let remaining = maxBytes;
       while (remaining > 0 && stream[kImpl].bufLen !== 0) {
         const head = stream[kImpl].bufHead;
@@ -28707,11 +28845,11 @@ var require_levels = __commonJS({
       const logLevelVal = values[logLevel];
       return logLevelVal !== void 0 && this[levelCompSym](logLevelVal, this[levelValSym]);
     }
-    function compareLevel(direction, current, expected) {
+    function compareLevel(direction, current2, expected) {
       if (direction === SORTING_ORDER.DESC) {
-        return current <= expected;
+        return current2 <= expected;
       }
-      return current >= expected;
+      return current2 >= expected;
     }
     function genLevelComparison(levelComparison) {
       if (typeof levelComparison === "string") {
@@ -32227,26 +32365,26 @@ var require_filter_log = __commonJS({
       if (props.length === 0) {
         return false;
       }
-      let current = log2;
+      let current2 = log2;
       for (const prop of props) {
-        if (current === null || typeof current !== "object" || !Object.prototype.hasOwnProperty.call(current, prop)) {
+        if (current2 === null || typeof current2 !== "object" || !Object.prototype.hasOwnProperty.call(current2, prop)) {
           return false;
         }
-        current = current[prop];
+        current2 = current2[prop];
       }
       return true;
     }
     function setLogProperty(log2, property, value) {
       const props = splitPropertyKey(property);
       const last = props.pop();
-      let current = log2;
+      let current2 = log2;
       for (const prop of props) {
-        if (current[prop] === null || typeof current[prop] !== "object") {
-          current[prop] = {};
+        if (current2[prop] === null || typeof current2[prop] !== "object") {
+          current2[prop] = {};
         }
-        current = current[prop];
+        current2 = current2[prop];
       }
-      current[last] = value;
+      current2[last] = value;
     }
     function filterLog({ log: log2, context }) {
       const { ignoreKeys, includeKeys } = context;
@@ -32703,8 +32841,8 @@ var require_parse_factory_options = __commonJS({
         if (typeof options2.customColors === "string") {
           customColors = options2.customColors.split(",").reduce((agg, value) => {
             const [level, color] = value.split(":");
-            const condition2 = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
-            const levelNum = condition2 ? customLevelNames[level] : LEVEL_NAMES[level];
+            const condition = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
+            const levelNum = condition ? customLevelNames[level] : LEVEL_NAMES[level];
             const colorIdx = levelNum !== void 0 ? levelNum : level;
             agg.push([colorIdx, color]);
             return agg;
@@ -32712,8 +32850,8 @@ var require_parse_factory_options = __commonJS({
         } else if (typeof options2.customColors === "object") {
           customColors = Object.keys(options2.customColors).reduce((agg, value) => {
             const [level, color] = [value, options2.customColors[value]];
-            const condition2 = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
-            const levelNum = condition2 ? customLevelNames[level] : LEVEL_NAMES[level];
+            const condition = useOnlyCustomProps ? options2.customLevels : customLevelNames[level] !== void 0;
+            const levelNum = condition ? customLevelNames[level] : LEVEL_NAMES[level];
             const colorIdx = levelNum !== void 0 ? levelNum : level;
             agg.push([colorIdx, color]);
             return agg;
@@ -33182,8 +33320,8 @@ var require_prettify_message = __commonJS({
           function(match, p1) {
             let level;
             if (p1 === levelLabel && (level = getPropertyValue(log2, levelKey)) !== void 0) {
-              const condition2 = useOnlyCustomProps ? customLevels === void 0 : customLevels[level] === void 0;
-              return condition2 ? LEVELS[level] : customLevels[level];
+              const condition = useOnlyCustomProps ? customLevels === void 0 : customLevels[level] === void 0;
+              return condition ? LEVELS[level] : customLevels[level];
             }
             const value = getPropertyValue(log2, p1);
             return value !== void 0 ? value : "";
@@ -33446,14 +33584,14 @@ var require_pretty = __commonJS({
         log2 = inputData;
       }
       if (this.minimumLevel) {
-        let condition2;
+        let condition;
         if (this.useOnlyCustomProps) {
-          condition2 = this.customLevels;
+          condition = this.customLevels;
         } else {
-          condition2 = this.customLevelNames[this.minimumLevel] !== void 0;
+          condition = this.customLevelNames[this.minimumLevel] !== void 0;
         }
         let minimum;
-        if (condition2) {
+        if (condition) {
           minimum = this.customLevelNames[this.minimumLevel];
         } else {
           minimum = LEVEL_NAMES[this.minimumLevel];
@@ -34377,16 +34515,16 @@ var init_utils = __esm({
 // node_modules/universal-github-app-jwt/lib/crypto-node.js
 function convertPrivateKey(privateKey) {
   if (!isPkcs1(privateKey)) return privateKey;
-  return (0, import_node_crypto6.createPrivateKey)(privateKey).export({
+  return (0, import_node_crypto7.createPrivateKey)(privateKey).export({
     type: "pkcs8",
     format: "pem"
   });
 }
-var import_node_crypto5, import_node_crypto6;
+var import_node_crypto6, import_node_crypto7;
 var init_crypto_node = __esm({
   "node_modules/universal-github-app-jwt/lib/crypto-node.js"() {
-    import_node_crypto5 = __toESM(require_node_crypto(), 1);
     import_node_crypto6 = __toESM(require_node_crypto(), 1);
+    import_node_crypto7 = __toESM(require_node_crypto(), 1);
     init_utils();
   }
 });
@@ -34410,7 +34548,7 @@ async function getToken({ privateKey, payload }) {
   };
   const header = { alg: "RS256", typ: "JWT" };
   const privateKeyDER = getDERfromPEM(convertedPrivateKey);
-  const importedKey = await import_node_crypto5.subtle.importKey(
+  const importedKey = await import_node_crypto6.subtle.importKey(
     "pkcs8",
     privateKeyDER,
     algorithm,
@@ -34419,7 +34557,7 @@ async function getToken({ privateKey, payload }) {
   );
   const encodedMessage = getEncodedMessage(header, payload);
   const encodedMessageArrBuf = string2ArrayBuffer(encodedMessage);
-  const signatureArrBuf = await import_node_crypto5.subtle.sign(
+  const signatureArrBuf = await import_node_crypto6.subtle.sign(
     algorithm.name,
     importedKey,
     encodedMessageArrBuf
@@ -40197,7 +40335,7 @@ var init_connect_app = __esm({
 async function writeFileAtomically(path5, content, options2) {
   const folder = (0, import_node_path10.dirname)(path5);
   await (0, import_promises2.mkdir)(folder, { recursive: true });
-  const temporary = (0, import_node_path10.join)(folder, `.${(0, import_node_path10.basename)(path5)}.${(0, import_node_crypto8.randomBytes)(6).toString("hex")}`);
+  const temporary = (0, import_node_path10.join)(folder, `.${(0, import_node_path10.basename)(path5)}.${(0, import_node_crypto10.randomBytes)(6).toString("hex")}`);
   await (0, import_promises2.writeFile)(temporary, content, { flag: "wx", mode: options2.mode ?? 420, flush: true });
   try {
     if (options2.replace) await (0, import_promises2.rename)(temporary, path5);
@@ -40210,11 +40348,11 @@ async function writeFileAtomically(path5, content, options2) {
     await (0, import_promises2.unlink)(temporary).catch(() => void 0);
   }
 }
-var import_node_crypto8, import_promises2, import_node_path10;
+var import_node_crypto10, import_promises2, import_node_path10;
 var init_write_file = __esm({
   "src/adapters/workspace/write-file.ts"() {
     "use strict";
-    import_node_crypto8 = __toESM(require_node_crypto(), 1);
+    import_node_crypto10 = __toESM(require_node_crypto(), 1);
     import_promises2 = __toESM(require_promises2(), 1);
     import_node_path10 = __toESM(require_node_path(), 1);
     init_errors();
@@ -40335,7 +40473,7 @@ var init_setup_pages = __esm({
 async function runSetup(options2) {
   const webhookUrl = checkWebhookUrl(options2.webhookUrl);
   const previousEnvText = await readEnvFile(options2.envPath);
-  const state = (0, import_node_crypto9.randomBytes)(32).toString("base64url");
+  const state = (0, import_node_crypto11.randomBytes)(32).toString("base64url");
   const server = (0, import_node_http3.createServer)();
   try {
     await (0, import_node_events2.once)(server.listen(options2.port ?? 0, "127.0.0.1"), "listening");
@@ -40398,7 +40536,7 @@ async function finish({ apiUrl, previousEnvText, envPath, say, signal }, code2) 
   const log2 = { warn: say };
   const created = await convertManifest({ apiUrl, log: log2 }, code2, { signal });
   const { appId, slug, url: url3, privateKey, webhookSecret = "" } = created;
-  const secret3 = Buffer.byteLength(webhookSecret) >= 32 ? webhookSecret : (0, import_node_crypto9.randomBytes)(32).toString("hex");
+  const secret3 = Buffer.byteLength(webhookSecret) >= 32 ? webhookSecret : (0, import_node_crypto11.randomBytes)(32).toString("hex");
   const values = {
     APP_ID: String(appId),
     PRIVATE_KEY: Buffer.from(privateKey).toString("base64"),
@@ -40444,7 +40582,7 @@ function isOurHost({ headers }, port) {
 }
 function isSame(given, wanted) {
   const [left, right] = [Buffer.from(given), Buffer.from(wanted)];
-  return left.length === right.length && (0, import_node_crypto9.timingSafeEqual)(left, right);
+  return left.length === right.length && (0, import_node_crypto11.timingSafeEqual)(left, right);
 }
 function send2(response, { status, html }) {
   response.writeHead(status, {
@@ -40456,11 +40594,11 @@ function send2(response, { status, html }) {
   });
   response.end(html);
 }
-var import_node_crypto9, import_node_events2, import_promises3, import_node_http3;
+var import_node_crypto11, import_node_events2, import_promises3, import_node_http3;
 var init_run_setup = __esm({
   "src/bot/setup/run-setup.ts"() {
     "use strict";
-    import_node_crypto9 = __toESM(require_node_crypto(), 1);
+    import_node_crypto11 = __toESM(require_node_crypto(), 1);
     import_node_events2 = __toESM(require_node_events(), 1);
     import_promises3 = __toESM(require_promises2(), 1);
     import_node_http3 = __toESM(require_node_http(), 1);
@@ -40813,6 +40951,12 @@ function repositoryOf(context, { appId, serverUrl, log: log2, signal }) {
   return { github, url: `${serverUrl}/${owner}/${repo}`, appId, log: logFor(context, log2), signal };
 }
 
+// src/shared/untrusted-json.ts
+function field(body, name3) {
+  if (typeof body !== "object" || body === null) return void 0;
+  return Object.hasOwn(body, name3) ? Reflect.get(body, name3) : void 0;
+}
+
 // src/adapters/github/pull-request.ts
 init_connect_github();
 init_github_error();
@@ -40823,8 +40967,12 @@ async function readPullRequest(github, number2, options2) {
   const { state, head, base: base2, merged_at: at2, merged_by: by } = data;
   const pull = { number: number2, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base2.sha };
   const isMergedIntoDefault = at2 !== null && base2.ref === base2.repo.default_branch;
-  if (!isMergedIntoDefault) return { ...pull, fork: isFork(head.repo?.id, base2.repo.id) };
-  return { ...pull, fork: false, merged: { by: { login: by?.login ?? "ghost", id: by?.id ?? 0 }, at: at2 } };
+  if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base2), fork: isFork(head.repo?.id, base2.repo.id) };
+  const merger = { login: by?.login ?? "ghost", id: by?.id ?? 0 };
+  return { ...pull, fork: false, merged: { by: merger, at: at2, isAutomatic: Boolean(data.auto_merge) } };
+}
+function otherBaseOf({ ref, repo }) {
+  return typeof ref === "string" && ref !== field(repo, "default_branch") ? ref : void 0;
 }
 function isFork(headRepositoryId, baseRepositoryId) {
   return typeof headRepositoryId !== "number" || headRepositoryId !== baseRepositoryId;
@@ -40857,8 +41005,8 @@ function formatCommand(command) {
   return [command.name, ...formatArguments(entry, fields), ...flags, ...commit].join(" ");
 }
 function formatArguments(entry, fields) {
-  return (entry?.args ?? []).flatMap(({ field }) => {
-    const value = fields[field];
+  return (entry?.args ?? []).flatMap(({ field: field2 }) => {
+    const value = fields[field2];
     if (Array.isArray(value)) return value.map(String);
     return value === void 0 ? [] : [String(value)];
   });
@@ -40894,8 +41042,8 @@ function usageOf({ name: name3, args, flags }) {
   if (flags.length > 0) words2.push("[flags]");
   return words2.join(" ");
 }
-function argumentForm({ field, kind, required: required3 }) {
-  const what = kind === "nodes" || kind === "stages" ? `${field}\u2026` : field;
+function argumentForm({ field: field2, kind, required: required3 }) {
+  const what = kind === "nodes" || kind === "stages" ? `${field2}\u2026` : field2;
   return required3 ? `<${what}>` : `[${what}]`;
 }
 function labelName(name3) {
@@ -40992,10 +41140,10 @@ var writeFlags = {
   withoutLock: false
 };
 function readFlags({ flags }, given) {
-  const fields = flags.some(({ field }) => field === "dryRun") ? { ...writeFlags } : {};
-  for (const { field, value } of flags) {
-    if (value.kind === "switch" && !value.optional) fields[field] = !value.sets;
-    else if ("fallback" in value) fields[field] = value.fallback;
+  const fields = flags.some(({ field: field2 }) => field2 === "dryRun") ? { ...writeFlags } : {};
+  for (const { field: field2, value } of flags) {
+    if (value.kind === "switch" && !value.optional) fields[field2] = !value.sets;
+    else if ("fallback" in value) fields[field2] = value.fallback;
   }
   for (const flag of given) fields[flag.spec.field] = addValue(flag, fields[flag.spec.field]);
   return fields;
@@ -41012,9 +41160,9 @@ function requireCompatibleFlags(command, given, fields) {
     if (given.some((other) => other.spec.name === spec.excludes)) {
       throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name3);
     }
-    const condition2 = command.flags.find((flag) => flag.name === spec.onlyWith?.flag);
-    if (condition2 && fields[condition2.field] !== spec.onlyWith?.value) {
-      const needed = `--${condition2.name} ${spec.onlyWith?.value}`;
+    const condition = command.flags.find((flag) => flag.name === spec.onlyWith?.flag);
+    if (condition && fields[condition.field] !== spec.onlyWith?.value) {
+      const needed = `--${condition.name} ${spec.onlyWith?.value}`;
       throw new ParseError("flag_conflict", `--${spec.name} is only for ${needed}`, name3, { hint: `Add ${needed}.` });
     }
   }
@@ -41164,9 +41312,9 @@ function splitAtCommas(word3) {
     ({ 0: text4, index }) => word3.quoted ? { ...word3, text: text4 } : { ...word3, text: text4, offset: word3.offset + index, length: text4.length }
   );
 }
-function readSelectors2({ field }, words2) {
+function readSelectors2({ field: field2 }, words2) {
   const unique2 = new Map(words2.map((word3) => [word3.text, { selector: valueReaders.nodes(word3), ...spanOf(word3) }]));
-  return { fields: { [field]: [...unique2.keys()] }, selectors: [...unique2.values()] };
+  return { fields: { [field2]: [...unique2.keys()] }, selectors: [...unique2.values()] };
 }
 function readStages(words2) {
   const named = words2.flatMap(splitAtCommas).map((word3) => readFlagValue(word3, { kind: "choice", choices: stageNames }));
@@ -41435,7 +41583,7 @@ async function readRequest(github, id5, options2) {
   return response && toRequest(response.data);
 }
 async function listRequests(github, commit, options2) {
-  return (await listChecks(github, commit, options2)).flatMap((check2) => toRequest(check2) ?? []);
+  return (await listChecks(github, commit, options2)).flatMap((check3) => toRequest(check3) ?? []);
 }
 async function bindRun(github, { id: id5, status }, runUrl, options2) {
   const { rest, repo } = await openApi(github, options2);
@@ -41470,7 +41618,7 @@ async function createApproval(github, { sha: sha3, record: record2 }, options2) 
   return toApproval(data) ?? unexpectedResponse();
 }
 async function listApprovals(github, query, options2) {
-  return (await listChecks(github, query, options2)).flatMap((check2) => toApproval(check2) ?? []).filter(({ record: record2 }) => query.request === void 0 || record2.request === query.request);
+  return (await listChecks(github, query, options2)).flatMap((check3) => toApproval(check3) ?? []).filter(({ record: record2 }) => query.request === void 0 || record2.request === query.request);
 }
 async function listChecks(github, { sha: sha3, appId }, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
@@ -41478,23 +41626,23 @@ async function listChecks(github, { sha: sha3, appId }, options2) {
   const checks = await awaitApi(call, "read the requests and approvals", "checks: read");
   return checks.filter(({ app }) => app?.id === appId).toSorted((a, b) => a.id - b.id);
 }
-function toRequest(check2) {
-  const record2 = parseRecord(check2.output.text);
-  if (record2 === void 0 || check2.app === null) return void 0;
+function toRequest(check3) {
+  const record2 = parseRecord(check3.output.text);
+  if (record2 === void 0 || check3.app === null) return void 0;
   const key = requestKey(record2.origin);
-  if (check2.external_id !== key || check2.head_sha !== record2.headSha) return void 0;
+  if (check3.external_id !== key || check3.head_sha !== record2.headSha) return void 0;
   return {
-    id: check2.id,
-    url: check2.html_url ?? "",
-    appId: check2.app.id,
-    appLogin: check2.app.slug && `${check2.app.slug}[bot]`,
-    sha: check2.head_sha,
+    id: check3.id,
+    url: check3.html_url ?? "",
+    appId: check3.app.id,
+    appLogin: check3.app.slug && `${check3.app.slug}[bot]`,
+    sha: check3.head_sha,
     key,
     record: record2,
-    runId: runIdOf(check2.details_url),
-    status: statusOf(check2.status),
-    conclusion: check2.conclusion ?? void 0,
-    shown: { title: check2.output.title ?? "", summary: check2.output.summary ?? "" }
+    runId: runIdOf(check3.details_url),
+    status: statusOf(check3.status),
+    conclusion: check3.conclusion ?? void 0,
+    shown: { title: check3.output.title ?? "", summary: check3.output.summary ?? "" }
   };
 }
 function runIdOf(url3) {
@@ -41504,12 +41652,12 @@ function runIdOf(url3) {
 function statusOf(status) {
   return status === "completed" || status === "in_progress" ? status : "queued";
 }
-function toApproval(check2) {
-  const record2 = parseApproval(check2.output.text);
-  if (record2 === void 0 || check2.app === null) return void 0;
+function toApproval(check3) {
+  const record2 = parseApproval(check3.output.text);
+  if (record2 === void 0 || check3.app === null) return void 0;
   const key = approvalKey(record2);
-  if (check2.external_id !== key) return void 0;
-  return { id: check2.id, appId: check2.app.id, sha: check2.head_sha, key, record: record2 };
+  if (check3.external_id !== key) return void 0;
+  return { id: check3.id, appId: check3.app.id, sha: check3.head_sha, key, record: record2 };
 }
 function unexpectedResponse() {
   throw new Error("GitHub didn't return the check run that was written");
@@ -41552,11 +41700,11 @@ function fromComment({
     lines: commands.map(({ text: text4 }, index) => ({ line: text4, parsed: parseCommand(text4), origin: originAt(index + 1) })),
     commentId,
     verify(_pull, comments) {
-      const current = comments.find(({ id: id5 }) => id5 === commentId);
-      if (current?.author.id !== requester.id || Date.parse(current.createdAt) !== Date.parse(requestedAt)) {
+      const current2 = comments.find(({ id: id5 }) => id5 === commentId);
+      if (current2?.author.id !== requester.id || Date.parse(current2.createdAt) !== Date.parse(requestedAt)) {
         return "forged";
       }
-      return current.edited || current.body !== body ? commentEdited() : void 0;
+      return current2.edited || current2.body !== body ? commentEdited() : void 0;
     }
   };
 }
@@ -41609,21 +41757,10 @@ async function listOwnComments(github, { number: number2, key }, options2) {
   const call = paginate2(
     rest.issues.listComments,
     { ...repo, issue_number: number2, per_page: 100 },
-    ({ data }) => data.flatMap(
-      ({
-        id: id5,
-        node_id: nodeId,
-        body = "",
-        html_url: url3,
-        created_at: createdAt,
-        updated_at: updatedAt,
-        user: user2
-      }) => {
-        const part = markedPart(body, key);
-        if (part === void 0 || !isAuthor(identity2, user2)) return [];
-        return [{ id: id5, nodeId, body, url: url3, createdAt, updatedAt, part }];
-      }
-    )
+    ({ data }) => data.flatMap(({ id: id5, body = "", html_url: url3, user: user2 }) => {
+      const part = markedPart(body, key);
+      return part !== void 0 && isAuthor(identity2, user2) ? [{ id: id5, body, url: url3, part }] : [];
+    })
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
 }
@@ -41660,6 +41797,42 @@ function parseViewer(answer3) {
   const id5 = "databaseId" in viewer && typeof viewer.databaseId === "number" ? viewer.databaseId : void 0;
   return { login: viewer.login, id: id5 };
 }
+
+// src/adapters/github/people.ts
+init_connect_github();
+init_github_error();
+function connectPeople(github, { teams = github } = {}) {
+  return {
+    role: (person, options2) => readRole(github, person, options2),
+    userId: (login, options2) => findUserId(github, login, options2),
+    // GitHub looks members up by login, which may now belong to another person.
+    isTeamMember: async (team, { id: id5, login }, options2) => await isTeamMember(teams, team, login, options2) && await findUserId(github, login, options2) === id5
+  };
+}
+async function readRole(github, person, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
+  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
+  if (data?.user?.id !== person.id) return "none";
+  return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
+}
+async function findUserId(github, username, options2) {
+  const { rest, request: request2 } = await openApi(github, options2);
+  const call = rest.users.getByUsername({ username, request: request2 }).catch(ignoreStatus(404));
+  return (await awaitApi(call, `look up the user ${username}`))?.data.id;
+}
+async function isTeamMember(github, team, username, options2) {
+  const { rest, request: request2 } = await openApi(github, options2);
+  const [org = "", slug = ""] = team.split("/");
+  const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request: request2 });
+  const response = await awaitApi(call.catch(ignoreStatus(404)), `look up the members of ${team}`, "members: read");
+  return response?.data.state === "active";
+}
+var roles = ["read", "triage", "write", "maintain", "admin"];
+
+// src/adapters/github/rate-limit.ts
+init_connect_github();
+init_github_error();
 
 // src/adapters/github/comments.ts
 async function readComment(github, id5, options2) {
@@ -41922,13 +42095,13 @@ function parseByteSize(text4) {
 }
 
 // src/config/fields/canonical-spelling.ts
-function canonicalSpelling(text4, field) {
-  if (field.trimmed) return text4.replace(/^[\t\n\v\f\r]+/, "");
-  if (field.kind === "enum") return field.values.find((value) => value.toLowerCase() === text4.toLowerCase()) ?? text4;
-  return spellings[field.kind]?.(text4) ?? text4;
+function canonicalSpelling(text4, field2) {
+  if (field2.trimmed) return text4.replace(/^[\t\n\v\f\r]+/, "");
+  if (field2.kind === "enum") return field2.values.find((value) => value.toLowerCase() === text4.toLowerCase()) ?? text4;
+  return spellings[field2.kind]?.(text4) ?? text4;
 }
-function zeroSpelling(field) {
-  return field.zero ?? zeros[field.kind] ?? "";
+function zeroSpelling(field2) {
+  return field2.zero ?? zeros[field2.kind] ?? "";
 }
 var zeros = {
   bool: "false",
@@ -42093,7 +42266,7 @@ var kubernetesFields = {
     object2({
       image: requiredString,
       extraArgs: shown("arguments", map("string-or-list")),
-      env: shown("hidden", map("string")),
+      env: shown("text", map("string")),
       resources,
       apiPort: pointer("int"),
       certExtraSANs: list("string"),
@@ -42123,7 +42296,7 @@ var kubernetesFields = {
       enabled: pointer("bool"),
       image: kept("string"),
       extraArgs: shown("arguments", map("string-or-list")),
-      env: shown("hidden", map("string")),
+      env: shown("text", map("string")),
       resources
     })
   ),
@@ -42137,7 +42310,7 @@ var kubernetesFields = {
     "1.14",
     object2({
       name: requiredString,
-      headers: shown("hidden", map("string")),
+      headers: shown("text", map("string")),
       url: shown("url", required2(kept("url")))
     })
   ),
@@ -42153,7 +42326,7 @@ var kubernetesFields = {
       kubeNetworkPoliciesEnabled: pointer("bool")
     })
   ),
-  KubeInlineManifestConfig: since("1.14", object2({ name: requiredString, manifest: shown("hidden", kept("string")) })),
+  KubeInlineManifestConfig: since("1.14", object2({ name: requiredString, manifest: shown("text", kept("string")) })),
   KubeletConfig: since(
     "1.14",
     object2({
@@ -42204,7 +42377,7 @@ var kubernetesFields = {
       image: kept("string"),
       config: shown("arguments", kept(map("any"))),
       extraArgs: shown("arguments", map("string-or-list")),
-      env: shown("hidden", map("string")),
+      env: shown("text", map("string")),
       resources
     })
   ),
@@ -42719,7 +42892,7 @@ var install = object2({
   grubUseUKICmdline: since("1.12", pointer("bool"))
 });
 var machineFile = object2({
-  content: shown("file", kept("string")),
+  content: shown("text", kept("string")),
   permissions: kept("file-mode"),
   path: kept("string"),
   op: kept("string")
@@ -42736,7 +42909,7 @@ var registryTLS = object2({
   insecureSkipVerify: pointer("bool")
 });
 var registryAuth = object2({
-  username: shown("hidden", "string"),
+  username: shown("text", "string"),
   password: shown("secret", "string"),
   auth: shown("secret", "string"),
   identityToken: shown("secret", "string")
@@ -42794,7 +42967,7 @@ var features = object2({
 var loggingDestination = object2({
   endpoint: shown("url", required2(kept(pointer("url")))),
   format: required2(kept(oneOf("json_lines"))),
-  extraTags: shown("hidden", map("string"))
+  extraTags: shown("text", map("string"))
 });
 var kernelModule = object2({ name: kept("string"), parameters: shown("arguments", list("string")) });
 var machine = object2({
@@ -42810,7 +42983,7 @@ var machine = object2({
   disks: list(machineDisk),
   install: immediate(pointer(install)),
   files: list(machineFile),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   time: immediate(offByDefault(pointer(time4))),
   sysctls: immediate(map("string")),
   sysfs: immediate(map("string")),
@@ -42854,7 +43027,7 @@ var apiServer = object2({
   image: "string",
   extraArgs: shown("arguments", map("string-or-list")),
   extraVolumes: list(volumeMount),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   certSANs: list("string"),
   disablePodSecurityPolicy: pointer("bool"),
   admissionControl: merged({ key: "name" }, list(admissionPlugin)),
@@ -42866,7 +43039,7 @@ var controllerManager = object2({
   image: "string",
   extraArgs: shown("arguments", map("string-or-list")),
   extraVolumes: list(volumeMount),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   resources: pointer(resources2)
 });
 var proxy = object2({
@@ -42879,7 +43052,7 @@ var scheduler = object2({
   image: "string",
   extraArgs: shown("arguments", map("string-or-list")),
   extraVolumes: list(volumeMount),
-  env: shown("hidden", map("string")),
+  env: shown("text", map("string")),
   resources: pointer(resources2),
   config: shown("arguments", map("any"))
 });
@@ -42897,7 +43070,7 @@ var etcd = object2({
   listenSubnets: list("subnet-filter")
 });
 var externalCloudProvider = object2({ enabled: pointer("bool"), manifests: shown("url", list("url")) });
-var clusterInlineManifest = object2({ name: requiredString, contents: trimmed(shown("hidden", kept("string"))) });
+var clusterInlineManifest = object2({ name: requiredString, contents: trimmed(shown("text", kept("string"))) });
 var cluster = object2({
   id: shown("secret", "string"),
   secret: shown("secret", "string"),
@@ -42920,7 +43093,7 @@ var cluster = object2({
   coreDNS: pointer(object2({ disabled: pointer("bool"), image: "string" })),
   externalCloudProvider: pointer(externalCloudProvider),
   extraManifests: shown("url", list("string")),
-  extraManifestHeaders: shown("hidden", map("string")),
+  extraManifestHeaders: shown("text", map("string")),
   inlineManifests: list(clusterInlineManifest),
   adminKubeconfig: pointer(object2({ certLifetime: "duration" })),
   allowSchedulingOnMasters: pointer("bool"),
@@ -43097,7 +43270,7 @@ var containerDependsOn = object2({
   time: pointer("bool"),
   containers: list("string")
 });
-var configFile = object2({ content: shown("hidden", requiredString), mountPath: requiredString });
+var configFile = object2({ content: shown("text", requiredString), mountPath: requiredString });
 var registryEndpoint = object2({ url: shown("url", required2(kept("url"))), overridePath: pointer("bool") });
 var certificateAndKey3 = object2({
   cert: shown("certificate", required2("pem-certificate")),
@@ -43110,11 +43283,11 @@ var systemFields = {
     object2({
       name: requiredString,
       image: requiredString,
-      entrypoint: shown("hidden", list("string")),
-      args: shown("hidden", list("string")),
+      entrypoint: shown("text", list("string")),
+      args: shown("text", list("string")),
       workingDir: "string",
       runAs: pointer(containerRunAs),
-      environment: shown("hidden", list("string")),
+      environment: shown("text", list("string")),
       mounts: list(containerMount),
       security: pointer(containerSecurity),
       network: pointer(object2({ mode: oneOf("none", "host") })),
@@ -43125,17 +43298,17 @@ var systemFields = {
     })
   ),
   CRIBaseRuntimeSpecConfig: since("1.14", object2({ overrides: merged("replace", shown("opaque", map("any"))) })),
-  CRICustomizationConfig: since("1.14", object2({ name: requiredString, content: shown("file", kept("string")) })),
-  EnvironmentConfig: since("1.13", object2({ variables: shown("hidden", kept(map("string"))) })),
+  CRICustomizationConfig: since("1.14", object2({ name: requiredString, content: shown("text", kept("string")) })),
+  EnvironmentConfig: since("1.13", object2({ variables: shown("text", kept(map("string"))) })),
   EtcFileConfig: since(
     "1.14",
-    object2({ name: requiredString, mode: kept("file-mode"), contents: shown("file", kept("string")) })
+    object2({ name: requiredString, mode: kept("file-mode"), contents: shown("text", kept("string")) })
   ),
   EventSinkConfig: object2({ endpoint: shown("url", required2(kept("host-port"))) }),
   ExtensionServiceConfig: object2({
     name: requiredString,
     configFiles: merged({ key: "mountPath" }, list(configFile)),
-    environment: shown("hidden", list("string"))
+    environment: shown("text", list("string"))
   }),
   ImageCacheConfig: since("1.14", object2({ local: kept(object2({ enabled: pointer("bool") })) })),
   ImageVerificationConfig: since(
@@ -43171,7 +43344,7 @@ var systemFields = {
     "1.12",
     object2({
       name: requiredString,
-      username: shown("hidden", "string"),
+      username: shown("text", "string"),
       password: shown("secret", "string"),
       auth: shown("secret", "string"),
       identityToken: shown("secret", "string")
@@ -43292,30 +43465,12 @@ init_errors();
 
 // src/config/tree/parse-in-sections.ts
 init_errors();
-
-// src/shared/memoize.ts
-var maxEntries = 256;
-var maxTextLength2 = 64 * 1024;
-var maxTotalLength = 1024 * 1024;
-function memoize(compute) {
-  const results = /* @__PURE__ */ new Map();
-  let totalLength = 0;
-  return (text4) => {
-    const result = results.get(text4) ?? compute(text4);
-    if (text4.length > maxTextLength2) return result;
-    if (!results.delete(text4)) totalLength += text4.length;
-    results.set(text4, result);
-    for (const oldest of results.keys()) {
-      if (results.size <= maxEntries && totalLength <= maxTotalLength) break;
-      results.delete(oldest);
-      totalLength -= oldest.length;
-    }
-    return result;
-  };
-}
+init_memoize();
 
 // src/config/tree/parse-yaml.ts
 init_browser();
+init_parse_documents();
+init_diff_budget();
 init_errors();
 
 // src/config/tree/yaml-problem.ts
@@ -43339,7 +43494,7 @@ var texts = {
   MULTIPLE_DOCS: "the documents are not separated by ---",
   MULTIPLE_TAGS: "a value has two tags",
   NON_STRING_KEY: "a key must be a plain value",
-  RESOURCE_EXHAUSTION: "values are nested too deep",
+  RESOURCE_EXHAUSTION: "it is too large, or values are nested too deep",
   TAB_AS_INDENT: "a tab is used as indentation: use spaces",
   TAG_RESOLVE_FAILED: "a tag does not fit its value",
   UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes"
@@ -43354,35 +43509,11 @@ var maxNodes = 2e5;
 var maxDepth = 100;
 function parseYaml(text4, options2) {
   refuseLarge(text4, options2);
-  try {
+  return spendOn(options2.file, () => {
     const { documents, lineCounter } = parseDocuments(text4);
     const reader = new Reader(text4, options2, lineCounter);
     return documents.flatMap((document) => reader.read(document));
-  } catch (error) {
-    throw error instanceof RangeError ? tooMuch(options2.file, "values are nested too deep") : error;
-  }
-}
-var parseDocuments = memoize((text4) => {
-  const lineCounter = new LineCounter();
-  const documents = parseAllDocuments(text4, {
-    lineCounter,
-    // Applies even to a document that declares %YAML 1.1.
-    schema: "core",
-    // The library's check is quadratic. Reader finds duplicates in linear time.
-    uniqueKeys: false,
-    prettyErrors: false,
-    logLevel: "silent"
   });
-  if (!text4.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text4);
-  return { documents, lineCounter };
-});
-function dropAddedNewline(node3, text4) {
-  if (isMap(node3)) dropAddedNewline(node3.items.at(-1)?.value, text4);
-  if (isSeq(node3)) dropAddedNewline(node3.items.at(-1), text4);
-  if (!isScalar(node3) || !node3.type?.startsWith("BLOCK") || node3.range?.[1] !== text4.length) return;
-  const isLastLineText = String(node3.value).endsWith(`${text4.at(-1)}
-`);
-  if (isLastLineText) node3.value = String(node3.value).slice(0, -1);
 }
 function refuseLarge(text4, options2) {
   const maxBytes = options2.maxBytes ?? 4 * 1024 * 1024;
@@ -43579,7 +43710,7 @@ function withoutSecret(node3) {
 
 // src/diff/delayed-changes.ts
 var ofUserVolumes = (...fields) => ["UserVolumeConfig", "RawVolumeConfig", "SwapVolumeConfig"].flatMap(
-  (kind) => fields.map((field) => `${kind}.${field}`)
+  (kind) => fields.map((field2) => `${kind}.${field2}`)
 );
 var delayRules = [
   // Read by a task of the boot sequence, or by a service that Talos never restarts.
@@ -43622,8 +43753,8 @@ var delayRules = [
   {
     waitsFor: "manifests",
     fields: [
-      ...["disabled", "mode", "extraArgs"].map((field) => `cluster.proxy.${field}`),
-      ...["enabled", "mode", "config", "extraArgs", "resources"].map((field) => `KubeProxyConfig.${field}`),
+      ...["disabled", "mode", "extraArgs"].map((field2) => `cluster.proxy.${field2}`),
+      ...["enabled", "mode", "config", "extraArgs", "resources"].map((field2) => `KubeProxyConfig.${field2}`),
       "cluster.coreDNS",
       "cluster.network",
       "KubeCoreDNSConfig",
@@ -43656,26 +43787,26 @@ function normaliseDocument({ id: id5, root }) {
 }
 var freeYaml = { kind: "any" };
 var normalised = new SubtreeCache();
-function normaliseMap(map3, field) {
+function normaliseMap(map3, field2) {
   return mapChildren(map3, (value, key) => {
-    const child = childField(field, key) ?? freeYaml;
+    const child = childField(field2, key) ?? freeYaml;
     const normal = normalise(value, child);
-    const isUnset = field.kind === "object" && (isNull(value) || equalsAbsent(normal, child));
+    const isUnset = field2.kind === "object" && (isNull(value) || equalsAbsent(normal, child));
     return isUnset ? void 0 : normal;
   });
 }
-function normalise(node3, field) {
-  if (node3.kind === "scalar") return field.kind === "any" ? normaliseFree(node3) : normaliseTyped(node3, field);
+function normalise(node3, field2) {
+  if (node3.kind === "scalar") return field2.kind === "any" ? normaliseFree(node3) : normaliseTyped(node3, field2);
   return normalised.get(
     node3,
-    field,
-    () => node3.kind === "map" ? normaliseMap(node3, field) : normaliseList(node3, field)
+    field2,
+    () => node3.kind === "map" ? normaliseMap(node3, field2) : normaliseList(node3, field2)
   );
 }
-function normaliseList(list5, field) {
+function normaliseList(list5, field2) {
   return mapChildren(
     list5,
-    (item) => field.kind === "list" && isNull(item) ? void 0 : normalise(item, childField(field, 0) ?? freeYaml)
+    (item) => field2.kind === "list" && isNull(item) ? void 0 : normalise(item, childField(field2, 0) ?? freeYaml)
   );
 }
 function normaliseFree(node3) {
@@ -43687,11 +43818,11 @@ function normaliseFree(node3) {
   const timestamp2 = `${node3.text}T00:00:00Z`;
   return /^\d{4}-\d\d-\d\d$/.test(node3.text) ? { ...node3, value: timestamp2, text: timestamp2 } : node3;
 }
-function normaliseTyped(node3, field) {
+function normaliseTyped(node3, field2) {
   const { value } = node3;
-  const text4 = value === null ? zeroSpelling(field) : canonicalSpelling(textOf(node3), field);
-  if (text4 === node3.text && !node3.quoted && value === typedValue(text4, field)) return node3;
-  if (!(value instanceof Secret)) return { ...node3, value: typedValue(text4, field), text: text4, quoted: false };
+  const text4 = value === null ? zeroSpelling(field2) : canonicalSpelling(textOf(node3), field2);
+  if (text4 === node3.text && !node3.quoted && value === typedValue(text4, field2)) return node3;
+  if (!(value instanceof Secret)) return { ...node3, value: typedValue(text4, field2), text: text4, quoted: false };
   return { ...node3, value: new Secret(text4, value.references, value.revealPieces()), quoted: false };
 }
 function typedValue(text4, { kind }) {
@@ -43699,9 +43830,9 @@ function typedValue(text4, { kind }) {
   const isNumeric = ["int", "file-mode", "port-range", "routing-table"].includes(kind);
   return isNumeric && text4 !== "" && Number.isSafeInteger(Number(text4)) ? Number(text4) : text4;
 }
-function equalsAbsent(node3, field) {
-  if (field.kind === "any" || field.pointer && !field.offByDefault) return false;
-  if (node3.kind === "scalar") return textOf(node3) === zeroSpelling(field) || textOf(node3) === "";
+function equalsAbsent(node3, field2) {
+  if (field2.kind === "any" || field2.pointer && !field2.offByDefault) return false;
+  if (node3.kind === "scalar") return textOf(node3) === zeroSpelling(field2) || textOf(node3) === "";
   return isEmpty(node3);
 }
 function textOf({ value, text: text4 }) {
@@ -43711,24 +43842,26 @@ function textOf({ value, text: text4 }) {
 // src/redaction/classify-path.ts
 function documentPlace({ apiVersion, kind }) {
   const mayBeKnown = kind === void 0 || apiVersion === "v1alpha1" && kind !== "v1alpha1";
-  const field = mayBeKnown ? findField(kind) : void 0;
-  return { class: field === void 0 ? "opaque" : field.shown, key: "", path: kind ?? "", field };
+  const field2 = mayBeKnown ? findField(kind) : void 0;
+  return { class: field2 === void 0 ? "opaque" : field2.shown, key: "", path: kind ?? "", field: field2 };
 }
 function placeBelow(place, step) {
   const key = typeof step === "number" ? place.key : step;
-  const field = childField(place.field, step);
+  const field2 = childField(place.field, step);
   const path5 = `${place.path}
 ${typeof step === "number" ? "[]" : step}`;
-  return { class: field?.shown ?? place.class ?? (publicKeys.has(key) ? "public" : void 0), key, path: path5, field };
+  return { class: field2?.shown ?? place.class ?? (publicKeys.has(key) ? "public" : void 0), key, path: path5, field: field2 };
 }
 function visitPlaces(node3, place, visit3) {
   visit3(node3, place);
   if (node3.kind === "list") for (const item of node3.items) visitPlaces(item, placeBelow(place, 0), visit3);
   if (node3.kind === "map") for (const [key, value] of node3.entries) visitPlaces(value, placeBelow(place, key), visit3);
 }
-function isHidden(place) {
-  if (place.class === "opaque") return !namingKeys.has(place.key);
-  return place.class === "secret" || place.class === "certificate" || place.class === "hidden";
+function isForSecrets(place) {
+  return place.class === "secret" || place.class === "certificate";
+}
+function placeholderKind(place) {
+  return place.class === "certificate" ? "certificate" : "secret";
 }
 var namingKeys = /* @__PURE__ */ new Set(["apiVersion", "kind", "name", "namespace", "type"]);
 var publicKeys = /* @__PURE__ */ new Set([
@@ -43743,6 +43876,21 @@ var markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f00
 function placeholder2(hidden2 = "", kind = "secret") {
   return `<${kind}${hidden2.match(marks)?.join("") ?? ""}>`;
 }
+function replaceRanges(text4, ranges) {
+  const merged2 = [];
+  for (const { start, end: end2, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    const last = merged2.at(-1);
+    if (last && start <= last.end) last.end = Math.max(last.end, end2);
+    else merged2.push({ start, end: end2, kind });
+  }
+  let result = "";
+  let from = 0;
+  for (const { start, end: end2, kind } of merged2) {
+    result += text4.slice(from, start) + placeholder2(text4.slice(start, end2), kind);
+    from = end2;
+  }
+  return result + text4.slice(from);
+}
 function asOld(text4) {
   return text4.replace(/<(secret|certificate)>/g, "<old $1>");
 }
@@ -43750,10 +43898,6 @@ var unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
 var encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
 function showUnknown(text4) {
   return text4.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
-}
-function blankUnknown(text4) {
-  const blank = (reference3) => "x".repeat(reference3.length);
-  return text4.replace(unknownValue, blank).replace(encryptedValue, blank);
 }
 function showPieces(pieces, redact2) {
   const marked = pieces.map(
@@ -43813,9 +43957,9 @@ var ConfigSourceIndex = class {
   hasValue(text4, place) {
     return this.trustedValues.has(valueKey(text4, place));
   }
-  /** Checks that a trusted revision has this line in a file. */
-  hasLine(line) {
-    return this.trustedLines.has(line);
+  /** Checks that a trusted revision has this line in a text at this place. */
+  hasLine(line, place) {
+    return this.trustedLines.has(valueKey(line, place));
   }
   hasReferenceAt({ path: path5 }) {
     return this.referencePlaces.has(path5);
@@ -43846,10 +43990,10 @@ var ConfigSourceIndex = class {
     const text4 = writtenText(node3);
     const hasReference = node3.value instanceof Secret;
     if (hasReference) this.referencePlaces.add(place.path);
-    if (hasReference || !isHidden(place)) this.addVisible(text4, source);
+    if (hasReference || !isForSecrets(place)) this.addVisible(text4, source);
     if (source === "proposed") return;
     this.trustedValues.add(valueKey(text4, place));
-    if (place.class === "file") for (const line of text4.split("\n")) this.trustedLines.add(line);
+    if (place.class === "text") for (const line of text4.split("\n")) this.trustedLines.add(valueKey(line, place));
   }
 };
 function valueKey(text4, { path: path5 }) {
@@ -43898,6 +44042,14 @@ function namesSecret(name3) {
 function isNamedSecret(name3, value) {
   return namesSecret(name3) && (!isHarmless(value) || passwordName.test(name3) && /^[0-9]{4}/.test(value));
 }
+var passwordWord = /(?:pass(?:w(?:or)?d|phrase)?|token|secret|psk|(?<![a-z])pin|(?:api|auth|access|private|encryption)[-_]?key)$/i;
+function isOpaqueWord(text4) {
+  if (/^\w[\w ]*$/.test(text4)) return true;
+  return /^(?![-/])[^\s"'`|;&<>(){}[\],$]+$/.test(text4) && !text4.includes("://");
+}
+function isPassword(name3, value) {
+  return passwordWord.test(name3) && isOpaqueWord(value) && isNamedSecret(name3, value);
+}
 var harmless = [
   /^(true|false|yes|no|on|off|none|null|enabled|disabled|always|never|auto)$/i,
   // numbers, versions, sizes, durations
@@ -43931,7 +44083,11 @@ function isOrdinaryPart(part) {
 var shortestShape = "a://b@";
 function findShapes(text4, options2) {
   if (text4.length < shortestShape.length) return [];
-  const shapes = [...findPem(text4), ...findFormats(text4), ...findRandom(text4, options2)];
+  const shapes = [
+    ...findPem(text4, pem),
+    ...findFormats(text4, [...formats, urlUser, ...namedFormats]),
+    ...findRandom(text4, options2)
+  ];
   shapes.sort((a, b) => a.start - b.start || b.end - a.end);
   let end2 = 0;
   return shapes.filter((shape) => {
@@ -43940,10 +44096,27 @@ function findShapes(text4, options2) {
     return true;
   });
 }
+function findWrittenShapes(text4, isPublic) {
+  const isHash = ({ start, end: end2 }) => /^[0-9a-f]+$/.test(text4.slice(start, end2));
+  const random = findRandom(text4, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
+  const isWholeWord = ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text4.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text4.charAt(end2));
+  const words2 = [...findFormats(text4, formats), ...random, ...findPasswords(text4)].filter(isWholeWord);
+  const opaque = [...words2, ...findFormats(text4, [urlUser])].filter(
+    ({ start, end: end2 }) => isOpaqueWord(text4.slice(start, end2))
+  );
+  return [...findPem(text4, strictPem), ...opaque];
+}
+var assignment = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=((?<=["']|: )\w[\w ]{0,200}(?=["']|$)|[^\s"'&,]{1,200}))/gm;
+function findPasswords(text4) {
+  return [...text4.matchAll(assignment)].flatMap(
+    ({ 0: before, 1: name3 = "", 2: value = "", index }) => isPassword(name3, value) ? shapeAt(index + before.length, value) : []
+  );
+}
 var pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
-function findPem(text4) {
+var strictPem = /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
+function findPem(text4, pattern) {
   if (!text4.includes("-----BEGIN")) return [];
-  return [...text4.matchAll(pem)].map((match) => ({
+  return [...text4.matchAll(pattern)].map((match) => ({
     start: match.index,
     end: match.index + match[0].length,
     kind: match[1] === "CERTIFICATE" ? "certificate" : "secret"
@@ -43957,15 +44130,16 @@ var formats = [
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
   /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
-  /\b(tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[0-9A-Z]{16}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,
-  // user and password of a URL
-  /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi,
+  /\b(tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[0-9A-Z]{16}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg
+];
+var urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
+var namedFormats = [
   /\b(?:authorization["']?\s*[:=]\s*["']?)?(?:bearer|basic)\s+([\w.~+/=-]{12,})/dgi,
   // name=value, "name": "value", ?name=value
   /(?:token|secret|passw(?:or)?d|passphrase|pwd|(?<![a-z])(?:pass|pw|md5)|credentials?|(?:private|api|access|auth|encryption)[-_]?key)["']?(?:\s*=\s*|"\s*:\s*)["']?((?![a-z][a-z0-9+-]*:\/\/)(?!true\b|false\b|null\b)[^\s"'&,;<>]{4,})/dgi
 ];
-function findFormats(text4) {
-  return formats.filter((format2) => text4.search(format2) >= 0).flatMap(
+function findFormats(text4, patterns) {
+  return patterns.filter((format2) => text4.search(format2) >= 0).flatMap(
     (format2) => [...text4.matchAll(format2)].flatMap((match) => {
       const range = match.indices?.[1];
       return range === void 0 ? [] : [{ start: range[0], end: range[1], kind: "secret" }];
@@ -43981,7 +44155,7 @@ function findRandom(text4, options2) {
     const [found] = match;
     const before = text4.slice(Math.max(0, match.index - 200), match.index);
     if (before.endsWith("sha256:") || reference.test(before)) return [];
-    if (uuid2.test(found)) return options2.context === "setting" ? [] : [shapeAt(match.index, found)];
+    if (uuid2.test(found)) return options2.context === "text" ? [shapeAt(match.index, found)] : [];
     return randomPieces(found, options2).map(([offset, piece]) => shapeAt(match.index + offset, piece));
   });
 }
@@ -44134,7 +44308,8 @@ var KnownSecrets = class {
   /** The subtrees whose secrets were learned, and those that were searched for image digests. */
   learnedTrees = new SubtreeCache();
   searchedTrees = new SubtreeCache();
-  isPublished;
+  /** Live values that Git lacks are hidden even in ordinary fields. */
+  hidesUnknown;
   index = new ValueIndex();
   proposed = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */
@@ -44145,9 +44320,9 @@ var KnownSecrets = class {
   short = /* @__PURE__ */ new Set();
   publicTokens = /* @__PURE__ */ new Set();
   learned = /* @__PURE__ */ new Map();
-  constructor(isPublished, onVisible) {
+  constructor(hidesUnknown, onVisible) {
     this.sources = new ConfigSourceIndex(onVisible);
-    this.isPublished = isPublished;
+    this.hidesUnknown = hidesUnknown;
   }
   /** Records a value under a rule, and returns true only the first time. */
   isNew(value, rule) {
@@ -44249,21 +44424,6 @@ var KnownSecrets = class {
     }
   }
 };
-function replaceRanges(text4, ranges) {
-  const merged2 = [];
-  for (const { start, end: end2, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
-    const last = merged2.at(-1);
-    if (last && start <= last.end) last.end = Math.max(last.end, end2);
-    else merged2.push({ start, end: end2, kind });
-  }
-  let result = "";
-  let from = 0;
-  for (const { start, end: end2, kind } of merged2) {
-    result += text4.slice(from, start) + placeholder2(text4.slice(start, end2), kind);
-    from = end2;
-  }
-  return result + text4.slice(from);
-}
 function decodedForms(part) {
   const bytes = decodedBytes(part);
   if (bytes === void 0) return [];
@@ -44275,10 +44435,10 @@ function isDistinctive(value) {
   return length >= 8 || length >= 6 && !/^([0-9]+|[a-z]+)$/i.test(value);
 }
 var userAndPassword = /^[^\s:]+:(\S{6,})$/;
-var assignment = /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
+var assignment2 = /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
 function secretParts(value) {
   const password = userAndPassword.exec(value.trim())?.[1];
-  const settings2 = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, set3 = ""]) => set3);
+  const settings2 = [...value.replace(/[{,]/g, "\n").matchAll(assignment2)].map(([, set3 = ""]) => set3);
   const named = settings2.filter((part) => !isOrdinary(part));
   const credentials = password === void 0 ? named : [password, ...named];
   if (!value.includes("\n")) return credentials;
@@ -44295,6 +44455,7 @@ function isReadable(text4) {
 }
 
 // src/config/secrets/find-references.ts
+init_memoize();
 var wellKnownSchemes = ["ak", "op", "env"];
 var knownSchemes = [
   ...wellKnownSchemes,
@@ -44356,7 +44517,7 @@ function urlSecrets(text4) {
   return [...findCredentials(text4).flatMap((part) => isName(part) ? [] : [part.value]), ...password];
 }
 function redactUrl(text4, secrets2) {
-  return secrets2.replace(text4, "setting", findCredentials(blankUnknown(text4)));
+  return secrets2.replace(text4, "setting", findCredentials(text4));
 }
 function findCredentials(text4) {
   const match = url.exec(text4);
@@ -44386,46 +44547,36 @@ function decode2(part) {
   }
 }
 
-// src/redaction/redact-scalar.ts
-function redactWritten(node3, place, { byShape }) {
-  if (isAlwaysShown(node3, place)) return scalarText2(node3);
-  return showPieces(piecesOf(node3), (text4) => redactText(text4, place, byShape));
+// src/redaction/redact-written.ts
+function redactWritten(node3, place, secrets2) {
+  if (isSwitch(node3)) return scalarText2(node3);
+  return showPieces(piecesOf(node3), (text4) => redactWrittenText(text4, place, secrets2));
 }
+function isSwitch({ value }) {
+  return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
+}
+function redactWrittenText(text4, place, secrets2) {
+  const isWholeSecret = !isReference(text4) && (isForSecrets(place) || isPassword(place.key, text4));
+  if (isWholeSecret) return placeholder2(text4, placeholderKind(place));
+  const isPublic = place.class === "public" ? () => true : secrets2.isPublic;
+  return replaceRanges(text4, findWrittenShapes(text4, isPublic));
+}
+
+// src/redaction/redact-unknown.ts
 function redactUnknown(node3, place, secrets2) {
   const text4 = scalarText2(node3);
-  if (secrets2.isWhole(text4, place.key)) return placeholder2("", placeholderKind(place));
-  if (isAlwaysShown(node3, place)) return secrets2.forLive.replace(text4, "setting");
-  return place.class === "file" && !isReference(text4) ? placeholder2() : redactText(text4, place, secrets2.forLive);
+  const hidden2 = placeholder2("", placeholderKind(place));
+  if (secrets2.isWhole(text4, place.key)) return hidden2;
+  if (isSwitch(node3) || isReference(text4)) return secrets2.forLive.replace(text4, "setting");
+  if (isHidden(node3, place)) return hidden2;
+  if (place.class === "arguments") return redactArgument(text4, place.key, secrets2.forLive);
+  if (place.class === "public") return secrets2.forLive.replace(text4, "public", findNamedSecrets(text4));
+  return isNamedSecret(place.key, text4) ? hidden2 : redactUrl(text4, secrets2.forLive);
 }
-function isAlwaysShown({ value }, place) {
-  if (value instanceof Secret) return false;
-  if (typeof value === "string") return value === "";
-  return value === null || typeof value === "boolean" || place.class === "opaque";
-}
-function redactText(text4, place, secrets2) {
-  if (isReference(text4)) return secrets2.replace(text4, "setting");
-  switch (place.class) {
-    case "secret":
-    case "certificate":
-    case "hidden":
-    case "opaque":
-      return isHidden(place) ? placeholder2(text4, placeholderKind(place)) : secrets2.replace(text4, "setting");
-    case "file":
-      return redactLines(text4, "setting", secrets2);
-    case "url":
-      return redactUrl(text4, secrets2);
-    case "arguments":
-      return redactArgument(text4, place.key, secrets2);
-    case "public":
-      return redactLines(text4, "public", secrets2);
-    case void 0:
-      return isNamedSecret(place.key, text4) ? placeholder2(text4) : redactUrl(text4, secrets2);
-    default:
-      return place.class;
-  }
-}
-function placeholderKind(place) {
-  return place.class === "certificate" ? "certificate" : "secret";
+function isHidden(node3, place) {
+  if (isSwitch(node3)) return false;
+  if (place.class === "opaque") return typeof node3.value === "string" && !namingKeys.has(place.key);
+  return isForSecrets(place) || place.class === "text";
 }
 function argumentSecrets(text4, key) {
   const { name: name3, value } = splitArgument(text4, key);
@@ -44442,20 +44593,13 @@ function splitArgument(text4, key) {
   const [, before = "", name3 = "", value = ""] = match;
   return { before, name: name3, value };
 }
-function redactLines(text4, context, secrets2) {
-  const named = [...text4.matchAll(/[^\n]+/g)].flatMap(({ 0: line, index }) => {
-    const start = findNamedSecret(line);
-    return start === void 0 ? [] : [{ start: index + start, end: index + line.length, value: line.slice(start) }];
-  });
-  return secrets2.replace(text4, context, named);
-}
-var namedValue = /(?<![\w.-])([\w.-]+)["'}]?(?:[ \t]*[:=]{1,2}[ \t]*|[ \t]+)(?=["']{0,3}([^\s"',=:][^\s"',]{0,199}))/g;
-function findNamedSecret(line) {
-  for (const { 0: before, 1: name3 = "", 2: value = "", index } of line.matchAll(namedValue)) {
+var namedValue = /(?<![\w.-])([\w.-]+)["'}]?(?:[ \t]*[:=]{1,2}[ \t]*|[ \t]+)["']{0,3}(?=([^\s"',=:][^\s"',]{0,199}))/g;
+function findNamedSecrets(text4) {
+  return [...text4.matchAll(namedValue)].flatMap(({ 0: before, 1: name3 = "", 2: value = "", index }) => {
     const isLogin = /^(-u|--user)$/.test(name3) && value.includes(":");
-    if ((isLogin || isNamedSecret(name3, value)) && !isReference(value)) return index + before.length;
-  }
-  return void 0;
+    const start = index + before.length;
+    return isLogin || isNamedSecret(name3, value) ? { start, end: start + value.length, value } : [];
+  });
 }
 
 // src/redaction/learn-config.ts
@@ -44512,8 +44656,7 @@ function learnScalar(node3, place, secrets2) {
 var imageDigest = /\b[0-9a-f]{64}\b/g;
 function suspects(text4, place) {
   switch (place.class) {
-    case "hidden":
-    case "file":
+    case "text":
       return [text4];
     case "opaque":
       return namingKeys.has(place.key) ? [] : [text4];
@@ -44573,13 +44716,10 @@ init_errors();
 // src/redaction/classify-written.ts
 var unknownPlace = { class: void 0, key: "", path: "", field: void 0 };
 var secretPlace = { ...unknownPlace, class: "secret" };
-function isUnknown(place) {
-  const expectsValue = place.field !== void 0 && !["object", "list", "map"].includes(place.field.kind);
-  return !expectsValue && !isHidden(place) && place.class !== "opaque";
-}
+var mayStartConfig = (place) => place.field === void 0 && place.class !== "opaque" && !isForSecrets(place);
 function placeOfMap(map3, place) {
   const [apiVersion, kind] = ["apiVersion", "kind"].map((key) => scalarAt(map3, key)?.text);
-  if (place.field !== void 0 || !isUnknown(place)) return place;
+  if (!mayStartConfig(place)) return place;
   if (scalarAt(map3, "version")?.text === "v1alpha1" && map3.entries.has("machine") && kind === void 0)
     return documentPlace({});
   if (apiVersion === void 0 || kind === void 0) return place;
@@ -44590,26 +44730,16 @@ function placeOfMap(map3, place) {
 var aliases = /* @__PURE__ */ new Map([
   ["machine", "/machine"],
   ["cluster", "/cluster"],
-  ["extraKernelArgs", "/machine/install/extraKernelArgs"],
-  ["endpoint", "/cluster/controlPlane/endpoint"],
-  ["clusterEndpoint", "/cluster/controlPlane/endpoint"],
-  ["match", "/machine/install/disk"],
   ["installDisk", "/machine/install/disk"],
   ["installDiskSelector", "/machine/install/diskSelector"],
   ["talosImageURL", "/machine/install/image"],
   ["schematicId", "/machine/install/image"],
-  ["networkInterfaces", "/machine/network/interfaces"],
-  ["kernelModules", "/machine/kernel/modules"],
-  ["machineFiles", "/machine/files"],
-  ["nodeAnnotations", "/machine/nodeAnnotations"],
-  ["nodeLabels", "/machine/nodeLabels"],
-  ["nodeTaints", "/machine/nodeTaints"]
+  ["networkInterfaces", "/machine/network/interfaces"]
 ]);
 function placeInFile(place, step) {
   if (typeof step === "number") return placeBelow(place, step);
   const key = step.replace(/ \(\d+\)$/, "");
-  const mayStartConfig = place.field === void 0 && isUnknown(place);
-  const pointer2 = mayStartConfig ? aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1] : void 0;
+  const pointer2 = mayStartConfig(place) ? aliases.get(key) ?? /^[a-z]+ (\/.*)/s.exec(key)?.[1] : void 0;
   if (pointer2 === void 0) return placeOfKey(place, key);
   const steps2 = pointer2.split("/").slice(1);
   return steps2.reduce(
@@ -44618,21 +44748,18 @@ function placeInFile(place, step) {
   );
 }
 function placeOfKey(place, key) {
-  const below = placeBelow(place.field?.kind === "list" ? { ...place, field: void 0 } : place, key);
-  const isUnchecked = below.field === void 0 || below.class === "opaque";
-  return isUnchecked && namesSecret(key) ? secretPlace : below;
+  return placeBelow(place.field?.kind === "list" ? { ...place, field: void 0 } : place, key);
 }
 
 // src/redaction/redact-live.ts
 function redactLive(live, desired, place, secrets2) {
   const { sources: sources2 } = secrets2;
   const text4 = scalarText2(live);
+  if (text4 !== "" && place.class === "text") return redactLines(text4, desired, place, secrets2);
   if (text4 === "" || sources2.hasValue(text4, place)) return asOld(redactWritten(live, place, secrets2));
-  if (place.class === "file") return redactFile(text4, desired, place, secrets2);
   const hidden2 = asOld(placeholder2("", placeholderKind(place)));
   if (sources2.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden2;
-  const isHiddenAnyway = isHidden(place) && !isAlwaysShown(live, place);
-  const mayBePrivate = secrets2.isPublished && !isHiddenAnyway && !isPlainSetting(live, desired);
+  const mayBePrivate = secrets2.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
   if (mayBePrivate) return "<not in Git>";
   const shown3 = redactUnknown(live, place, secrets2);
   return secrets2.hasProposed(shown3) ? hidden2 : asOld(shown3);
@@ -44645,21 +44772,24 @@ function isPlainSetting({ value, text: text4 }, desired) {
   const image3 = text4.replace(imageRelease, "");
   return officialImage.test(image3) || image3 === desired?.text.replace(imageRelease, "");
 }
-function redactFile(text4, desired, place, secrets2) {
-  const { sources: sources2, byShape } = secrets2;
-  const trusted = splitLines2(desired ? piecesOf(desired) : []).filter((line) => sources2.hasLine(joinWritten(line)));
+function redactLines(text4, desired, place, secrets2) {
+  const { sources: sources2 } = secrets2;
+  const desiredLines = splitLines2(desired ? piecesOf(desired) : []);
+  const trusted = desiredLines.filter((line) => sources2.hasLine(joinWritten(line), place));
   const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
   const hidden2 = [{ text: placeholder2() }];
   const lines = [];
   for (const line of text4.replace(/\n$/, "").split("\n")) {
-    const pieces2 = sources2.hasLine(line) ? [{ text: line }] : unchanged.get(line) ?? hidden2;
+    const pieces2 = unchanged.get(line) ?? (sources2.hasLine(line, place) ? [{ text: line }] : hidden2);
     const continuesHidden = lines.at(-1) === hidden2 && (pieces2 === hidden2 || line === "");
     if (!continuesHidden) lines.push(pieces2);
   }
   if (lines.every((line) => line === hidden2)) return asOld(placeholder2());
-  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]);
-  if (!text4.endsWith("\n")) pieces.pop();
-  return asOld(showPieces(pieces, (marked) => redactText(marked, place, byShape)));
+  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
+  const shown3 = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets2)).split("\n");
+  const kept2 = new Set(shown3.length === lines.length ? trusted : []);
+  const labelled = shown3.map((line, index) => kept2.has(lines[index]) ? line : asOld(line));
+  return labelled.join("\n") + (text4.endsWith("\n") ? "\n" : "");
 }
 function splitLines2(pieces) {
   const lines = [[]];
@@ -44743,14 +44873,10 @@ function redactLiveKey(key, secrets2) {
 // src/redaction/redact-file.ts
 function redactFileDocuments(file, secrets2) {
   const root = file.isSecret ? secretPlace : unknownPlace;
-  const showValue = (node3, place) => redactValue(node3, place, secrets2);
-  const showStatement = ({ text: text4 }) => redactStatement(text4, file.isSecret, secrets2);
-  return [
-    ...file.documents.map((document) => redactDocument(document, root, showValue, secrets2)),
-    ...file.logic ? [redactDocument(file.logic, root, showStatement, secrets2)] : []
-  ];
+  return [...file.documents, ...file.logic ? [file.logic] : []].map((one) => redactDocument(one, root, secrets2));
 }
-function redactDocument(document, root, show, secrets2) {
+function redactDocument(document, root, secrets2) {
+  const show = (node3, place) => /^ENC\[\S+\]$/.test(node3.text) ? placeholder2() : redactWritten(node3, place, secrets2);
   const replaced = new Set(document.changes.flatMap(({ live: live2 }) => live2 ? scalarsOf(live2) : []));
   const label = (node3, shown3) => {
     if (!replaced.has(node3) || shown3 === scalarText2(node3)) return shown3;
@@ -44782,62 +44908,8 @@ function redactDocument(document, root, show, secrets2) {
 function isStrayText(key, value, parent) {
   const isOperation = /^remove \//.test(key);
   if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
-  const isInKnownPlace = parent.field !== void 0 || !isUnknown(parent);
-  return /[:=]/.test(key) || isInKnownPlace && placeInFile(parent, key).field === void 0;
-}
-function redactValue(node3, place, secrets2) {
-  if (node3.text.includes("ENC[")) return placeholder2();
-  if (!isUnknown(place)) return redactWritten(node3, computesWithSecret(node3.text) ? secretPlace : place, secrets2);
-  const isShown2 = namingKey.test(place.key) ? /^[^\s@=]{1,100}$/.test(node3.text) : isPlain(node3.text);
-  if (isShown2 || isVariable(node3.text)) return secrets2.byShape.replace(node3.text, "setting");
-  return redactWritten(node3, secretPlace, secrets2);
-}
-function computesWithSecret(text4) {
-  const expressions = text4.match(/(\{\{|[$#]\{)[^{}]*/g) ?? [];
-  return expressions.some((found) => /["'`]|\w:?[-=]/.test(found) && (found.match(/\w+/g) ?? []).some(namesSecret));
-}
-var namingKey = /^(apiVersion|kind|name|namespace|type|host(name)?|role|clusterName|interface|driver|mode|arch|platform|\$patch)$/;
-var plainValues = [
-  /^v\d+\.\d+(\.\d+)?(-(alpha|beta|rc)\.\d+)?$/,
-  // extensions and images
-  /^(siderolabs|[a-z\d-]+(\.[a-z\d-]+)+)\/[a-z\d./_-]+(:v?\d[\w.-]*)?$/,
-  /^@?[\w./-]+\.(ya?ml|json)(\.\w+)?$/
-];
-function isPlain(text4) {
-  return text4.length <= 200 && (isOrdinaryPart(text4) || plainValues.some((pattern) => pattern.test(text4)));
-}
-function isVariable(text4) {
-  return /^(\{\{-? *[.$]?[A-Za-z_][\w.]* *-?\}\}|\$\{[A-Za-z_][\w.]*\}|#\{ *[A-Za-z_][\w.]* *\}#)$/.test(text4);
-}
-var condition = /^(\{\{|\{%|#%|%\{)[-+~]? *(if|elif|else|include|template)\b[^{]*$/;
-var literal2 = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`|["'`].*|(?<=\$\{\w+:?[-=+?])[^}]+|\b\d{4,}\b/g;
-function redactStatement(text4, isSecret, { byShape }) {
-  const mayHoldSecret = isSecret || (text4.match(/\w+/g) ?? []).some(namesSecret);
-  const isShown2 = (found) => !mayHoldSecret && (condition.test(text4) || isPlain(found.replace(/^["'`]|["'`]$/g, "")));
-  return byShape.replace(
-    text4.replace(literal2, (found) => isShown2(found) ? found : placeholder2()),
-    "setting"
-  );
-}
-
-// src/redaction/warn-of-hidden.ts
-function warnOfHidden({ id: id5, changes }, secrets2) {
-  if (!secrets2.sources.kinds.has("proposed")) return [];
-  return changes.flatMap(({ path: path5, desired, origin: origin2, isPending }) => {
-    if (desired === void 0 || isPending) return [];
-    let isHidden2 = false;
-    visitPlaces(desired, path5.reduce(placeBelow, documentPlace(id5)), (node3, place) => {
-      isHidden2 ||= node3.kind === "scalar" && hidesSetting(node3, place, secrets2);
-    });
-    if (!isHidden2) return [];
-    const message = `The new value of ${formatPath(id5.kind ? [id5.kind, ...path5] : path5)} isn't shown in full`;
-    const hint = "Read it in the pull request's files or in the secret store before you approve.";
-    return [{ code: "value_hidden", severity: "warning", message, hint, location: origin2 }];
-  });
-}
-function hidesSetting(node3, place, secrets2) {
-  if (place.class === "secret" || place.class === "certificate") return false;
-  return node3.value instanceof Secret || redactWritten(node3, place, secrets2) !== writtenText(node3);
+  const isInKnownPlace = parent.field !== void 0 || isForSecrets(parent);
+  return isInKnownPlace && placeInFile(parent, key).field === void 0;
 }
 
 // src/redaction/redact-plan.ts
@@ -44857,13 +44929,13 @@ function redactPlan(plan3, secrets2) {
     command: text4(plan3.command),
     mode: plan3.mode,
     nodes: plan3.nodes.map(redact2),
-    files: plan3.files?.map((file) => redactFile2(file, secrets2)),
+    files: plan3.files?.map((file) => redactFile(file, secrets2)),
     digest: plan3.digest.value,
     digestParts: plan3.digest.parts,
     notes: plan3.notes.map((note) => redactNote(note, text4))
   };
 }
-function redactFile2(file, secrets2) {
+function redactFile(file, secrets2) {
   const { text: text4 } = secrets2;
   const { kind, content, lines } = file;
   const notes = file.notes.map((note) => redactNote(note, text4));
@@ -44891,12 +44963,11 @@ function redactNode2(node3, secrets2) {
   if (node3.kind === "invalid") {
     return { kind: "invalid", name: name3, code: node3.error.code, ...redactMessage(node3.error, text4), notes: [] };
   }
-  const hidden2 = documentsOf(node3).flatMap((document) => warnOfHidden(document, secrets2));
   const base2 = {
     name: name3,
     role: node3.node.role,
     address: text4(node3.node.address),
-    notes: [...node3.notes, ...hidden2].map((note) => redactNote(note, text4))
+    notes: node3.notes.map((note) => redactNote(note, text4))
   };
   if (node3.kind === "unreachable") {
     return { kind: "unreachable", ...base2, reason: node3.problem.kind, ...redactMessage(node3.problem, text4) };
@@ -44976,6 +45047,9 @@ function createRedactor({ isPublished = false, onVisible } = {}) {
     addSource(config5, source) {
       secrets2.addSource(config5, source);
       allowImageDigests(config5, secrets2);
+    },
+    hideUnknown() {
+      secrets2.hidesUnknown = true;
     },
     addVisible: (texts3) => secrets2.addVisible(texts3),
     learn: (config5) => learnConfig(config5, secrets2),
@@ -46004,13 +46078,13 @@ function toSecrets({ akeyless, ...others }) {
 async function toChecks(source, cluster3, raw = []) {
   if (raw.length === 0) return [];
   const { parseExpression: parseExpression2 } = await Promise.resolve().then(() => (init_check_expression(), check_expression_exports));
-  return raw.map((check2, index) => {
+  return raw.map((check3, index) => {
     const path5 = ["clusters", cluster3, "checks", index];
-    if (check2.name !== void 0 && check2.labelSelector !== void 0) {
+    if (check3.name !== void 0 && check3.labelSelector !== void 0) {
       const message = "can't be used together with name";
       throw settingsError(source, { path: [...path5, "labelSelector"], message, atKey: true });
     }
-    const parsed = parseExpression2(check2.expr);
+    const parsed = parseExpression2(check3.expr);
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
       const place = describePosition(line, column);
@@ -46021,7 +46095,7 @@ async function toChecks(source, cluster3, raw = []) {
         hint
       });
     }
-    return check2;
+    return check3;
   });
 }
 function describePosition(line, column) {
@@ -46056,38 +46130,6 @@ function createSettingsCache(path5) {
     return settings2;
   };
 }
-
-// src/adapters/github/people.ts
-init_connect_github();
-init_github_error();
-function connectPeople(github, { teams = github } = {}) {
-  return {
-    role: (person, options2) => readRole(github, person, options2),
-    userId: (login, options2) => findUserId(github, login, options2),
-    // GitHub looks members up by login, which may now belong to another person.
-    isTeamMember: async (team, { id: id5, login }, options2) => await isTeamMember(teams, team, login, options2) && await findUserId(github, login, options2) === id5
-  };
-}
-async function readRole(github, person, options2) {
-  const { rest, repo } = await openApi(github, options2);
-  const call = rest.repos.getCollaboratorPermissionLevel({ ...repo, username: person.login });
-  const data = (await awaitApi(call.catch(ignoreStatus(404)), "look up the person's permission"))?.data;
-  if (data?.user?.id !== person.id) return "none";
-  return roles.find((role2) => role2 === data.role_name) ?? roles.find((role2) => role2 === data.permission) ?? "none";
-}
-async function findUserId(github, username, options2) {
-  const { rest, request: request2 } = await openApi(github, options2);
-  const call = rest.users.getByUsername({ username, request: request2 }).catch(ignoreStatus(404));
-  return (await awaitApi(call, `look up the user ${username}`))?.data.id;
-}
-async function isTeamMember(github, team, username, options2) {
-  const { rest, request: request2 } = await openApi(github, options2);
-  const [org = "", slug = ""] = team.split("/");
-  const call = rest.teams.getMembershipForUserInOrg({ org, team_slug: slug, username, request: request2 });
-  const response = await awaitApi(call.catch(ignoreStatus(404)), `look up the members of ${team}`, "members: read");
-  return response?.data.state === "active";
-}
-var roles = ["read", "triage", "write", "maintain", "admin"];
 
 // src/chatops/authorize-command.ts
 init_command_table();
@@ -46733,9 +46775,9 @@ ${text4}`);
   const before = await listOwnComments(github, comment, options2);
   const missing2 = bodies2.filter((_, index) => !before.some(({ part }) => part === index + 1));
   for (const body of missing2) await createOnce(github, comment, body, options2);
-  const current = missing2.length === 0 ? before : await listOwnComments(github, comment, options2);
-  const kept2 = bodies2.map((_, index) => current.find(({ part }) => part === index + 1));
-  const surplus2 = current.filter((posted) => !kept2.includes(posted));
+  const current2 = missing2.length === 0 ? before : await listOwnComments(github, comment, options2);
+  const kept2 = bodies2.map((_, index) => current2.find(({ part }) => part === index + 1));
+  const surplus2 = current2.filter((posted) => !kept2.includes(posted));
   const stale = kept2.flatMap((posted, index) => {
     const body = bodies2[index];
     return posted && body !== void 0 && !sameText(posted.body, body) ? [{ id: posted.id, body }] : [];
@@ -46746,7 +46788,7 @@ ${text4}`);
   for (const posted of surplus2) await remove(github, posted, options2);
   return {
     url: kept2[0]?.url ?? "",
-    lastId: kept2.at(-1)?.id,
+    id: kept2[0]?.id,
     created: missing2.length,
     updated: stale.length,
     deleted: surplus2.length
@@ -46760,8 +46802,8 @@ async function createOnce(github, target, body, options2) {
   const create = (retries) => rest.issues.createComment({ ...repo, issue_number: target.number, body, request: { ...request2, retries } });
   const call = create(0).catch(async (error) => {
     if (!mayHaveHappened(error)) throw error;
-    const current = await listOwnComments(github, target, options2);
-    if (!current.some((posted) => sameText(posted.body, body))) await create(2);
+    const current2 = await listOwnComments(github, target, options2);
+    if (!current2.some((posted) => sameText(posted.body, body))) await create(2);
   });
   await awaitApi(call, "post the comment", "pull-requests: write");
 }
@@ -47116,6 +47158,7 @@ function reviewerName(reviewer) {
 }
 
 // src/chatops/run-note.ts
+var import_node_crypto3 = __toESM(require_node_crypto(), 1);
 init_mini();
 var schema9 = object({
   version: literal(1),
@@ -47139,6 +47182,8 @@ var schema9 = object({
   digest: optional(string2().check(_regex(/^[0-9a-f]{64}$/))),
   /** How the plan has to be approved. */
   approval: optional(_enum(["environment", "comment", "none"])),
+  /** The comment that shows the plan, and the `hashPlan` of its text. The bot copies that text into its check run. */
+  copy: optional(object({ comment: int().check(_positive()), hash: string2() })),
   /** The operation's id. */
   operation: optional(string2().check(_regex(/^[0-9A-Za-z-]{1,64}$/))),
   /** The id of the run that resumes the operation, if GitHub has named it. */
@@ -47155,6 +47200,9 @@ function parseRunNote(text4) {
   } catch {
     return void 0;
   }
+}
+function hashPlan(text4) {
+  return (0, import_node_crypto3.createHash)("sha256").update(text4).digest("hex");
 }
 
 // src/adapters/github/workflow-run.ts
@@ -47220,8 +47268,8 @@ function consistentNotes(notes) {
 }
 async function readJobNotes(github, job, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
-  const { data: check2 } = await rest.checks.get({ ...repo, check_run_id: job });
-  if (check2.app?.slug !== actionsApp || check2.output.annotations_count === 0) return [];
+  const { data: check3 } = await rest.checks.get({ ...repo, check_run_id: job });
+  if (check3.app?.slug !== actionsApp || check3.output.annotations_count === 0) return [];
   const annotations = await paginate2(rest.checks.listAnnotations, { ...repo, check_run_id: job, per_page: 100 });
   return annotations.filter(({ title }) => title === runNoteTitle).flatMap(({ message }) => parseRunNote(message ?? "") ?? []);
 }
@@ -47232,6 +47280,33 @@ async function cancelRun(github, id5, options2) {
 }
 function isPlanJob({ name: name3 }) {
   return /(^|\/ )plan$/.test(name3);
+}
+
+// src/report/operation/command-status.ts
+var planMarker = "<!-- plan -->";
+var collapsed = { open: `<details><summary>Plan</summary>
+
+${planMarker}`, close: "\n\n</details>" };
+var maxLength2 = 65e3;
+function replaceStatus(comment, status) {
+  const plan3 = planIn(comment);
+  if (plan3 === void 0) return status;
+  const compose = (kept2) => `${status.trimEnd()}
+
+${collapsed.open}${kept2}${collapsed.close}`;
+  return compose(compose(plan3).length <= maxLength2 ? plan3 : "\n\nToo long to keep. See this comment's edit history.");
+}
+function planIn(comment) {
+  const text4 = comment.replaceAll("\r\n", "\n").trimEnd();
+  const start = text4.indexOf(`
+${planMarker}
+`);
+  if (start < 0) return void 0;
+  const end2 = text4.endsWith(collapsed.close) ? -collapsed.close.length : void 0;
+  return text4.slice(start + 1 + planMarker.length, end2);
+}
+function commandTitle({ command, cluster: cluster3 }) {
+  return `${codeSpan(`/talos ${command}`)}${cluster3 ? ` on ${codeSpan(cluster3)}` : ""}`;
 }
 
 // src/bot/requests/read-snapshot.ts
@@ -47245,7 +47320,14 @@ async function readSnapshot2(repo, { runId, sha: sha3, appId, id: id5 }, now) {
   const details = await readDetails(repo, run3, id5);
   const isPlanned = details.notes.some(({ outcome }) => outcome === "planned");
   const [first] = isPlanned ? await listApprovals(repo.github, { sha: sha3, appId, request: id5 }, repo) : [];
-  return { snapshot: { ...empty3, ...details, approval: first?.record }, run: run3 };
+  const plan3 = first ? void 0 : await readPlan2(repo, details.notes);
+  return { snapshot: { ...empty3, ...details, approval: first?.record, plan: plan3 }, run: run3 };
+}
+async function readPlan2(repo, notes) {
+  const copy = notes.find(({ phase }) => phase === "plan")?.copy;
+  if (copy === void 0) return void 0;
+  const plan3 = planIn((await readComment(repo.github, copy.comment, repo))?.body ?? "");
+  return plan3 !== void 0 && hashPlan(plan3) === copy.hash ? plan3 : void 0;
 }
 async function readDetails(repo, run3, request2) {
   const { id: id5, url: url3, status, conclusion, createdAt } = run3;
@@ -47297,12 +47379,12 @@ async function listPlans(repo, comment, clock2) {
   const plans = [];
   for (const request2 of requests.filter(({ record: record2 }) => record2.risk !== "read" && record2.pullRequest === number2)) {
     const approval = approvals2.find(({ record: record2 }) => record2.request === request2.id)?.record;
-    const plan3 = await readPlan2(repo, request2, approval, clock2.now());
+    const plan3 = await readPlan3(repo, request2, approval, clock2.now());
     if (plan3 !== void 0) plans.push({ ...plan3, request: request2, approval, right: authorize(request2.record, comment) });
   }
   return plans;
 }
-async function readPlan2(repo, request2, approval, now) {
+async function readPlan3(repo, request2, approval, now) {
   if (request2.status === "completed" || request2.runId === void 0) {
     return approval && { digest: approval.digest, approvalMode: "comment", pending: [] };
   }
@@ -47929,9 +48011,9 @@ var DecodingMode;
   DecodingMode3[DecodingMode3["Strict"] = 1] = "Strict";
   DecodingMode3[DecodingMode3["Attribute"] = 2] = "Attribute";
 })(DecodingMode || (DecodingMode = {}));
-function determineBranch(decodeTree, current, nodeIndex, char) {
-  const branchCount = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
-  const jumpOffset = current & BinTrieFlags.JUMP_TABLE;
+function determineBranch(decodeTree, current2, nodeIndex, char) {
+  const branchCount = (current2 & BinTrieFlags.BRANCH_LENGTH) >> 7;
+  const jumpOffset = current2 & BinTrieFlags.JUMP_TABLE;
   if (jumpOffset) {
     if (branchCount === 0) {
       return char === jumpOffset ? nodeIndex : -1;
@@ -48044,15 +48126,15 @@ function decodeWithTrie(input, isStrict, isAttribute) {
       }
       let bestNodeIndex = 0;
       let bestValueLength = 0;
-      let current = nodeIndex < 0 ? 0 : decodeTree[nodeIndex];
+      let current2 = nodeIndex < 0 ? 0 : decodeTree[nodeIndex];
       let index = entityStart + 1;
       trie: while (index < inputLength) {
         while (
           // Value-less, non-run node with a nonzero jump offset.
-          (current & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === 0 && (current & BinTrieFlags.JUMP_TABLE) !== 0
+          (current2 & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === 0 && (current2 & BinTrieFlags.JUMP_TABLE) !== 0
         ) {
-          const jumpOffset = current & BinTrieFlags.JUMP_TABLE;
-          const branchCount = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
+          const jumpOffset = current2 & BinTrieFlags.JUMP_TABLE;
+          const branchCount = (current2 & BinTrieFlags.BRANCH_LENGTH) >> 7;
           if (branchCount === 0) {
             if (input.charCodeAt(index) !== jumpOffset)
               break trie;
@@ -48066,14 +48148,14 @@ function decodeWithTrie(input, isStrict, isAttribute) {
               break trie;
             nodeIndex = nodeIndex + branchCount + stored & 65535;
           }
-          current = decodeTree[nodeIndex];
+          current2 = decodeTree[nodeIndex];
           index += 1;
           if (index >= inputLength)
             break trie;
         }
-        if ((current & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === BinTrieFlags.FLAG13) {
-          const runLength = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
-          if (input.charCodeAt(index) !== (current & BinTrieFlags.JUMP_TABLE)) {
+        if ((current2 & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === BinTrieFlags.FLAG13) {
+          const runLength = (current2 & BinTrieFlags.BRANCH_LENGTH) >> 7;
+          if (input.charCodeAt(index) !== (current2 & BinTrieFlags.JUMP_TABLE)) {
             break;
           }
           index += 1;
@@ -48096,18 +48178,18 @@ function decodeWithTrie(input, isStrict, isAttribute) {
             index += 1;
           }
           nodeIndex += 1 + (runLength >> 1);
-          current = decodeTree[nodeIndex];
+          current2 = decodeTree[nodeIndex];
           continue;
         }
-        const valueLength = current >>> 14;
+        const valueLength = current2 >>> 14;
         const char = input.charCodeAt(index);
         if (valueLength !== 0) {
           if (char === CharCodes.SEMI) {
             consumed = index - entityStart + 1;
-            value = valueLength === 1 ? String.fromCharCode(current & BinTrieFlags.VALUE_MASK) : readTrieValue(decodeTree, nodeIndex, valueLength);
+            value = valueLength === 1 ? String.fromCharCode(current2 & BinTrieFlags.VALUE_MASK) : readTrieValue(decodeTree, nodeIndex, valueLength);
             break;
           }
-          if (!isStrict && (current & BinTrieFlags.FLAG13) === 0) {
+          if (!isStrict && (current2 & BinTrieFlags.FLAG13) === 0) {
             consumed = index - entityStart;
             bestNodeIndex = nodeIndex;
             bestValueLength = valueLength;
@@ -48115,16 +48197,16 @@ function decodeWithTrie(input, isStrict, isAttribute) {
           if (valueLength === 1)
             break;
         }
-        const next = determineBranch(decodeTree, current, nodeIndex + (valueLength || 1), char);
+        const next = determineBranch(decodeTree, current2, nodeIndex + (valueLength || 1), char);
         if (next < 0)
           break;
         nodeIndex = next;
-        current = decodeTree[nodeIndex];
+        current2 = decodeTree[nodeIndex];
         index += 1;
       }
       if (value === "") {
-        const finalVL = current >>> 14;
-        if (finalVL !== 0 && !isStrict && (current & BinTrieFlags.FLAG13) === 0) {
+        const finalVL = current2 >>> 14;
+        if (finalVL !== 0 && !isStrict && (current2 & BinTrieFlags.FLAG13) === 0) {
           consumed = index - entityStart;
           bestNodeIndex = nodeIndex;
           bestValueLength = finalVL;
@@ -50064,15 +50146,15 @@ function escapedSplit(str) {
   let ch = str.charCodeAt(pos);
   let isEscaped = false;
   let lastPos = 0;
-  let current = "";
+  let current2 = "";
   while (pos < max) {
     if (ch === 124) {
       if (!isEscaped) {
-        result.push(current + str.substring(lastPos, pos));
-        current = "";
+        result.push(current2 + str.substring(lastPos, pos));
+        current2 = "";
         lastPos = pos + 1;
       } else {
-        current += str.substring(lastPos, pos - 1);
+        current2 += str.substring(lastPos, pos - 1);
         lastPos = pos;
       }
     }
@@ -50080,7 +50162,7 @@ function escapedSplit(str) {
     pos++;
     ch = str.charCodeAt(pos);
   }
-  result.push(current + str.substring(lastPos));
+  result.push(current2 + str.substring(lastPos));
   return result;
 }
 function table(state, startLine, endLine, silent) {
@@ -52584,7 +52666,7 @@ function footnote_plugin(md) {
   }
   function footnote_tail(state) {
     let tokens2;
-    let current;
+    let current2;
     let currentLabel;
     let insideRef = false;
     const refTokens = {};
@@ -52594,17 +52676,17 @@ function footnote_plugin(md) {
     state.tokens = state.tokens.filter(function(tok) {
       if (tok.type === "footnote_reference_open") {
         insideRef = true;
-        current = [];
+        current2 = [];
         currentLabel = tok.meta.label;
         return false;
       }
       if (tok.type === "footnote_reference_close") {
         insideRef = false;
-        refTokens[":" + currentLabel] = current;
+        refTokens[":" + currentLabel] = current2;
         return false;
       }
       if (insideRef) {
-        current.push(tok);
+        current2.push(tok);
       }
       return !insideRef;
     });
@@ -58454,21 +58536,21 @@ var Parser3 = class {
     (_b = (_a3 = this.treeAdapter).onItemPop) === null || _b === void 0 ? void 0 : _b.call(_a3, node3, this.openElements.current);
     (_c = this.annotationXmlIntegrationPoints) === null || _c === void 0 ? void 0 : _c.delete(node3);
     if (isTop) {
-      let current;
+      let current2;
       let currentTagId;
       if (this.openElements.stackTop === 0 && this.fragmentContext) {
-        current = this.fragmentContext;
+        current2 = this.fragmentContext;
         currentTagId = this.fragmentContextID;
       } else {
-        ({ current, currentTagId } = this.openElements);
+        ({ current: current2, currentTagId } = this.openElements);
       }
-      this._setContextModes(current, currentTagId);
+      this._setContextModes(current2, currentTagId);
     }
   }
-  _setContextModes(current, tid) {
-    const isHTML = current === this.document || current && this.treeAdapter.getNamespaceURI(current) === NS.HTML;
+  _setContextModes(current2, tid) {
+    const isHTML = current2 === this.document || current2 && this.treeAdapter.getNamespaceURI(current2) === NS.HTML;
     this.currentNotInHTML = !isHTML;
-    this.tokenizer.inForeignNode = !isHTML && current !== void 0 && tid !== void 0 && !this._isIntegrationPoint(tid, current);
+    this.tokenizer.inForeignNode = !isHTML && current2 !== void 0 && tid !== void 0 && !this._isIntegrationPoint(tid, current2);
   }
   /** @protected */
   _switchToTextParsing(currentToken, nextTokenizerState) {
@@ -58695,22 +58777,22 @@ var Parser3 = class {
   shouldProcessStartTagTokenInForeignContent(token2) {
     if (!this.currentNotInHTML)
       return false;
-    let current;
+    let current2;
     let currentTagId;
     if (this.openElements.stackTop === 0 && this.fragmentContext) {
-      current = this.fragmentContext;
+      current2 = this.fragmentContext;
       currentTagId = this.fragmentContextID;
     } else {
-      ({ current, currentTagId } = this.openElements);
+      ({ current: current2, currentTagId } = this.openElements);
     }
-    if (token2.tagID === TAG_ID.SVG && this.treeAdapter.getTagName(current) === TAG_NAMES.ANNOTATION_XML && this.treeAdapter.getNamespaceURI(current) === NS.MATHML) {
+    if (token2.tagID === TAG_ID.SVG && this.treeAdapter.getTagName(current2) === TAG_NAMES.ANNOTATION_XML && this.treeAdapter.getNamespaceURI(current2) === NS.MATHML) {
       return false;
     }
     return (
       // Check that `current` is not an integration point for HTML or MathML elements.
       this.tokenizer.inForeignNode || // If it _is_ an integration point, then we might have to check that it is not an HTML
       // integration point.
-      (token2.tagID === TAG_ID.MGLYPH || token2.tagID === TAG_ID.MALIGNMARK) && currentTagId !== void 0 && !this._isIntegrationPoint(currentTagId, current, NS.HTML)
+      (token2.tagID === TAG_ID.MGLYPH || token2.tagID === TAG_ID.MALIGNMARK) && currentTagId !== void 0 && !this._isIntegrationPoint(currentTagId, current2, NS.HTML)
     );
   }
   /** @protected */
@@ -59538,8 +59620,8 @@ function aaReplaceFormattingElement(p, furthestBlock, formattingElementEntry) {
   p.openElements.replaceFormattingElement(formattingIdx, furthestBlockIdx, newElement, token2.tagID);
 }
 function callAdoptionAgency(p, token2) {
-  const { current, currentTagId } = p.openElements;
-  if (currentTagId === token2.tagID && p.treeAdapter.getNamespaceURI(current) === NS.HTML && !p.activeFormattingElements.getElementEntry(current)) {
+  const { current: current2, currentTagId } = p.openElements;
+  if (currentTagId === token2.tagID && p.treeAdapter.getNamespaceURI(current2) === NS.HTML && !p.activeFormattingElements.getElementEntry(current2)) {
     p.openElements.pop();
     return;
   }
@@ -61326,8 +61408,8 @@ function startTagInForeignContent(p, token2) {
     popUntilHtmlOrIntegrationPoint(p);
     p._startTagOutsideForeignContent(token2);
   } else {
-    const current = p._getAdjustedCurrentElement();
-    const currentNs = p.treeAdapter.getNamespaceURI(current);
+    const current2 = p._getAdjustedCurrentElement();
+    const currentNs = p.treeAdapter.getNamespaceURI(current2);
     if (currentNs === NS.MATHML) {
       adjustTokenMathMLAttrs(token2);
     } else if (currentNs === NS.SVG) {
@@ -61716,29 +61798,6 @@ async function refuseRerun(repo, payload, settings2, metrics) {
 // src/bot/commands/withdraw-requests.ts
 init_toad_cache();
 
-// src/report/operation/command-status.ts
-var planMarker = "<!-- plan -->";
-var collapsed = { open: `<details><summary>Plan</summary>
-
-${planMarker}`, close: "\n\n</details>" };
-var maxLength2 = 65e3;
-function replaceStatus(comment, status) {
-  const text4 = comment.replaceAll("\r\n", "\n").trimEnd();
-  const start = text4.indexOf(`
-${planMarker}
-`);
-  if (start < 0) return status;
-  const end2 = text4.endsWith(collapsed.close) ? -collapsed.close.length : void 0;
-  const plan3 = text4.slice(start + 1 + planMarker.length, end2);
-  const compose = (kept2) => `${status.trimEnd()}
-
-${collapsed.open}${kept2}${collapsed.close}`;
-  return compose(compose(plan3).length <= maxLength2 ? plan3 : "\n\nToo long to keep. See this comment's edit history.");
-}
-function commandTitle({ command, cluster: cluster3 }) {
-  return `${codeSpan(`/talos ${command}`)}${cluster3 ? ` on ${codeSpan(cluster3)}` : ""}`;
-}
-
 // src/bot/requests/close-plan-comment.ts
 init_errors();
 async function closePlanComment(repo, request2, progress) {
@@ -61884,6 +61943,8 @@ var gateTexts = {
   disk_ambiguous: "a config selects several disks",
   disk_not_empty: "an install disk has partitions",
   disk_not_found: "a config selects no disk",
+  grants_access: "a change grants access",
+  other_base: "the pull request isn't for the default branch",
   dangerous_change: "a dangerous change needs --allow",
   downtime_not_accepted: "taking down the only control plane node needs --accept-downtime",
   drain_deletes_pods: "the drain may delete pods regardless of their budgets",
@@ -61998,11 +62059,11 @@ function nextStep({ record: record2, snapshot, progress }) {
     case "queued":
       return `wait. If the job doesn't start, check that ${runnerOf(snapshot, progress.phase, codeSpan)} is online and idle.`;
     case "in-review":
-      return `read the plan on the pull request, then open ${run3}, choose *Review deployments*, and approve or reject.`;
+      return `open ${run3} and read the plan in its summary. Then choose *Review deployments*, and approve or reject.`;
     case "awaits-approval": {
       const plan3 = shortDigest(progress.digest);
       const { login } = record2.requester;
-      return `someone other than ${bold(login)} with permission for this command reviews the plan, then comments ${codeSpan(`/talos approve ${plan3}`)} or ${codeSpan(`/talos reject ${plan3}`)}.`;
+      return `someone other than ${bold(login)} with permission for this command reads the plan below, then comments ${codeSpan(`/talos approve ${plan3}`)} or ${codeSpan(`/talos reject ${plan3}`)}.`;
     }
     case "ended":
       return afterEnd(progress, run3);
@@ -62036,7 +62097,16 @@ function lowerFirst2(text4) {
 function composeSummary(state) {
   const table2 = tableText(["", "Step", "Details"], [...stepRows(state), endRow(state)]);
   const next = nextStep(state);
-  return [lead(state.record), table2, ...next === void 0 ? [] : [`**Next:** ${next}`]].join("\n\n");
+  return [lead(state.record), table2, next && `**Next:** ${next}`, planSection(state)].filter(Boolean).join("\n\n");
+}
+var maxPlanBytes = 6e4;
+function planSection({ progress, snapshot: { plan: plan3, run: run3 } }) {
+  if (progress.kind !== "awaits-approval") return void 0;
+  const fits2 = plan3 !== void 0 && Buffer.byteLength(plan3) <= maxPlanBytes;
+  const elsewhere = `Read it in ${safeLink("the job summary", run3?.url)}. It is too long for this page, or its comment was changed.`;
+  return `## Plan
+
+${fits2 ? plan3.trim() : elsewhere}`;
 }
 function lead({ command, cluster: cluster3, headSha }) {
   const where = cluster3 === void 0 ? "" : ` on ${codeSpan(cluster3)}`;
@@ -62046,12 +62116,12 @@ var steps = ["requested", "run", "plan", "approval", "operation"];
 var marks2 = { done: "\u2705", now: "\u23F3", later: "\u25AB\uFE0F", not: "\u274C", off: "\u2796" };
 function stepRows(state) {
   const { record: record2, progress } = state;
-  const current = steps.indexOf(currentStep(state));
+  const current2 = steps.indexOf(currentStep(state));
   const shown3 = record2.risk === "read" ? steps.slice(0, 3) : steps;
   return shown3.flatMap((step, index) => {
     const name3 = step === "plan" && record2.risk === "read" ? "answer" : step;
-    if (index < current) return [[marks2.done, name3, stepTexts[step](state, false)]];
-    if (index === current) return [[currentMark(state), name3, stepTexts[step](state, true)]];
+    if (index < current2) return [[marks2.done, name3, stepTexts[step](state, false)]];
+    if (index === current2) return [[currentMark(state), name3, stepTexts[step](state, true)]];
     return progress.kind === "ended" ? [] : [[marks2.later, name3, ""]];
   });
 }
@@ -62556,9 +62626,9 @@ function refOf({ path: path5, branch }) {
   return { workflow: path5.slice(path5.lastIndexOf("/") + 1), branch };
 }
 async function rebind(repo, request2, { url: url3 }) {
-  const current = await readRequest(repo.github, request2.id, repo);
-  if (current === void 0 || current.status === "completed") return false;
-  if (current.runId === request2.runId) await bindRun(repo.github, current, url3, repo);
+  const current2 = await readRequest(repo.github, request2.id, repo);
+  if (current2 === void 0 || current2.status === "completed") return false;
+  if (current2.runId === request2.runId) await bindRun(repo.github, current2, url3, repo);
   return true;
 }
 
@@ -63090,8 +63160,8 @@ function noteGivenUp(missed, { givenUp }, { log: log2, metrics }) {
     metrics.gaveUp();
     log2.warn("gave up on a delivery after too many attempts", { delivery: guid2, attempts });
   }
-  const current = new Set(exhausted.map(({ guid: guid2 }) => guid2));
-  for (const guid2 of givenUp) if (!current.has(guid2)) givenUp.delete(guid2);
+  const current2 = new Set(exhausted.map(({ guid: guid2 }) => guid2));
+  for (const guid2 of givenUp) if (!current2.has(guid2)) givenUp.delete(guid2);
 }
 async function redeliverDue(app, missed, { redelivered }, { clock: clock2, log: log2, metrics }, signal) {
   const due = inOrder(missed.filter((delivery) => isDue(delivery, clock2.now())));
@@ -63275,8 +63345,8 @@ var Context = class {
 };
 
 // node_modules/@octokit/webhooks-methods/dist-node/index.js
-var import_node_crypto3 = __toESM(require_node_crypto(), 1);
 var import_node_crypto4 = __toESM(require_node_crypto(), 1);
+var import_node_crypto5 = __toESM(require_node_crypto(), 1);
 var import_node_buffer = __toESM(require_node_buffer(), 1);
 var VERSION11 = "6.0.0";
 async function sign(secret3, payload) {
@@ -63289,7 +63359,7 @@ async function sign(secret3, payload) {
     throw new TypeError("[@octokit/webhooks-methods] payload must be a string");
   }
   const algorithm = "sha256";
-  return `${algorithm}=${(0, import_node_crypto3.createHmac)(algorithm, secret3).update(payload).digest("hex")}`;
+  return `${algorithm}=${(0, import_node_crypto4.createHmac)(algorithm, secret3).update(payload).digest("hex")}`;
 }
 sign.VERSION = VERSION11;
 async function verify(secret3, eventPayload, signature) {
@@ -63308,7 +63378,7 @@ async function verify(secret3, eventPayload, signature) {
   if (signatureBuffer.length !== verificationBuffer.length) {
     return false;
   }
-  return (0, import_node_crypto4.timingSafeEqual)(signatureBuffer, verificationBuffer);
+  return (0, import_node_crypto5.timingSafeEqual)(signatureBuffer, verificationBuffer);
 }
 verify.VERSION = VERSION11;
 async function verifyWithFallback(secret3, payload, signature, additionalSecrets) {
@@ -65105,7 +65175,7 @@ function getWebhooks(options2) {
 var import_node_http = __toESM(require_node_http(), 1);
 
 // node_modules/probot/lib/server/handlers/http-logger.js
-var import_node_crypto7 = __toESM(require_node_crypto(), 1);
+var import_node_crypto8 = __toESM(require_node_crypto(), 1);
 var import_pino_http = __toESM(require_logger(), 1);
 
 // node_modules/probot/lib/server/server.js
@@ -65486,25 +65556,69 @@ function send(response, { status, body, contentType, headers }) {
   response.end(body);
 }
 
+// src/bot/http/limit-clients.ts
+var maxConnections = 1e3;
+var maxTotalBytes = 16 * 2 ** 20;
+function limitClients(server) {
+  const open = /* @__PURE__ */ new Map();
+  let totalBytes = 0;
+  const forget = (socket) => {
+    totalBytes -= open.get(socket) ?? 0;
+    open.delete(socket);
+  };
+  const renew = (socket) => {
+    forget(socket);
+    if (!socket.destroyed) open.set(socket, 0);
+  };
+  const makeRoom = () => {
+    for (const [socket, bytes] of open) {
+      const hasTooMany = open.size > maxConnections;
+      if (!hasTooMany && totalBytes <= maxTotalBytes) return;
+      if (!hasTooMany && bytes === 0) continue;
+      forget(socket);
+      socket.destroy();
+    }
+  };
+  const count = (socket, { length }) => {
+    const bytes = open.get(socket);
+    if (bytes === void 0) return;
+    open.set(socket, bytes + length);
+    totalBytes += length;
+    makeRoom();
+  };
+  server.on("connection", (socket) => {
+    socket.once("close", () => forget(socket));
+    renew(socket);
+    makeRoom();
+  });
+  server.on("request", (request2) => {
+    const { socket } = request2;
+    renew(socket);
+    request2.on("data", (chunk) => count(socket, chunk)).once("end", () => renew(socket));
+  });
+}
+
 // src/bot/http/receive-webhook.ts
+var import_node_crypto9 = __toESM(require_node_crypto(), 1);
 async function receiveWebhook(request2, options2) {
-  const { uploads, secrets: secrets2, isStopping } = options2;
+  const { secrets: secrets2, isStopping } = options2;
   if (isStopping()) return refuse2("stopping", 503, "stopping");
   const wrong = findWrongRequest(request2);
   if (wrong !== void 0) return wrong;
   const named = readHeaders(request2.headers);
   if ("answer" in named) return named;
-  const body = await readBody(request2, uploads);
-  if (body.kind !== "body") return refuseBody(body.kind);
-  if (!await hasSignature(body.text, named.signature, secrets2)) return refuse2("unsigned", 401, "signature_wrong");
-  return admit(named, body, options2);
+  return withBody(request2, (body) => {
+    const isSigned = hasSignature(body, named.signature, secrets2);
+    return isSigned ? admit(named, body, options2) : refuse2("unsigned", 401, "signature_wrong");
+  });
 }
-function admit({ id: id5, event }, { text: text4, bytes }, { queue, journal, isWanted, now }) {
-  const payload = parseObject(text4);
+function admit({ id: id5, event }, body, { queue, journal, isWanted, now }) {
+  const payload = parseObject(body.toString());
   if (payload === void 0) return { ...refuse2("invalid", 400, "payload_invalid"), event };
   const action = typeof payload["action"] === "string" ? payload["action"] : void 0;
   if (!isWanted(event, action, payload)) return accept(event, "ignored");
   if (!journal.admit(id5)) return accept(event, "duplicate");
+  const bytes = body.length;
   const delivery = { id: id5, name: event, payload, bytes, lane: laneOf(id5, payload), receivedAt: now() };
   if (queue.offer(delivery)) return accept(event, "accepted");
   journal.forget(id5);
@@ -65526,10 +65640,6 @@ function readHeaders(headers) {
   if (!/^sha256=[\da-f]{64}$/.test(signature)) return refuse2("unsigned", 401, "signature_missing");
   return { id: id5, event, signature };
 }
-function refuseBody(kind) {
-  if (kind === "busy") return refuse2("full", 503, "busy");
-  return kind === "too_large" ? refuse2("too_large", 413, "too_large") : refuse2("invalid", 400, "incomplete");
-}
 function parseObject(text4) {
   try {
     const value = JSON.parse(text4);
@@ -65544,40 +65654,32 @@ function accept(event, outcome) {
 function refuse2(outcome, status, error, headers = {}) {
   return { event: "unknown", outcome, answer: json(status, { error }, { connection: "close", ...headers }) };
 }
-async function hasSignature(text4, signature, secrets2) {
-  if (text4 === "") return false;
-  const matches = await Promise.all(secrets2.map((secret3) => verify(secret3, text4, signature)));
+function hasSignature(body, signature, secrets2) {
+  const given = Buffer.from(signature.slice("sha256=".length), "hex");
+  const matches = secrets2.map((secret3) => (0, import_node_crypto9.timingSafeEqual)((0, import_node_crypto9.createHmac)("sha256", secret3).update(body).digest(), given));
   return matches.includes(true);
 }
-var maxBodyBytes = 25 * 2 ** 20;
-var maxTotalBytes = 64 * 2 ** 20;
-async function readBody(request2, uploads) {
-  if (Number(request2.headers["content-length"] ?? 0) > maxBodyBytes) return { kind: "too_large" };
+var maxBodyBytes = 2 ** 20;
+async function withBody(request2, use) {
+  const tooLarge2 = refuse2("too_large", 413, "too_large");
+  if (Number(request2.headers["content-length"] ?? 0) > maxBodyBytes) return tooLarge2;
+  const body = new ArrayBuffer(0, { maxByteLength: maxBodyBytes });
   const { promise, resolve: resolve3 } = Promise.withResolvers();
-  const chunks = [];
-  const upload = { bytes: 0, end: end2 };
-  function add(chunk) {
-    chunks.push(chunk);
-    upload.bytes += chunk.length;
-    uploads.bytes += chunk.length;
-    if (upload.bytes > maxBodyBytes) end2({ kind: "too_large" });
-    else if (uploads.bytes > maxTotalBytes) largestOf(uploads).end({ kind: "busy" });
-  }
-  function end2(result) {
-    if (!uploads.open.delete(upload)) return;
-    uploads.bytes -= upload.bytes;
-    chunks.length = 0;
-    request2.off("data", add);
-    resolve3(result);
-  }
-  uploads.open.add(upload);
+  const add = (chunk) => {
+    const start = body.byteLength;
+    if (start + chunk.length > maxBodyBytes) return resolve3(tooLarge2);
+    body.resize(start + chunk.length);
+    new Uint8Array(body).set(chunk, start);
+  };
   request2.on("data", add);
-  request2.on("end", () => end2({ kind: "body", text: Buffer.concat(chunks).toString(), bytes: upload.bytes }));
-  request2.on("close", () => end2({ kind: "gone" }));
-  return promise;
-}
-function largestOf({ open }) {
-  return [...open].reduce((largest, upload) => upload.bytes > largest.bytes ? upload : largest);
+  request2.on("end", () => resolve3(void 0));
+  request2.on("close", () => resolve3(refuse2("invalid", 400, "incomplete")));
+  try {
+    return await promise ?? use(Buffer.from(body));
+  } finally {
+    request2.off("data", add);
+    body.resize(0);
+  }
 }
 
 // src/bot/http/create-http-server.ts
@@ -65596,7 +65698,7 @@ function createHttpServer(options2) {
       if (!response.headersSent) send(response, json(500, { error: "internal" }, { connection: "close" }));
     });
   });
-  server.maxConnections = 1e3;
+  limitClients(server);
   return server;
 }
 async function answer2(request2, response, options2) {
@@ -65705,7 +65807,7 @@ function asLabel(word3) {
 }
 
 // src/bot/start-bot.ts
-var defaultQueue = { lanes: 16, capacity: 1e3, capacityBytes: 64 * 2 ** 20 };
+var defaultQueue = { lanes: 16, capacity: 1e3, capacityBytes: 16 * 2 ** 20 };
 var stopWithinMs = 25e3;
 async function startBot(options2, runtime) {
   const { log: log2, clock: clock2 } = runtime;
@@ -65731,7 +65833,6 @@ async function startBot(options2, runtime) {
     journal,
     isWanted,
     isStopping: () => stopping.signal.aborted,
-    uploads: { open: /* @__PURE__ */ new Set(), bytes: 0 },
     now: clock2.now,
     notReadyReasons,
     metrics,
