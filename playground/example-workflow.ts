@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { parse, stringify } from "yaml";
 import type { EventPayload } from "../simulators/github/event-payloads.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../simulators/runner/run-workflow.ts";
-import { type Playground, playgroundStore, readShipped } from "./start-playground.ts";
+import { type Playground, playgroundStore, readShippedAction } from "./start-playground.ts";
 
 export async function runExampleWorkflow(
   name: string,
@@ -12,10 +12,9 @@ export async function runExampleWorkflow(
   { bundles, cluster, repository, server, world }: Playground & { readonly bundles: string },
   options?: Partial<RunnerOptions>,
 ): Promise<readonly JobResult[]> {
-  const { action, workflowText } = await readShipped(bundles);
+  const action = await readShippedAction(bundles);
   const workflow = {
-    text: readExampleWorkflow(name),
-    called: keepJobs(workflowText("") ?? ""),
+    text: keepMainJobs(readExampleWorkflow(name)),
     path: `.github/workflows/${name}.yaml`,
     secrets: { TALOSCONFIG: cluster.talosconfig, ...playgroundStore },
   };
@@ -27,10 +26,11 @@ export function readExampleWorkflow(name: string): string {
   return readFileSync(new URL(`../examples/workflows/${name}.yaml`, import.meta.url), "utf8");
 }
 
-/** Reduces the reusable workflow to some jobs, because each one costs a process. Every author is then admitted. */
-export function keepJobs(reusable: string, names: readonly string[] = ["plan", "operate"]): string {
-  const { jobs, ...workflow } = parse(reusable);
-  jobs.plan.if = jobs.plan.if.replace("needs.admit.outputs.author == 'admitted'", `(${jobs.admit.if})`);
+/** Removes the jobs that only admit and report, because each one costs a process. Every author is then admitted. */
+export function keepMainJobs(text: string): string {
+  const { jobs, ...workflow } = parse(text);
+  const { admit, watch, close, ...main } = jobs;
+  if (admit) main.plan.if = main.plan.if.replace("needs.admit.outputs.author == 'admitted'", `(${admit.if})`);
 
-  return stringify({ ...workflow, jobs: Object.fromEntries(names.map((name) => [name, jobs[name]])) });
+  return stringify({ ...workflow, jobs: main });
 }

@@ -90,11 +90,10 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
   const workflow = await readFile(join(project, "examples", "workflows", "bot.yaml"), "utf8");
   const added = await addPlaygroundRepository(world, { root, workflow }, options);
   const { app, repository } = added;
-  const { action, workflowText } = await readShipped(bundles);
+  const action = await readShippedAction(bundles);
   const runner = startRunner({
     ...{ world, server, repository },
     secrets: { TALOSCONFIG: talosconfig(cluster.talosconfig), ...playgroundStore },
-    workflowText,
     action: { ...action, onSpawn: options.onSpawn },
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
@@ -121,18 +120,14 @@ function wholeSeconds(): Date {
   return new Date(Math.floor(Date.now() / 1000) * 1000);
 }
 
-/** Reads the reusable workflow and the action that users get. */
-export async function readShipped(bundles: string): Promise<Pick<RunnerServiceOptions, "action" | "workflowText">> {
-  const reusable = await readFile(join(project, ".github", "workflows", "talos-chatops.yaml"), "utf8");
+/** Reads the action that users get. */
+export async function readShippedAction(bundles: string): Promise<RunnerServiceOptions["action"]> {
   const { inputs }: { inputs: Readonly<Record<string, { default: string }>> } = parse(
     await readFile(join(project, "action.yml"), "utf8"),
   );
   return {
-    workflowText: () => reusable,
-    action: {
-      main: join(bundles, "action", "index.mjs"),
-      post: join(bundles, "action", "post.mjs"),
-      defaults: Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default])),
-    },
+    main: join(bundles, "action", "index.mjs"),
+    post: join(bundles, "action", "post.mjs"),
+    defaults: Object.fromEntries(Object.entries(inputs).map(([name, input]) => [name, input.default])),
   };
 }

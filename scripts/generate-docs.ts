@@ -1,4 +1,4 @@
-/** Writes the references in docs/ from the code. */
+/** Writes the references in docs/ and the example workflows from the code. */
 import { writeFileSync } from "node:fs";
 import { generatedFiles } from "./docs/generated-files.ts";
 

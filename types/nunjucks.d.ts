@@ -59,3 +59,20 @@ declare module "nunjucks/src/parser.js" {
   // biome-ignore lint/style/noDefaultExport: a CommonJS module is imported as a default export
   export default parser;
 }
+
+// The part that renders the workflows.
+declare module "nunjucks" {
+  class FileSystemLoader {
+    constructor(folder: string);
+  }
+
+  export class Environment {
+    constructor(loader: FileSystemLoader, options: object);
+    addFilter(name: string, filter: (value: never) => string): this;
+    render(name: string, variables: object): string;
+  }
+
+  const nunjucks: { readonly Environment: typeof Environment; readonly FileSystemLoader: typeof FileSystemLoader };
+  // biome-ignore lint/style/noDefaultExport: a CommonJS module is imported as a default export
+  export default nunjucks;
+}

@@ -1,48 +1,173 @@
 # Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows merges.
+# Store its secrets in the environments, not in the repository: only the default branch can use the environments.
 name: Talos
 run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos' }}
 
 on:
-  issue_comment: { types: [created] }
+  issue_comment:
+    types: [created]
   # The live diff follows the offline one. This trigger runs on the default branch, and takes no file from that run.
-  workflow_run: { workflows: [Talos config diff], types: [completed] }
+  workflow_run:
+    workflows: ["Talos config diff"]
+    types: [completed]
   push:
-    branches: [main]
+    branches: ["main"]
     paths: ["talos/**", ".github/talos-chatops.yaml"]
   workflow_dispatch:
     inputs:
-      command: { description: "A command without /talos: upgrade talos-m02" }
-      pull-request: { description: Use the head of this pull request }
-      sha: { description: "A commit on the default branch, or the expected head of the pull request" }
-      cluster: { description: Name of the cluster in the settings }
-      operation: { description: Leave empty. Set by an earlier run. }
+      command:
+        description: "A command without /talos: upgrade talos-m02"
+      pull-request:
+        description: Use the head of this pull request
+      sha:
+        description: A commit on the default branch, or the expected head of the pull request
+      cluster:
+        description: Name of the cluster in the settings
+      operation:
+        description: Leave empty. Set by an earlier run.
+
+env:
+  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # To maintain the file yourself, remove this variable.
+  TALOS_CHATOPS_WORKFLOW_VERSION: 1
 
 permissions: {}
 
 jobs:
-  talos:
-    # Keep all of these. If one is missing, GitHub doesn't start the workflow.
+  # Keeps strangers off your runner. `author_association` can't, because it hides private members of an organization.
+  admit:
+    if: |-
+      (github.event.issue.pull_request && contains(github.event.comment.body, '/talos')) ||
+      (github.event.workflow_run.event == 'pull_request' &&
+      github.event.workflow_run.head_repository.id == github.event.repository.id)
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    outputs:
+      author: ${{ steps.admit.outputs.author }}
+    steps:
+      - id: admit
+        uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: admit
+
+  # Answers commands, and posts diffs and plans. It changes no node.
+  plan:
+    needs: admit
+    # Without a status function, GitHub skips every job that follows a skipped one.
+    if: |-
+      !cancelled() && (needs.admit.outputs.author == 'admitted' ||
+      github.event_name == 'push' || github.event_name == 'workflow_dispatch')
+    # An older diff of a branch must not finish last.
+    concurrency: talos-plan-${{ github.event.workflow_run.head_branch || github.run_id }}
+    environment:
+      name: talos-chatops
+      deployment: false
+    runs-on: talos
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      pull-requests: write
+      checks: write
+      issues: write
+      actions: read # to check that the environment has reviewers
+      id-token: write # to log in to the secret store
+    outputs:
+      operations: ${{ steps.plan.outputs.operations }}
+    steps:
+      - id: plan
+        uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          mode: sync
+          timeout-minutes: 360 # of the job operate
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+          team-token: ${{ secrets.TEAM_TOKEN }}
+        env:
+          AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
+          AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
+          OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
+          OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
+          SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
+  # Tells the pull request if no runner takes the plan job within two minutes.
+  watch:
+    needs: admit
+    if: needs.admit.outputs.author == 'admitted'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      actions: read
+      pull-requests: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: watch
+
+  # Verifies each planned operation again, and executes it.
+  # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
+  operate:
+    needs: plan
+    if: ${{ !cancelled() && needs.plan.result == 'success' && needs.plan.outputs.operations != '' }}
+    name: ${{ matrix.operation.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The output is escaped, so that the runner can't mistake a part of it for a secret.
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
+    # An operation that needs a review names the environment with the reviewers.
+    environment: ${{ matrix.operation.environment || 'talos-chatops' }}
+    runs-on: ${{ matrix.operation.runner || 'talos' }}
+    timeout-minutes: 360 # a longer operation continues in a new run
     permissions:
       contents: read
       pull-requests: write
       checks: write
       issues: write
       deployments: write
-      actions: write
-      id-token: write
-    uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
-    with:
-      runner: talos # a runner label, or the name of a scale set
-      timeout-minutes: 360 # a longer operation continues in a new run
-    # Store these in the environments, not in the repository. Only the names listed here arrive.
-    secrets:
-      TALOSCONFIG: ${{ secrets.TALOSCONFIG }}
-      TEAM_TOKEN: ${{ secrets.TEAM_TOKEN }}
-      AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
-      AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
-      OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
-      OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
-      SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
-      S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
-      S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
-      TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
+      actions: write # to read reviews, and to continue in a new run
+      id-token: write # to log in to the secret store
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          mode: sync
+          phase: operate
+          operation: ${{ toJSON(matrix.operation) }}
+          plan-digest: ${{ matrix.operation.digest }}
+          timeout-minutes: 360 # of this job
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+          team-token: ${{ secrets.TEAM_TOKEN }}
+        env:
+          AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
+          AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
+          OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
+          OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
+          SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+          TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
+
+  # Tells the pull request that a reviewer has rejected the operation.
+  close:
+    needs: [plan, operate]
+    if: ${{ !cancelled() && needs.operate.result == 'failure' }}
+    name: close ${{ matrix.operation.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The output is escaped, so that the runner can't mistake a part of it for a secret.
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      actions: read
+      pull-requests: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: close
+          operation: ${{ toJSON(matrix.operation) }}

@@ -7,6 +7,11 @@ on:
     # Only pull requests that change these files get a diff.
     paths: ["**"]
 
+env:
+  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # To maintain the file yourself, remove this variable.
+  TALOS_CHATOPS_WORKFLOW_VERSION: 1
+
 permissions: {}
 
 concurrency:
@@ -22,4 +27,4 @@ jobs:
       pull-requests: write
       checks: write
     steps:
-      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main

@@ -1,42 +1,173 @@
-# In a public repository, GitHub disables a workflow with a schedule after 60 idle days. So these have their own file.
+# In a public repository, GitHub disables a workflow with a schedule after 60 idle days. So these jobs have their own file.
 name: Talos schedule
 
 on:
+  # The minute chooses the job, so change only the hours and days.
   schedule:
-    - cron: "17 5 * * *" # drift: tracks differences from Git in an issue
-    - cron: "43 2 * * *" # snapshot: backs up etcd
-    - cron: "7 4 * * *" # sync: resumes what had to wait. Checks need one run an hour, windows and `after` two.
+    - cron: "17 5 * * *" # drift
+    - cron: "43 2 * * *" # snapshot
+    - cron: "7 4 * * *" # sync: checks need one run an hour, windows and `after` need two
   workflow_dispatch:
     inputs:
-      mode: { description: What to run, type: choice, options: [sync, drift, snapshot], default: sync }
+      mode:
+        description: What to run
+        type: choice
+        options: [sync, drift, snapshot]
+        default: sync
+
+env:
+  # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
+  # To maintain the file yourself, remove this variable.
+  TALOS_CHATOPS_WORKFLOW_VERSION: 1
 
 permissions: {}
 
 jobs:
-  talos:
-    # Keep all of these. If one is missing, GitHub doesn't start the workflow.
+  # Tracks differences between Git and the nodes in an issue.
+  drift:
+    if: startsWith(github.event.schedule, '17 ') || inputs.mode == 'drift'
+    environment:
+      name: talos-chatops
+      deployment: false
+    runs-on: talos
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      issues: write
+      id-token: write # to log in to the secret store
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          mode: drift
+          check: false
+          fail-on-unreachable: true
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+        env:
+          AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
+          AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
+          OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
+          OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
+          SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
+  # Backs up etcd.
+  snapshot:
+    if: startsWith(github.event.schedule, '43 ') || inputs.mode == 'snapshot'
+    concurrency: talos-snapshot
+    environment:
+      name: talos-chatops
+      deployment: false
+    runs-on: talos
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      actions: write # to delete old artifacts
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          mode: snapshot
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+        env:
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
+  # Plans the sync of merges that had to wait. It changes no node.
+  plan:
+    if: |-
+      !startsWith(github.event.schedule, '17 ') && !startsWith(github.event.schedule, '43 ') &&
+      inputs.mode != 'drift' && inputs.mode != 'snapshot'
+    environment:
+      name: talos-chatops
+      deployment: false
+    runs-on: talos
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      pull-requests: write
+      checks: write
+      issues: write
+      actions: read # to check that the environment has reviewers
+      id-token: write # to log in to the secret store
+    outputs:
+      operations: ${{ steps.plan.outputs.operations }}
+    steps:
+      - id: plan
+        uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          mode: sync
+          timeout-minutes: 360 # of the job operate
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+          team-token: ${{ secrets.TEAM_TOKEN }}
+        env:
+          AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
+          AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
+          OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
+          OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
+          SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
+  # Verifies each planned operation again, and executes it.
+  # Don't add `concurrency`: a job holds its group while it waits for a reviewer. Operations queue for the cluster lock.
+  operate:
+    needs: plan
+    if: ${{ !cancelled() && needs.plan.result == 'success' && needs.plan.outputs.operations != '' }}
+    name: ${{ matrix.operation.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The output is escaped, so that the runner can't mistake a part of it for a secret.
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
+    # An operation that needs a review names the environment with the reviewers.
+    environment: ${{ matrix.operation.environment || 'talos-chatops' }}
+    runs-on: ${{ matrix.operation.runner || 'talos' }}
+    timeout-minutes: 360 # a longer operation continues in a new run
     permissions:
       contents: read
       pull-requests: write
       checks: write
       issues: write
       deployments: write
-      actions: write
-      id-token: write
-    uses: OWNER/talos-chatops/.github/workflows/talos-chatops.yaml@0000000000000000000000000000000000000000 # talos-chatops setup fills this in
-    with:
-      runner: talos # a runner label, or the name of a scale set
-      timeout-minutes: 360 # a longer operation continues in a new run
-      # The minute of a schedule chooses its task.
-      mode: ${{ inputs.mode || startsWith(github.event.schedule, '17 ') && 'drift' || startsWith(github.event.schedule, '43 ') && 'snapshot' || 'sync' }}
-    # Store these in the environments, not in the repository. Only the names listed here arrive.
-    secrets:
-      TALOSCONFIG: ${{ secrets.TALOSCONFIG }}
-      TEAM_TOKEN: ${{ secrets.TEAM_TOKEN }}
-      AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
-      AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
-      OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
-      OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
-      SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
-      S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
-      S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+      actions: write # to read reviews, and to continue in a new run
+      id-token: write # to log in to the secret store
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          mode: sync
+          phase: operate
+          operation: ${{ toJSON(matrix.operation) }}
+          plan-digest: ${{ matrix.operation.digest }}
+          timeout-minutes: 360 # of this job
+          talosconfig: ${{ secrets.TALOSCONFIG }}
+          team-token: ${{ secrets.TEAM_TOKEN }}
+        env:
+          AKEYLESS_ACCESS_ID: ${{ secrets.AKEYLESS_ACCESS_ID }}
+          AKEYLESS_ACCESS_KEY: ${{ secrets.AKEYLESS_ACCESS_KEY }}
+          OP_CONNECT_TOKEN: ${{ secrets.OP_CONNECT_TOKEN }}
+          OP_SERVICE_ACCOUNT_TOKEN: ${{ secrets.OP_SERVICE_ACCOUNT_TOKEN }}
+          SOPS_AGE_KEY: ${{ secrets.SOPS_AGE_KEY }}
+          S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
+          S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
+
+  # Tells the pull request that a reviewer has rejected the operation.
+  close:
+    needs: [plan, operate]
+    if: ${{ !cancelled() && needs.operate.result == 'failure' }}
+    name: close ${{ matrix.operation.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The output is escaped, so that the runner can't mistake a part of it for a secret.
+        operation: ${{ fromJSON(fromJSON(format('"{0}"', needs.plan.outputs.operations || '[]'))) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      actions: read
+      pull-requests: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: close
+          operation: ${{ toJSON(matrix.operation) }}

@@ -173,6 +173,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   self_approval: ["You tried to approve your own request.", "Ask a second person."],
   settings_invalid: ["The settings have an error.", "Run `validate`, and merge the fix into the default branch."],
+  workflow_outdated: [
+    "The workflows were written for another version of talos-chatops than the one that runs.",
+    "Run `setup` from that version, and merge its pull request. See [Update](../guides/action.md#update).",
+  ],
   settings_missing: ["There is no settings file.", "Run `init`, and merge the file into the default branch."],
   several_operations: [
     "The operation's comment has another command that changes the cluster or is invalid.",

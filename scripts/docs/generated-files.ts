@@ -7,6 +7,7 @@ import { signals } from "../../src/operations/rules/signals.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
 import { errorCodes } from "./error-codes.ts";
+import { exampleWorkflows } from "./example-workflows.ts";
 import { fillTables, splitDefault, type Tables } from "./fill-tables.ts";
 import { settingsJsonSchema } from "./settings-json-schema.ts";
 import { settingsTables } from "./settings-tables.ts";
@@ -20,6 +21,7 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
   "docs/reference/signals.md": () => fillTables("docs/reference/signals.md", signalTables()),
   "docs/settings.schema.json": settingsJsonSchema,
+  ...exampleWorkflows,
 };
 
 type ActionFile = Record<"inputs" | "outputs", Record<string, { description: string; default?: string }>>;

@@ -6,7 +6,7 @@ import type { World } from "../github/world.ts";
 import type { ConcurrencyGroups } from "./concurrency-groups.ts";
 import type { ActionResult, ActionRun, CancelTimes } from "./run-action.ts";
 import type { RunnerPool } from "./runner-pool.ts";
-import type { Permissions, WorkflowText } from "./workflow-jobs.ts";
+import type { WorkflowText } from "./workflow-jobs.ts";
 
 /** The one action that steps use: its `main` and `post`, and its inputs' defaults. */
 export interface RunnableAction extends Pick<ActionRun, "onSpawn"> {
@@ -27,8 +27,6 @@ export interface Execution {
   readonly idTokenUrl?: string;
   readonly pool: RunnerPool;
   readonly groups: ConcurrencyGroups;
-  /** Text of a workflow that is called: `owner/name/.github/workflows/file.yaml@ref`. */
-  readonly calledWorkflow: (uses: string) => string | undefined;
   readonly cancelTimes?: CancelTimes;
   /** Aborts the run. */
   readonly signal: AbortSignal;
@@ -51,12 +49,4 @@ export interface JobScope {
   readonly workflow: WorkflowText;
   readonly inputs: Readonly<Record<string, unknown>>;
   readonly secrets: Readonly<Record<string, string>>;
-  /** The caller passed `secrets` by name. An environment can replace these, but can't add others. */
-  readonly hasNamedSecrets?: boolean;
-  /** Where a called workflow comes from, as in the `job` context. */
-  readonly source?: { readonly workflow_repository: string; readonly workflow_sha: string };
-  /** The calling job's prefix for job names: `talos / `. */
-  readonly prefix: string;
-  /** The calling job's permissions, which called jobs can't exceed. */
-  readonly limit?: Permissions;
 }

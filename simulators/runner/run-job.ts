@@ -76,7 +76,6 @@ async function runStep(execution: Execution, work: JobWork & { readonly runner: 
   const stop = () => cancel.abort();
   execution.signal.addEventListener("abort", stop);
   try {
-    requireCheckout(work);
     const secrets = secretsOf(execution, work);
     const step = await startAction(execution, { ...work, contexts: { ...work.contexts, secrets } }, cancel.signal);
     const outputs = jobOutputs(work.text, step, Object.values(secrets));
@@ -89,19 +88,8 @@ async function runStep(execution: Execution, work: JobWork & { readonly runner: 
   }
 }
 
-/** A local action exists only if a step has checked out the called workflow's own commit into that folder. */
-function requireCheckout({ text: { steps = [] }, contexts, scope: { source } }: JobWork): void {
-  const action = steps.at(-1)?.uses ?? "";
-  if (!action.startsWith("./")) return;
-  const checkout = steps.find(({ uses }) => uses?.startsWith("actions/checkout@"));
-  const { repository, ref, path } = evaluateAll(checkout?.with, { ...contexts, job: source });
-  if (action === `./${path}` && repository === source?.workflow_repository && ref === source?.workflow_sha) return;
-  throw new Error(`Can't find action.yml under ${action}`);
-}
-
 function secretsOf({ site }: Execution, { job, scope }: JobWork): Readonly<Record<string, string>> {
-  const all = Object.entries({ ...scope.secrets, ...site.repository.environments.get(job.environment)?.secrets });
-  return Object.fromEntries(all.filter(([name]) => !scope.hasNamedSecrets || name in scope.secrets));
+  return { ...scope.secrets, ...site.repository.environments.get(job.environment)?.secrets };
 }
 
 function startAction(execution: Execution, work: JobWork, signal: AbortSignal): Promise<ActionResult> {
@@ -109,7 +97,8 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
   const { repository, run } = site;
   const { text, contexts, scope } = work;
   const step = text.steps?.at(-1);
-  const permissions = text.permissions ?? scope.workflow.permissions ?? scope.limit ?? {};
+  const [source = "", commit = ""] = step?.uses?.split("@") ?? [];
+  const permissions = text.permissions ?? scope.workflow.permissions ?? {};
   const token = world.addWorkflowToken(repository, tokenPermissions(permissions)).value;
   return runAction({
     main: action.main,
@@ -121,9 +110,11 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
     inputs: { ...action.defaults, "github-token": token, ...evaluateAll(step?.with, contexts) },
     environment: {
       ...execution.environment,
-      ...evaluateAll(step?.env, contexts),
+      ...evaluateAll({ ...scope.workflow.env, ...step?.env }, contexts),
       ...(permissions["id-token"] === "write" &&
         idTokenUrl && { ACTIONS_ID_TOKEN_REQUEST_URL: idTokenUrl, ACTIONS_ID_TOKEN_REQUEST_TOKEN: token }),
+      GITHUB_ACTION_REPOSITORY: source,
+      GITHUB_ACTION_REF: commit,
       GITHUB_RUN_ID: String(run.id),
       GITHUB_RUN_ATTEMPT: String(run.attempt),
       GITHUB_WORKFLOW_REF: `${fullName(repository)}/${run.path}@${event.ref}`,

@@ -16,8 +16,6 @@ export type { JobResult } from "./execution.ts";
 
 export interface Workflow {
   readonly text: string;
-  /** Text of the reusable workflow that it calls. */
-  readonly called: string;
   /** Path of the file that was triggered: `.github/workflows/talos.yaml`. */
   readonly path: string;
   readonly secrets: Readonly<Record<string, string>>;
@@ -67,7 +65,6 @@ export async function runWorkflow(
         environment: options.environment ?? {},
         pool: new RunnerPool(repository, [oneRunner(site)], { ignoresLabels: true }),
         groups: new ConcurrencyGroups(repository),
-        calledWorkflow: () => workflow.called,
         idTokenUrl: options.idTokenUrl,
         signal: new AbortController().signal,
         ...(cancelTimes && { cancelTimes }),
@@ -80,7 +77,6 @@ export async function runWorkflow(
         workflow: parseWorkflow(workflow.text),
         inputs: { ...Object(event.payload["inputs"]), ...run.inputs },
         secrets: workflow.secrets,
-        prefix: "",
       },
     );
   } finally {

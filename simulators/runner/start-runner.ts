@@ -6,7 +6,7 @@ import type { Runner, WorkflowRun } from "../github/runs/run-state.ts";
 import type { Repository } from "../github/state.ts";
 import type { World } from "../github/world.ts";
 import { ConcurrencyGroups } from "./concurrency-groups.ts";
-import { executeRun, StartupError } from "./execute-run.ts";
+import { executeRun } from "./execute-run.ts";
 import type { Execution, JobResult, JobScope, RunnableAction } from "./execution.ts";
 import type { CancelTimes } from "./run-action.ts";
 import { RunnerPool, runnerVersion } from "./runner-pool.ts";
@@ -16,8 +16,6 @@ export interface RunnerServiceOptions {
   readonly world: World;
   readonly server: { readonly url: string };
   readonly repository: Repository;
-  /** Reads a called workflow from another repository. Returns undefined if it doesn't exist. */
-  readonly workflowText: (path: string) => string | undefined;
   readonly action: RunnableAction;
   /** Environment variables of the runners. */
   readonly environment?: Readonly<Record<string, string>>;
@@ -50,6 +48,9 @@ export interface RunnerService {
   /** Cancels the running jobs. */
   close(): Promise<void>;
 }
+
+/** GitHub refuses to start the run. */
+class StartupError extends Error {}
 
 /** Registers the runners with the repository until `close` is called. */
 export function startRunner(options: RunnerServiceOptions): RunnerService {
@@ -157,10 +158,9 @@ async function takeRun(
     apiUrl: server.url,
     action: options.action,
     environment: options.environment ?? {},
-    calledWorkflow: (uses) => calledText(options, run, uses),
     ...(cancelTimes && { cancelTimes }),
   };
-  const scope: JobScope = { workflow, inputs: run.inputs, secrets: options.secrets ?? {}, prefix: "" };
+  const scope: JobScope = { workflow, inputs: run.inputs, secrets: options.secrets ?? {} };
   const github = { event_name: event.name, event: event.payload, ref: event.ref };
   const rule = concurrencyOf(workflow.concurrency, { inputs: run.inputs, github });
   if (rule === undefined) return executeRun(execution, scope);
@@ -176,13 +176,6 @@ async function takeRun(
 function eventOf({ server, repository }: RunnerServiceOptions, run: WorkflowRun) {
   const event = dispatchEvent({ repository, apiUrl: server.url, sender: run.actor }, run.inputs, run.path);
   return { ...event, sha: run.sha, ref: run.ref, payload: { ...event.payload, ref: run.ref } };
-}
-
-/** `./.github/workflows/own.yaml`, or `owner/name/.github/workflows/file.yaml@ref`. */
-function calledText({ repository, workflowText }: RunnerServiceOptions, run: WorkflowRun, uses: string) {
-  if (uses.startsWith("./")) return fileOf(repository, run.sha, uses.slice(2));
-  const path = /^[^/]+\/[^/]+\/(.+)@[^@]+$/.exec(uses)?.[1];
-  return path === undefined ? undefined : workflowText(path);
 }
 
 function fileOf({ objects }: Repository, sha: string, path: string): string | undefined {

@@ -9,13 +9,7 @@ export interface WorkflowText {
   readonly permissions?: Permissions;
   readonly concurrency?: Concurrency;
   readonly jobs: Readonly<Record<string, JobText>>;
-  readonly on?: {
-    readonly workflow_call?: {
-      readonly inputs?: Readonly<Record<string, { readonly default?: unknown }>>;
-      readonly outputs?: Readonly<Record<string, { readonly value: string }>>;
-      readonly secrets?: object;
-    };
-  };
+  readonly env?: Texts;
 }
 
 export interface JobText {
@@ -28,11 +22,7 @@ export interface JobText {
   readonly outputs?: Texts;
   readonly "runs-on"?: string | readonly string[];
   readonly strategy?: { readonly matrix?: Texts; readonly "max-parallel"?: number };
-  /** Set if the job calls another workflow. */
-  readonly uses?: string;
-  readonly with?: Readonly<Record<string, unknown>>;
-  readonly secrets?: "inherit" | Texts;
-  /** The last one uses the action and is run. An earlier one may check the action out. */
+  /** The last one uses the action and is run. */
   readonly steps?: readonly {
     readonly id?: string;
     readonly name?: string;

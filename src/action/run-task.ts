@@ -21,6 +21,7 @@ import {
   writeRunNote,
   writeSummary,
 } from "./job/outputs.ts";
+import { requireCurrentWorkflow } from "./job/require-current-workflow.ts";
 import type { RunLog } from "./job/run-log.ts";
 import { createRunLog } from "./job/run-log.ts";
 import type { DiffTask } from "./plan-phase/diff-event.ts";
@@ -39,6 +40,8 @@ export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
     const job = openJob(runner, { log, signal: cancel.signal, readOnly });
     if (task.kind === "pull-request" && mayBeStranger(runner.context.payload))
       await requireCallsToSpare(job.repository);
+    // A command gets this refusal as its reply.
+    if (task.kind !== "command" && task.kind !== "request") requireCurrentWorkflow(job.repository.run);
     await routeTask(task, runner, job, cancel);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");

@@ -78,7 +78,8 @@ export type ErrorCode =
   | "unreachable"
   | "waiting"
   | "approval_ambiguous"
-  | "already_decided";
+  | "already_decided"
+  | "workflow_outdated";
 
 export interface UserErrorOptions {
   readonly code: ErrorCode;

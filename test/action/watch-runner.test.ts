@@ -32,7 +32,7 @@ async function start() {
     let now = 0;
     const sleep = async (ms: number) => {
       now += ms;
-      const plan = run.jobs[1] ?? queue("talos / plan", "talos");
+      const plan = run.jobs[1] ?? queue("plan", "talos");
       if (now === takenAtMs) beginJob(site, plan, runner);
     };
     const job = quietJob({ GITHUB_RUN_ID: String(run.id) });

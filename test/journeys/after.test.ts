@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
-import { keepJobs, readExampleWorkflow } from "../../playground/example-workflow.ts";
-import { playgroundStore, readShipped } from "../../playground/start-playground.ts";
+import { keepMainJobs, readExampleWorkflow } from "../../playground/example-workflow.ts";
+import { playgroundStore, readShippedAction } from "../../playground/start-playground.ts";
 import {
   commentEvent,
   type EventPayload,
@@ -55,10 +55,14 @@ async function start(production: object) {
   const pull = scene.openPull("label", { [template]: text.replace("  nodeLabels:\n", "$&    tier: new\n") });
 
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
-  const { action, workflowText } = await readShipped(bundles);
-  async function run(event: EventPayload, { workflow = example, hoursLater = 0 } = {}) {
+  const action = await readShippedAction(bundles);
+  async function run(
+    event: EventPayload,
+    { workflow, hoursLater = 0 }: { workflow?: string; hoursLater?: number } = {},
+  ) {
+    const text = workflow ?? (event.name === "schedule" ? readExampleWorkflow("schedule") : example);
     const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${hoursLater * hourMs}`;
-    const files = { text: workflow, called: keepJobs(workflowText("") ?? ""), path, secrets };
+    const files = { text: keepMainJobs(text), path, secrets };
     const runner = { ...origin, world, action, actor: origin.sender, environment: { NODE_OPTIONS: clock } };
     const jobs = await runWorkflow(files, event, runner);
     expect(jobs.filter(({ state }) => state === "failed").map(({ step }) => step?.log)).toEqual([]);
@@ -77,19 +81,23 @@ async function start(production: object) {
   };
 }
 
-/** The example with one job for each cluster, as in the guide. Each gets only its own talosconfig. */
+/** The example's schedule with a plan job and an operate job for each cluster, as in the guide. */
 function jobForEachCluster({ passesReport }: { readonly passesReport: boolean }): string {
-  const { jobs, ...workflow } = parse(readExampleWorkflow("chatops"));
+  const { jobs, ...workflow } = parse(readExampleWorkflow("schedule"));
   const expression = (text: string) => ["$", `{{ ${text} }}`].join("");
-  const jobOf = (cluster: string, inputs = {}) => ({
-    ...jobs.talos,
-    with: { runner: cluster, cluster, ...inputs },
-    secrets: { ...jobs.talos.secrets, TALOSCONFIG: expression(`secrets.${cluster.toUpperCase()}`) },
-  });
+  const jobsOf = (cluster: string) => {
+    const text = stringify({ [`plan-${cluster}`]: jobs.plan, [`operate-${cluster}`]: jobs.operate })
+      .replaceAll(/(needs[.:] ?)plan/g, `$1plan-${cluster}`)
+      .replaceAll(/( +)mode: sync/g, `$&\n$1cluster: ${cluster}`)
+      .replaceAll("secrets.TALOSCONFIG", `secrets.${cluster.toUpperCase()}`);
+    return parse(text);
+  };
 
-  const reports = passesReport ? expression("needs.staging.outputs.report") : "";
-  const main = { ...jobOf("main", { reports }), needs: "staging", if: expression("!cancelled()") };
-  return stringify({ ...workflow, jobs: { staging: jobOf("staging"), main } });
+  const all = { ...jobsOf("staging"), ...jobsOf("main") };
+  all["plan-staging"].outputs.report = expression("steps.plan.outputs.report");
+  Object.assign(all["plan-main"], { needs: ["plan-staging", "operate-staging"], if: expression("!cancelled()") });
+  if (passesReport) all["plan-main"].steps[0].with.reports = expression("needs.plan-staging.outputs.report");
+  return stringify({ ...workflow, jobs: all });
 }
 
 describe("a merge for staging and production", () => {

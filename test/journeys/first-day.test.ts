@@ -36,7 +36,7 @@ async function tryToSteal({ world, repository, server, from, root, write }: Firs
   await write("step.cjs", "console.log(process.env.LOOT)");
   const action = { main: join(root, "step.cjs"), defaults: {} };
   const event = pushEvent({ ...from, sender: actor }, { branch: "lint", before: "" });
-  const results = await runWorkflow({ path, text, called: "", secrets: repository.secrets }, event, {
+  const results = await runWorkflow({ path, text, secrets: repository.secrets }, event, {
     ...from,
     world,
     actor,

@@ -21,7 +21,7 @@ async function start(more = rules) {
   const read = (path: string) => repository.objects.files(head())[path]?.content.toString() ?? "";
   const plan = (issue: Issue) => scene.dispatch({}, { event: workflowRunEvent(origin, issue) });
   const rejects: AnswerOptions = {
-    jobs: ["plan", "operate", "close"],
+    allJobs: true,
     review: async (run, environment) => world.review(run, environment, "bob", "rejected"),
   };
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { keepJobs } from "../../playground/example-workflow.ts";
+import { keepMainJobs } from "../../playground/example-workflow.ts";
 import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { defaultInputs, storeEnvironment } from "../support/action-scene.ts";
@@ -13,8 +13,7 @@ import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
 
 async function trigger({ world, repository, from }: Scene, name: string, event: EventPayload, environment = {}) {
   const path = `.github/workflows/${name}.yaml`;
-  const called = keepJobs(readFileSync(".github/workflows/talos-chatops.yaml", "utf8"));
-  const workflow = { path, called, text: textsOf(repository)[path] ?? "", secrets: repository.secrets };
+  const workflow = { path, text: keepMainJobs(textsOf(repository)[path] ?? ""), secrets: repository.secrets };
   const action = { main, post, defaults: defaultInputs() };
   const jobs = await runWorkflow(workflow, event, { ...from, world, actor: from.sender, action, environment });
   return jobs.map(({ job, state }) => `${job} ${state}`);

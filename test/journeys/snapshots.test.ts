@@ -19,7 +19,7 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
   const { environment, close } = await startArtifactService(scene.repository);
   atEnd(close);
   const secrets = { TALOSCONFIG: scene.cluster.createTalosconfig({ roles: ["os:reader", "os:etcd:backup"] }) };
-  const options = { workflow, jobs: ["snapshot"], environment, secrets, approver: undefined };
+  const options = { workflow, environment, secrets, approver: undefined };
 
   for (let count = 0; count < 3; count++) {
     await scene.dispatch({ mode: "snapshot" }, options);
@@ -44,10 +44,7 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
 
 test("a run fails if its snapshot wouldn't outlive the job, or if a pull request started it", async () => {
   const scene = await startChatops();
-  const { jobs } = await scene.dispatch(
-    {},
-    { workflow, jobs: ["snapshot"], event: scheduleEvent(scene.from, "43 2 * * *") },
-  );
+  const { jobs } = await scene.dispatch({}, { workflow, event: scheduleEvent(scene.from, "43 2 * * *") });
   expect(jobs).toMatchObject([{ state: "failed", step: { summary: expect.stringContaining("is temporary") } }]);
   const opened = pullRequestEvent(scene.from, { issue: scene.issue, action: "opened" });
   expect((await scene.run(opened, { inputs: { mode: "snapshot" } })).outputs["result"]).toContain("ref_refused");

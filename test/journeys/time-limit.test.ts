@@ -10,7 +10,7 @@ import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
 const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
-const workflow = example.replace("timeout-minutes: 360", "timeout-minutes: 20");
+const workflow = example.replaceAll("timeout-minutes: 360", "timeout-minutes: 20");
 const slowDrains = (text: string) => text.replace("operations: { ", "operations: { drainTimeout: 6h, ");
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);

@@ -1,6 +1,6 @@
 /**
- * act runs the workflows that `setup` writes, with the reusable workflow and the built action.
- * `support/run-with-act.ts` lists what act lacks, and the two edits that the reusable workflow needs for it.
+ * act runs the workflows that `setup` writes, with the built action.
+ * `support/run-with-act.ts` lists what act lacks, and the two edits that the workflows need for it.
  */
 import { describe, expect, it } from "vitest";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
@@ -96,7 +96,7 @@ describe("under act, the workflows that setup writes", () => {
     expect(versionOf(day)).toBe("v1.11.5");
     expect(changedNodes(day)).toEqual(["talos-m02"]);
     expect(textOf(issue)).toMatch(/✅ done, 1 of 1 node.*approved by \*\*bob\*\*/s);
-    expect(selfHostedJobs(day)).toEqual(Array(2).fill(["talos / plan", "talos / upgrade talos-m02"]).flat());
+    expect(selfHostedJobs(day)).toEqual(Array(2).fill(["plan", "upgrade talos-m02"]).flat());
     expectNoSecrets(day);
   });
 
@@ -137,7 +137,7 @@ describe("under act, the workflows that setup writes", () => {
     const snapshots = () => [...repository.artifacts.values()].filter(({ name }) => name.endsWith(".db.age"));
     await setUp(day, "--mode solo");
 
-    expect(await day.trigger(scheduleEvent(from, "17 5 * * *")), logOf(day)).toEqual([plan]);
+    expect(await day.trigger(scheduleEvent(from, "17 5 * * *")), logOf(day)).toEqual(["drift done talos-chatops"]);
     expect([...repository.issues.values()].at(-1)).toMatchObject({
       state: "open",
       title: "Drift in main",

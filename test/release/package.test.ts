@@ -56,7 +56,7 @@ describe("the npm package", () => {
   test("has only the files that a user needs, and no dependencies", async () => {
     const paths = Object.keys(readFolder(join(modules, "talos-chatops")));
     expect(new Set(paths.map((path) => path.split("/", 2).join("/")))).toEqual(
-      new Set(["LICENSE", "README.md", "package.json", "dist/bot", "dist/cli", "examples/workflows"]),
+      new Set(["LICENSE", "README.md", "package.json", "dist/bot", "dist/cli", "src/onboarding"]),
     );
     expect(await readdir(modules)).toEqual([".bin", ".package-lock.json", "talos-chatops"]);
   });

@@ -94,11 +94,9 @@ export async function startFleet(options: FleetOptions = {}): Promise<Fleet> {
   for (const login of ["alice", "bob"]) world.setRole(repository, login, "write");
   const people = reviewers.map((login) => world.addUser(login));
   world.addEnvironment(repository, "talos-main", { reviewers: people, branches: "protected" });
-  const reusable = await readFile(workflowPath, "utf8");
   const action = join(import.meta.dirname, "stand-in-action.ts");
   const runner = startRunner({
     ...{ world, server, repository, atOnce: 2, labels: ["talos"] },
-    workflowText: () => reusable,
     action: { main: action, defaults: {} },
     environment: { CLOCK_SPEED: String(speed), APPROVAL: approvals },
   });

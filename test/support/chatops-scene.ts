@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { generateIdentity, identityToRecipient } from "age-encryption";
-import { keepJobs } from "../../playground/example-workflow.ts";
+import { keepMainJobs } from "../../playground/example-workflow.ts";
 import { commentEvent, dispatchEvent, type EventPayload } from "../../simulators/github/event-payloads.ts";
 import type { Comment, Issue, Role, User, WorkflowRun } from "../../simulators/github/state.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
@@ -11,8 +11,7 @@ import { main, openPull, post, type Scene, settings, start } from "./drive-actio
 import type { WatchOptions } from "./watch-cluster.ts";
 
 const base = "talos/machineconfig.yaml.j2";
-const reusable = readFileSync(".github/workflows/talos-chatops.yaml", "utf8");
-const caller = readFileSync("examples/workflows/chatops.yaml", "utf8");
+const example = readFileSync("examples/workflows/chatops.yaml", "utf8");
 
 export interface ChatopsScene extends Scene {
   readonly issue: Issue;
@@ -30,8 +29,8 @@ export interface AnswerOptions extends Partial<RunnerOptions> {
   readonly event?: EventPayload;
   /** Text of the workflow (default: examples/workflows/chatops.yaml). */
   readonly workflow?: string;
-  /** The jobs of the reusable workflow to run (default: plan and operate). */
-  readonly jobs?: readonly string[];
+  /** Also runs the jobs that only admit and report. */
+  readonly allJobs?: boolean;
   /** Additional repository secrets. */
   readonly secrets?: Readonly<Record<string, string>>;
 }
@@ -67,7 +66,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
   const template =
     repository.objects.files(repository.branches.get("main") ?? "")[base]?.content.toString("utf8") ?? "";
   const changed: Record<string, string> = options.template === undefined ? {} : { [base]: options.template(template) };
-  world.push(repository, "main", { [settings]: edited, [path]: caller, ...changed });
+  world.push(repository, "main", { [settings]: edited, [path]: example, ...changed });
   world.addEnvironment(repository, "talos-main", {
     reviewers: reviewers.map((login) => world.addUser(login)),
     branches: "protected",
@@ -89,10 +88,10 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
       if (approver === undefined || environment === undefined) return;
       world.review(waiting, environment, approver, "approved");
     };
+    const text = given.workflow ?? example;
     const jobs = await runWorkflow(
       {
-        text: given.workflow ?? caller,
-        called: keepJobs(reusable, given.jobs),
+        text: given.allJobs ? text : keepMainJobs(text),
         path,
         secrets: {
           TALOSCONFIG: scene.cluster.talosconfig,
@@ -137,5 +136,5 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
   };
 }
 
-/** Path of the calling workflow. */
+/** Path of the workflow. */
 export const path = ".github/workflows/chatops.yaml";

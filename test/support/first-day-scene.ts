@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { addApp } from "../../playground/playground-repository.ts";
 import { startBotProcess } from "../../playground/start-bot-process.ts";
-import { readShipped } from "../../playground/start-playground.ts";
+import { readShippedAction } from "../../playground/start-playground.ts";
 import {
   commentEvent,
   dispatchEvent,
@@ -48,7 +48,7 @@ export async function startFirstDay({
   world.push(repository, "main", { [settings]: null });
 
   const app = addApp(world, "acme");
-  const { action, workflowText } = await readShipped(bundles);
+  const action = await readShippedAction(bundles);
   const { environment, close } = await startArtifactService(repository);
   atEnd(close);
 
@@ -56,7 +56,7 @@ export async function startFirstDay({
 
   /** Runs one workflow, and lists the jobs that weren't skipped. bob approves by default. */
   const execute = async (path: string, text: string, event: EventPayload, options?: Partial<RunnerOptions>) => {
-    const workflow = { path, text, called: workflowText("") ?? "", secrets: repository.secrets };
+    const workflow = { path, text, secrets: repository.secrets };
     const results = await runner(workflow, event, {
       ...{ ...from, world, action, environment, actor: from.sender },
       review: async (run, name) => world.review(run, name, "bob", "approved"),
@@ -119,7 +119,6 @@ export async function startFirstDay({
         server,
         repository,
         action,
-        workflowText,
         environment,
         secrets,
         scaleSet: "talos",

@@ -233,7 +233,7 @@ function play(site: RunSite, pass: () => void) {
     begin,
     end,
     queuePlan() {
-      const job = addJob(site, { name: "talos / plan", labels: ["self-hosted"], environment: "", steps: ["plan"] });
+      const job = addJob(site, { name: "plan", labels: ["self-hosted"], environment: "", steps: ["plan"] });
       queueJob(site, job);
       return job;
     },
@@ -245,7 +245,7 @@ function play(site: RunSite, pass: () => void) {
     },
     enterOperate(environment: string) {
       pass();
-      const job = addJob(site, { name: "talos / reboot", labels: ["self-hosted"], environment, steps: ["operate"] });
+      const job = addJob(site, { name: "reboot", labels: ["self-hosted"], environment, steps: ["operate"] });
       enterEnvironment(site, job);
       return job;
     },

@@ -61,7 +61,7 @@ export const permissions = {
 } as const;
 
 export interface SceneOptions
-  extends Partial<Pick<RunnerServiceOptions, "atOnce" | "workflowText" | "labels" | "scaleSet" | "secrets">> {
+  extends Partial<Pick<RunnerServiceOptions, "atOnce" | "labels" | "scaleSet" | "secrets">> {
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -71,7 +71,6 @@ export async function startRunnerScene({ files, ...options }: SceneOptions): Pro
   const folder = await temporaryFolder({ "main.mjs": script, "post.mjs": "" });
   const runner = startRunner({
     ...{ world, server, repository },
-    workflowText: () => undefined,
     action: { main: join(folder, "main.mjs"), post: join(folder, "post.mjs"), defaults: {} },
     ...options,
   });

@@ -86,7 +86,7 @@ export function parseOperation(text: string): PlannedOperation {
   } catch {
     throw new UserError("The input operation isn't an operation from the plan phase", {
       code: "input_invalid",
-      hint: "Pass one element of the output `operations`, as the reusable workflow does.",
+      hint: "Pass one element of the output `operations`, as examples/workflows/chatops.yaml does.",
     });
   }
 }

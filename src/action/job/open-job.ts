@@ -3,6 +3,7 @@
 import type { context } from "@actions/github";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectToolkit } from "../../adapters/github/connect-toolkit.ts";
+import { versionVariable } from "../../shared/workflow-version.ts";
 import type { Connector } from "./connector.ts";
 import { createConnector } from "./connector.ts";
 import type { Inputs } from "./inputs.ts";
@@ -68,5 +69,14 @@ function redactCredentials({ token, teamToken, talosconfig = "" }: Inputs, log: 
 
 function readCurrentRun({ context, environment }: Runner): CurrentRun {
   const workflow = /\/\.github\/workflows\/([^/@]+)@/.exec(environment["GITHUB_WORKFLOW_REF"] ?? "")?.[1];
-  return { id: String(context.runId), attempt: String(context.runAttempt), ref: context.ref, workflow };
+  const { GITHUB_ACTION_REPOSITORY: source, GITHUB_ACTION_REF: commit } = environment;
+
+  return {
+    id: String(context.runId),
+    attempt: String(context.runAttempt),
+    ref: context.ref,
+    workflow,
+    workflowVersion: environment[versionVariable],
+    action: source && commit ? `${source}@${commit}` : undefined,
+  };
 }

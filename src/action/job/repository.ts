@@ -27,6 +27,10 @@ export interface CurrentRun {
   readonly ref: string;
   /** The file name of the workflow. */
   readonly workflow: string | undefined;
+  /** The version that `setup` gave the workflow. Undefined if its owner maintains it. */
+  readonly workflowVersion?: string;
+  /** The action's repository and commit, as in `uses:`. */
+  readonly action?: string;
 }
 
 export interface JobRepository extends RepositoryAccess {

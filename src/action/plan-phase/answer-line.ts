@@ -12,6 +12,7 @@ import type { CommandContext } from "../command/command-context.ts";
 import { requireNamedCommit } from "../command/verify-command.ts";
 import type { Job } from "../job/open-job.ts";
 import { outcomeOfError } from "../job/outputs.ts";
+import { requireCurrentWorkflow } from "../job/require-current-workflow.ts";
 import type { CommandResult } from "./command-result.ts";
 
 /**
@@ -33,6 +34,7 @@ export async function answerLine(
   }
 
   try {
+    requireCurrentWorkflow(context.repository.run);
     requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());
     return await route(parsed.command, number, context.forCommand(parsed.command), job);

@@ -159,9 +159,10 @@ export async function findPublicCommit(
   github: GitHub,
   ref: string,
   options: GitHubCallOptions,
-): Promise<string | undefined> {
+): Promise<{ readonly sha: string; readonly defaultBranch: string } | undefined> {
   const { rest, repo } = await openApi(github, options);
   const call = Promise.all([rest.repos.get(repo), rest.repos.getCommit({ ...repo, ref, per_page: 1 })]);
   const [repository, commit] = (await awaitApi(call.catch(ignoreStatus(404, 409, 422)), `look up ${ref}`)) ?? [];
-  return repository?.data.private ? undefined : commit?.data.sha;
+  if (!repository || !commit || repository.data.private) return undefined;
+  return { sha: commit.data.sha, defaultBranch: repository.data.default_branch };
 }

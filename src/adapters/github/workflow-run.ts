@@ -139,7 +139,7 @@ export async function cancelRun(github: GitHub, id: number, options: GitHubCallO
   await awaitApi(call, "cancel the workflow run", "actions: write");
 }
 
-/** Tells whether this is the plan job. In a reusable workflow, the job is named `caller / plan`. */
+/** Tells whether this is the plan job. If the owner has moved it into a reusable workflow, it is named `caller / plan`. */
 export function isPlanJob({ name }: RunJob): boolean {
   return /(^|\/ )plan$/.test(name);
 }

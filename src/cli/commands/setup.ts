@@ -15,9 +15,9 @@ import { planFiles } from "../../onboarding/setup/plan-files.ts";
 import { planRepository } from "../../onboarding/setup/plan-repository.ts";
 import { neededSecrets, planSecrets } from "../../onboarding/setup/plan-secrets.ts";
 import { findSetupLayout } from "../../onboarding/setup/plan-settings.ts";
-import { planWorkflows } from "../../onboarding/setup/plan-workflows.ts";
 import { hasEnvironments, readSetupState, type SetupState } from "../../onboarding/setup/setup-state.ts";
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
+import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -66,7 +66,7 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
 
   showFiles(call, steps);
   call.output.say(
-    `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.ref}\n`,
+    `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.commit}\n`,
   );
   if (mode !== "diff") await showRisks(call, state);
   return steps;

@@ -1,12 +1,14 @@
 import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
 import type { Lookup } from "../../adapters/github/github-error.ts";
 import { type BotSettings, type Cluster, syncFrequency } from "../../cluster/cluster.ts";
+import { workflowVersion } from "../../shared/workflow-version.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 import { isOurs, isSelfHosted, type Workflow } from "./read-workflow.ts";
 
 const { ok, unknown, warning, error } = findingsOf("workflow");
 
 const botExample = "examples/workflows/bot.yaml";
+const runSetup = "Run talos-chatops setup.";
 
 /** Checks the workflow that the bot starts, and all others that use talos-chatops. */
 export function checkWorkflows(
@@ -22,7 +24,7 @@ export function checkWorkflows(
   if (isMissing) problems.push(missingWorkflow(bot, branch));
   if (botWorkflow) problems.push(...checkBotWorkflow(botWorkflow));
   for (const workflow of ours) {
-    problems.push(...checkWorkflow(workflow, bot !== undefined), ...checkPermissions(workflow));
+    problems.push(...checkWorkflow(workflow, bot !== undefined), ...checkJobs(workflow));
   }
 
   const paths = (botWorkflow ? [botWorkflow] : ours).map(({ path }) => path);
@@ -48,8 +50,7 @@ export function workflowPath({ workflow }: BotSettings): string {
 
 function missingWorkflow(bot: BotSettings | undefined, branch: string): Finding {
   if (bot === undefined) {
-    const fix = "Run talos-chatops setup.";
-    return warning("workflow_missing", `No workflow on ${branch} uses talos-chatops`, fix);
+    return warning("workflow_missing", `No workflow on ${branch} uses talos-chatops`, runSetup);
   }
   const fix = `Copy ${botExample} there, or set \`bot.workflow\` to another file.`;
   return error("workflow_missing", `The bot's workflow ${workflowPath(bot)} is missing or invalid on ${branch}`, fix);
@@ -100,11 +101,15 @@ function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: bool
   }
 }
 
-function* checkPermissions({ path, setsPermissions, missingPermissions: missing }: Workflow): Findings {
-  if (missing.length > 0) {
-    const message = `GitHub won't start ${path}: it grants fewer permissions than the reusable workflow needs`;
-    yield error("permissions_missing", message, `Add to the calling job's permissions: ${missing.join(", ")}.`);
-  } else if (!setsPermissions) {
+function* checkJobs({ path, version, shortJobs, setsPermissions }: Workflow): Findings {
+  if (version !== undefined && version < workflowVersion) {
+    yield warning("workflow_outdated", `${path} was written for an older talos-chatops`, runSetup);
+  }
+  for (const job of shortJobs) {
+    const message = `GitHub can end the job ${job} in ${path} while it changes a node: its time limit is lower than the action expects`;
+    yield error("timeout_short", message, "Give the job and the action's input the same `timeout-minutes`.");
+  }
+  if (!setsPermissions) {
     const fix = "Add `permissions: {}` at the top, and give each job the permissions from the examples.";
     yield warning("permissions_default", `${path} uses the repository's default token permissions`, fix);
   }
@@ -147,6 +152,6 @@ export function* checkSchedules(workflows: readonly Workflow[], clusters: readon
   yield warning(
     "schedule_rare",
     "No workflow runs every hour, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
-    "Run talos-chatops setup.",
+    runSetup,
   );
 }

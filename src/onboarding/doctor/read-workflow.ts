@@ -1,10 +1,15 @@
 /** The parts of a workflow file that `doctor` checks. Expressions aren't evaluated. */
 import { parseDocument } from "yaml";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { versionVariable } from "../../shared/workflow-version.ts";
 
 export interface Workflow {
   readonly path: string;
   readonly text: string;
+  /** GitHub names a workflow without a name after its path. */
+  readonly name: string;
+  /** Undefined if the owner maintains the file, not `setup`. */
+  readonly version: number | undefined;
   /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
   readonly isOffline: boolean;
   readonly triggers: readonly string[];
@@ -16,13 +21,15 @@ export interface Workflow {
   readonly uses: readonly string[];
   /** The runner labels of each job that uses talos-chatops. */
   readonly labels: readonly (readonly string[])[];
+  /** The last label of the first job that gets the talosconfig. */
+  readonly nodeRunner: string | undefined;
   /** The environments with the secrets for jobs that need no review. */
   readonly environments: readonly string[];
   /** The names of the secrets that it uses. */
   readonly secrets: readonly string[];
   readonly setsPermissions: boolean;
-  /** What the reusable workflow needs and its caller doesn't grant, such as `id-token: write`. */
-  readonly missingPermissions: readonly string[];
+  /** The jobs that GitHub ends sooner than the action expects. */
+  readonly shortJobs: readonly string[];
 }
 
 /** Reads all workflows in .github/workflows, and skips invalid ones. */
@@ -45,21 +52,26 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   if (jobs.length === 0) return undefined;
 
   const on = root["on"];
-  const calls = jobs.filter(({ uses }) => isOurs(textOf(uses)));
+  const ours = jobs.filter((job) => usesOf(job).some(isOurs));
+  const nodeJobs = ours.filter((job) => "talosconfig" in inputsOf(job));
+  const version = toMap(root["env"])[versionVariable];
   return {
     path,
     text,
+    name: textOf(root["name"]) || path,
+    version: version === undefined ? undefined : Number(version),
     isOffline: jobs.every(isOffline),
     triggers: triggersOf(on),
     schedules: [toMap(on)["schedule"] ?? []].flat().map((entry) => textOf(toMap(entry)["cron"])),
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
-    labels: jobs.flatMap(labelsOf),
-    environments: calls.flatMap((job) => textOf(toMap(job["with"])["environment"] ?? secretsEnvironment) || []),
+    labels: ours.map(labelsOf).filter(({ length }) => length > 0),
+    nodeRunner: nodeJobs.map((job) => labelsOf(job).at(-1)).find(Boolean),
+    environments: [...new Set(ours.flatMap(environmentOf))],
     secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
     setsPermissions: "permissions" in root,
-    missingPermissions: calls.flatMap((job) => findMissingPermissions(job["permissions"] ?? root["permissions"])),
+    shortJobs: Object.entries(toMap(root["jobs"])).flatMap(([name, job]) => (endsEarly(toMap(job)) ? [name] : [])),
   };
 }
 
@@ -69,47 +81,49 @@ function triggersOf(on: unknown): readonly string[] {
   return Object.keys(toMap(on));
 }
 
-/** Checks whether a `uses:` names this project's action, or its reusable workflow. */
+/** Checks whether a `uses:` names this project's action. */
 export function isOurs(uses: string): boolean {
   return /(^|\/)talos-chatops(\/|@)/.test(uses);
 }
 
-function usesOf(job: Fields): readonly string[] {
-  const steps = Array.isArray(job["steps"]) ? job["steps"].map(toMap) : [];
-  return [job, ...steps].map(({ uses }) => textOf(uses)).filter((uses) => uses !== "");
+function stepsOf(job: Fields): readonly Fields[] {
+  return Array.isArray(job["steps"]) ? job["steps"].map(toMap) : [];
 }
 
-/** A contract test compares these with the reusable workflow. */
-const neededPermissions = {
-  contents: "read",
-  "pull-requests": "write",
-  checks: "write",
-  issues: "write",
-  deployments: "write",
-  actions: "write",
-  "id-token": "write",
-};
+function usesOf(job: Fields): readonly string[] {
+  return [job, ...stepsOf(job)].map(({ uses }) => textOf(uses)).filter((uses) => uses !== "");
+}
 
-function findMissingPermissions(granted: unknown): readonly string[] {
-  if (granted === "write-all") return [];
-  return Object.entries(neededPermissions)
-    .filter(([name, access]) => ![access, "write"].includes(textOf(toMap(granted)[name])))
-    .map(([name, access]) => `${name}: ${access}`);
+function inputsOf(job: Fields): Fields {
+  return toMap(stepsOf(job).find(({ uses }) => isOurs(textOf(uses)))?.["with"]);
 }
 
 export const defaultRunner = "talos";
 
-/** The default of the reusable workflow's input `environment`. */
+/** The environment that `setup` creates for the jobs that need secrets, but no review. */
 export const secretsEnvironment = "talos-chatops";
 
-function labelsOf(job: Fields): readonly (readonly string[])[] {
-  if (!usesOf(job).some(isOurs)) return [];
-  if (!isOurs(textOf(job["uses"]))) return [labelList(job["runs-on"])].filter(({ length }) => length > 0);
+function environmentOf({ environment }: Fields): readonly string[] {
+  return readNames(toMap(environment)["name"] ?? environment);
+}
 
-  const inputs = toMap(job["with"]);
-  return [inputs["runner"] ?? defaultRunner, inputs["operate-runner"] || []]
-    .map(labelList)
-    .filter(({ length }) => length > 0);
+function labelsOf({ "runs-on": runner }: Fields): readonly string[] {
+  return readNames(toMap(runner)["labels"] ?? runner);
+}
+
+/** Reads a name or a list of names. Of an expression, only the default in `… || 'name'` is known. */
+function readNames(value: unknown): readonly string[] {
+  const texts = [value].flat().filter((name) => typeof name === "string");
+  const names = texts.map((text) => /\|\| '([^']+)' \}\}$/.exec(text)?.[1] ?? text);
+  return names.some((name) => name.includes("${{")) ? [] : names;
+}
+
+/** The default of both a job's `timeout-minutes` and the action's input of that name. */
+const defaultMinutes = 360;
+
+function endsEarly(job: Fields): boolean {
+  const minutesOf = (fields: Fields) => Number(fields["timeout-minutes"] ?? defaultMinutes);
+  return inputsOf(job)["phase"] === "operate" && minutesOf(job) < minutesOf(inputsOf(job));
 }
 
 /** Checks that none of the labels names a GitHub-hosted image. */
@@ -118,15 +132,8 @@ export function isSelfHosted(labels: readonly string[]): boolean {
 }
 
 function isOffline(job: Fields): boolean {
-  const hasOneStep = Array.isArray(job["steps"]) && job["steps"].length === 1;
-  return hasOneStep && !isSelfHosted(labelsOf(job).flat()) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
-}
-
-/** Reads the labels of a `runs-on`. Returns none if one is an expression. */
-function labelList(value: unknown): readonly string[] {
-  const labels = toMap(value)["labels"] ?? value;
-  const list = (Array.isArray(labels) ? labels : [labels]).filter((label) => typeof label === "string");
-  return list.some((label) => label.includes("${{")) ? [] : list;
+  const hasOneStep = stepsOf(job).length === 1;
+  return hasOneStep && !isSelfHosted(labelsOf(job)) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
 }
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -3,7 +3,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { ask } from "../../terminal/confirm.ts";
-import { defaultRunner, isSelfHosted } from "../doctor/read-workflow.ts";
+import { defaultRunner } from "../doctor/read-workflow.ts";
 import type { SetupState } from "./setup-state.ts";
 
 const modes = ["diff", "approval", "solo"] as const;
@@ -35,10 +35,9 @@ export function chooseMode(call: CommandCall, preset: Mode): Promise<Mode> {
   });
 }
 
-/** Returns the last label of the first self-hosted runner that the workflows use, or the default label. */
+/** Returns the last label of the first runner that the workflows reach the nodes from, or the default label. */
 export function currentRunner({ workflows }: SetupState): string {
-  const selfHosted = workflows.flatMap(({ labels }) => labels).find(isSelfHosted);
-  return selfHosted?.at(-1) ?? defaultRunner;
+  return workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean) ?? defaultRunner;
 }
 
 /** Chooses the runner's label, or the name of its scale set. */

@@ -12,17 +12,21 @@ import type { SetupState } from "./setup-state.ts";
 
 export interface ActionSource {
   readonly owner: string;
+  /** A full commit id. */
+  readonly commit: string;
+  /** The tag or branch that Renovate and Dependabot look at for updates. */
+  readonly follows: string;
+}
+
+interface NamedSource {
+  readonly owner: string;
   readonly ref: string;
 }
 
 /** The clone or npm package that this program runs from. */
 export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? import.meta.dirname;
 
-/**
- * Finds the copy of talos-chatops to pin the workflows to: `--action`, else the default source.
- *
- * @returns a source whose `ref` is a full commit id
- */
+/** Finds the copy of talos-chatops to pin the workflows to: `--action`, else the default source. */
 export async function findAction(call: CommandCall, state: SetupState): Promise<ActionSource> {
   const given = call.options.text("action");
   const source = given === undefined ? await defaultSource(state) : parseSource(given);
@@ -31,37 +35,38 @@ export async function findAction(call: CommandCall, state: SetupState): Promise<
     throw unusable(`invalid --action ${JSON.stringify(given)}`);
   }
 
-  const name = `${source.owner}/talos-chatops@${source.ref}`;
+  const { owner, ref } = source;
+  const name = `${owner}/talos-chatops@${ref}`;
+  const isCommit = /^[0-9a-f]{40}$/.test(ref);
   if (state.remote === undefined) {
-    if (/^[0-9a-f]{40}$/.test(source.ref)) return source;
+    if (isCommit) return { owner, commit: ref, follows: "main" };
     throw unusable(
       `there is no token to look up ${name}`,
       "Run gh auth login, or pass --action with a full commit id.",
     );
   }
 
-  // The reusable workflow checks talos-chatops out with a token that can't read other private repositories.
-  const at = { owner: source.owner, repo: "talos-chatops" };
-  const ref = await findPublicCommit({ ...state.remote.github, at }, source.ref, call);
-  if (ref === undefined) throw unusable(`${name} doesn't exist or isn't public`);
-  return { ...source, ref };
+  // GitHub runs a private action only in those of its owner's repositories that were given access.
+  const found = await findPublicCommit({ ...state.remote.github, at: { owner, repo: "talos-chatops" } }, ref, call);
+  if (found === undefined) throw unusable(`${name} doesn't exist or isn't public`);
+  return { owner, commit: found.sha, follows: found.sha.startsWith(ref) ? found.defaultBranch : ref };
 }
 
 /** Chooses the copy that is running. Workflows that use another owner's copy keep it. */
-async function defaultSource({ workflows }: SetupState): Promise<ActionSource | undefined> {
+async function defaultSource({ workflows }: SetupState): Promise<NamedSource | undefined> {
   const running = await runningSource();
   const [used] = workflows.flatMap(({ uses }) => uses.flatMap((name) => parseSource(name) ?? []));
   return used === undefined || used.owner === running?.owner ? running : used;
 }
 
-async function runningSource(): Promise<ActionSource | undefined> {
+async function runningSource(): Promise<NamedSource | undefined> {
   if (!existsSync(join(packageRoot, ".git"))) return parseSource(`${publisher}@v${packageJson.version}`);
   const [origin, head] = await Promise.all([readRemote(packageRoot), readHead(packageRoot)]);
   return origin?.host === "github.com" && head ? parseSource(`${origin.repository}@${head.commit}`) : undefined;
 }
 
-function parseSource(text: string): ActionSource | undefined {
-  const [, owner, ref] = /^([\w-]+)\/talos-chatops(?:\/[^@]+)?@([\w./-]+)$/.exec(text) ?? [];
+function parseSource(text: string): NamedSource | undefined {
+  const [, owner, ref] = /^([\w-]+)\/talos-chatops@([\w./-]+)$/.exec(text) ?? [];
   return owner && ref && owner !== ownerPlaceholder ? { owner, ref } : undefined;
 }
 

@@ -87,6 +87,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   template_invalid: { text: "a template is invalid", next: plan },
   timeout: { text: "a step timed out", next: log },
   unreachable: { text: "the runner can't reach the nodes", next: log },
+  workflow_outdated: { text: "the workflow doesn't fit this version of talos-chatops", next: answer },
 };
 
 /** The plan comment has the details. */

@@ -75,7 +75,7 @@ describe("readRun()", () => {
 function job(more: Readonly<Record<string, unknown>> = {}) {
   return {
     id: 70,
-    name: "talos / plan",
+    name: "plan",
     html_url: "https://github.test/acme/home-ops/actions/runs/7/job/70",
     status: "completed",
     conclusion: "success",
@@ -99,7 +99,7 @@ describe("listJobs()", () => {
     expect(await listJobs(github, 7, calm)).toEqual([
       {
         id: 70,
-        name: "talos / plan",
+        name: "plan",
         url: "https://github.test/acme/home-ops/actions/runs/7/job/70",
         status: "completed",
         conclusion: "success",

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { checkWorkflows } from "../../../src/onboarding/doctor/check-workflows.ts";
 import { isOurs, readWorkflow, type Workflow } from "../../../src/onboarding/doctor/read-workflow.ts";
+import { workflowVersion } from "../../../src/shared/workflow-version.ts";
 
 const bot = { appId: 7, workflow: "talos-chatops.yaml", expiresSeconds: 3600 };
 const path = ".github/workflows/talos-chatops.yaml";
@@ -16,9 +17,11 @@ on:
       command: { type: string }
 permissions: {}
 jobs:
-  talos:
-    permissions: { contents: read, pull-requests: write, checks: write, issues: write, deployments: write, actions: write, id-token: write }
-    uses: acme/talos-chatops/.github/workflows/talos-chatops.yaml@${pin}
+  operate:
+    runs-on: talos
+    timeout-minutes: 360
+    steps: [{ uses: acme/talos-chatops@${pin}, with: { phase: operate } }]
+env: { TALOS_CHATOPS_WORKFLOW_VERSION: ${workflowVersion} }
 `;
 
 function workflow(text: string, at = path): Workflow {
@@ -41,12 +44,13 @@ describe("checkWorkflows()", () => {
     { from: "workflow_dispatch", to: "push", gives: ["error dispatch_missing"] },
     { from: " · request", to: "", gives: ["error run_name_missing"] },
     { from: "inputs.request-id", to: "github.run_id", gives: ["error run_name_missing"] },
-    { from: ", id-token: write", to: "", gives: ["error permissions_missing"] },
-    { from: "checks: write", to: "checks: read", gives: ["error permissions_missing"] },
-    { from: "contents: read", to: "contents: write", gives: ["ok workflow_ok"] },
+    { from: "minutes: 360", to: "minutes: 60", gives: ["error timeout_short"] },
+    { from: "minutes: 360", to: "minutes: 720", gives: ["ok workflow_ok"] },
+    { from: "phase: operate", to: "phase: operate, timeout-minutes: 720", gives: ["error timeout_short"] },
+    { from: `VERSION: ${workflowVersion}`, to: "VERSION: 0", gives: ["ok workflow_ok", "warning workflow_outdated"] },
     { from: pin, to: "v1", gives: ["error uses_unpinned"] },
     { from: pin, to: "0".repeat(40), gives: ["error uses_unpinned"] },
-    { from: "acme/talos-chatops/", to: "acme/other/", gives: ["error action_missing"] },
+    { from: "acme/talos-chatops@", to: "acme/other@", gives: ["error action_missing"] },
     { from: "permissions: {}\n", to: "", gives: ["ok workflow_ok", "warning permissions_default"] },
     { from: "on:\n", to: "on:\n  pull_request:\n", gives: ["error pull_request_runner"] },
     { from: "on:\n", to: "on:\n  pull_request_target:\n", gives: ["error pull_request_target"] },
@@ -80,14 +84,12 @@ describe("checkWorkflows()", () => {
 
 describe("readWorkflow()", () => {
   test("finds the labels that runners need", () => {
-    const call = (inputs: string) => workflow(`${good}    with: ${inputs}\n`).labels;
-    expect(workflow(good).labels).toEqual([["talos"]]);
-    expect(call("{ runner: a, operate-runner: c }")).toEqual([["a"], ["c"]]);
-    expect(call(`{ runner: "\${{ vars.RUNNER }}" }`)).toEqual([]);
     const job = (runsOn: string) =>
       workflow(`on: push\njobs: { a: { runs-on: ${runsOn}, steps: [{ uses: acme/talos-chatops@${pin} }] } }\n`).labels;
     expect(job("[self-hosted, x]")).toEqual([["self-hosted", "x"]]);
     expect(job("{ group: g, labels: [y] }")).toEqual([["y"]]);
+    expect(job(`"\${{ matrix.operation.runner || 'z' }}"`)).toEqual([["z"]]);
+    expect(job(`"\${{ vars.RUNNER }}"`)).toEqual([]);
   });
 
   test.each(["", "a: [", "name: no jobs\non: push\n", "jobs: []", "- 1"])("ignores the invalid workflow %j", (text) => {

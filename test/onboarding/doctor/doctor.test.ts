@@ -12,7 +12,7 @@ import { runCli } from "../../support/run-cli.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const pin = "0123456789abcdef0123456789abcdef01234567";
-const workflow = readFileSync("examples/workflows/bot.yaml", "utf8").replace(/@0{40}/, `@${pin}`);
+const workflow = readFileSync("examples/workflows/bot.yaml", "utf8").replace(/@0{40}/g, `@${pin}`);
 const permissions = Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access]));
 
 /** A correctly configured repository and App. */

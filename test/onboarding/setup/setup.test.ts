@@ -40,9 +40,9 @@ describe("talos-chatops setup", () => {
       preventsSelfReview: false,
     });
     expect(parse(merge()[diff] ?? "")).toMatchObject({
-      on: { pull_request: { paths: [".minijinja.toml", "talos/**", settings] } },
+      on: { pull_request: { paths: [".minijinja.toml", "talos/**", settings, diff] } },
     });
-    expect(parse(merge()[chatops] ?? "").jobs.talos.with).toEqual({ runner: "nas", "timeout-minutes": 360 });
+    expect(parse(merge()[chatops] ?? "").jobs.plan["runs-on"]).toBe("nas");
     expect(parse(merge()[settings] ?? "").clusters.main).toMatchObject({
       onMerge: "sync",
       snapshots: { artifact: true },
@@ -96,7 +96,7 @@ describe("talos-chatops setup", () => {
     const before = merge();
     expect(await setup("")).toContain("setup has nothing to change");
     expect(writes()).toHaveLength(length);
-    const edited = `${before[schedule]?.replace(/.*\n/, "")}# mine\n`;
+    const edited = `${before[schedule]}# mine\n`;
     world.push(repository, "main", { [schedule]: null, ".github/workflows/z.yaml": edited });
     const [old = "", commit] = [action.branches.get("main"), world.push(action, "main", { a: "" })];
     await setup("--yes");
@@ -107,17 +107,19 @@ describe("talos-chatops setup", () => {
   });
 
   test("switches between the modes", async () => {
+    const copied = ".github/workflows/copied.yaml";
     const { setup, merge, repository } = await start({
-      ".github/workflows/copied.yaml": readFileSync("examples/workflows/diff-only.yaml", "utf8"),
+      [copied]: readFileSync("examples/workflows/diff-only.yaml", "utf8"),
     });
     await setup("--mode solo --yes");
-    expect(workflowsIn(merge())).toEqual([chatops, diff, schedule]);
+    expect(workflowsIn(merge())).toEqual([copied, chatops, schedule]);
+    expect(merge()[copied]).not.toContain('"**"');
     expect(merge()[settings]).toMatch(/^# yaml-language-server.*approvals: \{ change: none, destroy: cli \}/s);
     expect([...repository.environments.keys()]).toEqual(["talos-chatops"]);
     await setup("--mode approval --yes");
     expect(merge()[settings]).toContain("approvals: { change: environment, destroy: environment }");
     await setup("--mode diff --yes");
-    expect(workflowsIn(merge())).toEqual([diff]);
+    expect(workflowsIn(merge())).toEqual([copied]);
   });
 
   test.each([
@@ -134,7 +136,7 @@ describe("talos-chatops setup", () => {
       crons: ["17 5 * * *", "43 2 * * *", "7 * * * *"],
     },
   ])(
-    "writes three small workflows with only the schedules and secrets in use: $line",
+    "writes three workflows with only the jobs, schedules and secrets in use: $line",
     async ({ line, more, crons }) => {
       const { setup, merge } = await start({ [settings]: files[settings] + more });
       await setup(`--mode approval --yes ${line}`);
@@ -142,9 +144,15 @@ describe("talos-chatops setup", () => {
       const texts = merge();
       const { on, jobs } = parse(texts[schedule] ?? "");
       expect(workflowsIn(texts)).toEqual([chatops, diff, schedule]);
-      expect([texts[chatops], texts[diff], texts[schedule]].join("").split("\n").length).toBeLessThan(120);
       expect(on.schedule).toEqual(crons.map((cron) => ({ cron })));
-      expect(Object.keys(jobs.talos.secrets)).toEqual(["TALOSCONFIG", "AKEYLESS_ACCESS_ID", "AKEYLESS_ACCESS_KEY"]);
+      expect(Object.keys(jobs)).toEqual(
+        crons.length === 1 ? ["drift"] : ["drift", "snapshot", "plan", "operate", "close"],
+      );
+      expect([...new Set(texts[schedule]?.match(/(?<=secrets\.)\w+|id-token/g))]).toEqual([
+        "TALOSCONFIG",
+        "AKEYLESS_ACCESS_ID",
+        "AKEYLESS_ACCESS_KEY",
+      ]);
     },
   );
 
@@ -186,12 +194,32 @@ describe("talos-chatops setup", () => {
     expect(await setup("--yes")).not.toContain("schedule_rare");
   });
 
-  test("keeps an edited diff workflow", async () => {
+  test("moves only the pin of a workflow without a version, and waits for the diff under its name", async () => {
+    const own = "name: Mine\non: pull_request\njobs:\n  a:\n    runs-on: ubuntu-latest\n    steps:\n      - uses: ";
+    const { setup, merge, action } = await start({ [diff]: `${own}tools/talos-chatops@v0 # old\n` });
+
+    expect(await setup("--mode solo --yes")).toContain("setup updates only the pins in");
+    expect(merge()[diff]).toBe(`${own}tools/talos-chatops@${action.branches.get("main")} # main\n`);
+    expect(parse(merge()[chatops] ?? "").on.workflow_run.workflows).toEqual(["Mine"]);
+  });
+
+  test("refuses a workflow from a newer talos-chatops", async () => {
+    const newer = readFileSync("examples/workflows/diff-only.yaml", "utf8").replace(/(?<=VERSION: )\d+/, "999");
+    const { setup, writes } = await start({ [diff]: newer });
+
+    await expect(setup("--yes")).rejects.toMatchObject({ code: "workflow_outdated" });
+    expect(writes()).toEqual([]);
+  });
+
+  test("moves the jobs to another runner, except those that the owner has put elsewhere", async () => {
     const { setup, merge, world, repository } = await start();
     await setup("--mode solo --yes");
-    world.push(repository, "main", { [diff]: `${merge()[diff]?.replace(/.*\n/, "")}# mine\n` });
+    world.push(repository, "main", { [chatops]: merge()[chatops]?.replace("|| 'talos' }}", "|| 'big' }}") ?? "" });
 
-    expect(await setup("--yes")).toContain("setup has nothing to change");
+    await setup("--runner nas --yes");
+    const { plan, operate } = parse(merge()[chatops] ?? "").jobs;
+    expect([plan["runs-on"], operate["runs-on"]]).toEqual(["nas", expect.stringContaining("'big'")]);
+    expect(merge()[schedule]).not.toContain("runs-on: talos");
   });
 
   test("says that it ignores a local edit of the settings", async () => {
@@ -278,7 +306,9 @@ describe("talos-chatops setup", () => {
     expect(text).toMatch(
       /Left for you:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open a pull request/s,
     );
-    expect(readFileSync(join(root, chatops), "utf8")).toContain(`talos-chatops.yaml@${action.branches.get("main")}\n`);
+    expect(readFileSync(join(root, chatops), "utf8")).toContain(
+      `talos-chatops@${action.branches.get("main")} # main\n`,
+    );
     expect(server.requests).toEqual([]);
   });
 

@@ -12,7 +12,7 @@ import { readStepOutput } from "../../../simulators/runner/workflow-commands.ts"
 interface Entry {
   /** Already masked. */
   readonly msg: string;
-  /** `<calling job>/<workflow>/<job's name>`, padded with spaces. */
+  /** `<workflow>/<job's name>`, padded with spaces. */
   readonly job?: string;
   readonly jobID: string;
   readonly matrix: JobResult["matrix"];
@@ -41,21 +41,20 @@ export async function followActLog(
     if (entry.msg.startsWith("may-start|")) started.set(name, await admitJob(entry, site, review));
     if (entry.jobResult === undefined) continue;
 
-    // The offline diff has no checkout step, so it never asks.
-    const job = started.get(name) ?? addJob(site, { name, labels: [], environment: "", steps: [] });
+    const job = started.get(name);
+    if (job === undefined) throw new Error(`${name} ended without asking whether it may start`);
+
     const own = entries.filter((other) => nameOf(other) === name);
     results.push(endJob(site, job, { last: entry, own }));
   }
   return results;
 }
 
-/** GitHub's name for the job: `talos / plan`. */
 function nameOf({ job = "" }: Entry): string {
-  const parts = job.trim().split("/");
-  return parts.toSpliced(-2, 1).join(" / ");
+  return job.trim().replace(/^[^/]*\//, "");
 }
 
-/** Answers the stand-in for actions/checkout, after the review if the job's environment needs one. */
+/** Lets a job start, after the review if the job's environment needs one. */
 async function admitJob(entry: Entry, site: RunSite, review: RunnerOptions["review"]): Promise<Job> {
   const [, label = "", environment = "", answerPath = ""] = entry.msg.trim().split("|");
   const job = addJob(site, { name: nameOf(entry), labels: [label], environment, steps: [] });

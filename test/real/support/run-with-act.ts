@@ -1,15 +1,11 @@
 /**
  * Runs a workflow with nektos/act, on this machine and against the simulated GitHub.
  *
- * act evaluates the expressions, conditions, matrices and outputs, calls the reusable workflow and masks the log.
- * It differs from GitHub in these ways:
- * - It has no `job.workflow_sha`. `checkout/` stands in for actions/checkout.
- * - It ignores environments. See `moveEnvironments`. The secrets of all environments count as the repository's.
+ * act evaluates the expressions, conditions, matrices and outputs, and masks the log. It differs from GitHub in these ways:
+ * - It ignores environments. See `askBeforeJobs`. The secrets of all environments count as the repository's.
  * - It evaluates the matrix of a job that it skips. See `guardMatrices`.
- * - It has one token for a run, with the permissions of the calling job.
+ * - It has one token for a run, which gets the permissions of all its jobs.
  * - It ignores `concurrency` and the filters of triggers, and passes on outputs that contain a secret.
- *
- * Those two functions edit the reusable workflow. The workflows that `setup` writes run unchanged.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -44,16 +40,15 @@ export async function runWithAct(
   const site = { state: world.state, repository, run };
 
   const folder = await temporaryFolder({
-    "workflow.yaml": workflow.text,
+    "workflow.yaml": askBeforeJobs(guardMatrices(workflow.text)),
     "event.json": JSON.stringify(event.payload),
     "secrets.yaml": stringify(listSecrets(workflow, options)),
     "variables.yaml": stringify(listVariables(run, event, options)),
     "published/action.yml": await readFile("action.yml", "utf8"),
-    "published/.github/workflows/talos-chatops.yaml": moveEnvironments(guardMatrices(workflow.called)),
   });
   await cp(dirname(options.action.main), join(folder, "published/dist/action"), { recursive: true });
 
-  const act = startAct(folder, [event.name, `--actor=${actor.login}`, ...replaceRepositories(workflow, folder)]);
+  const act = startAct(folder, [event.name, `--actor=${actor.login}`, replaceAction(workflow, folder)]);
   const [jobs, messages] = await Promise.all([
     followActLog(createInterface(act.stdout), site, options.review),
     readText(act.stderr),
@@ -65,7 +60,7 @@ export async function runWithAct(
   if (problems.length > 0 || act.signalCode) throw new Error(`act failed: ${act.signalCode ?? problems.join("\n")}`);
   completeRun(site);
 
-  const order = Object.keys(parseWorkflow(workflow.called).jobs);
+  const order = Object.keys(parseWorkflow(workflow.text).jobs);
   return jobs.toSorted((a, b) => order.indexOf(a.job) - order.indexOf(b.job));
 }
 
@@ -79,20 +74,28 @@ function guardMatrices(text: string): string {
   return text.replaceAll("needs.plan.outputs.operations || '[]'", "needs.plan.result != 'skipped' && $&");
 }
 
-/** Moves the name of each job's environment to a variable. act then evaluates it, and the stand-in reports it. */
-function moveEnvironments(text: string): string {
+/** Reports a job's runner and environment to `followActLog`, and waits for its answer. act derives ImageOS from `runs-on`. */
+const askScript = `mkfifo "$RUNNER_TEMP/answer"
+echo "may-start|$ImageOS|$JOB_ENVIRONMENT|$RUNNER_TEMP/answer"
+read -r answer < "$RUNNER_TEMP/answer"
+test "$answer" = yes`;
+
+/** Replaces each job's environment with a first step that waits until the simulated GitHub lets the job start. */
+function askBeforeJobs(text: string): string {
   const workflow = parse(text);
-  for (const job of Object.values<{ environment?: string | { name: string }; env?: object }>(workflow.jobs)) {
+  for (const job of Object.values<{ environment?: string | { name: string }; steps: object[] }>(workflow.jobs)) {
     const { environment = "" } = job;
-    job.env = { ...job.env, JOB_ENVIRONMENT: typeof environment === "string" ? environment : environment.name };
+    const env = { JOB_ENVIRONMENT: typeof environment === "string" ? environment : environment.name };
+    job.steps.unshift({ name: "Ask GitHub", shell: "bash", env, run: askScript });
     delete job.environment;
   }
   return stringify(workflow, { lineWidth: 0 });
 }
 
 function listSecrets({ text, secrets }: Workflow, { world, repository }: RunnerOptions) {
-  const [job] = Object.values(parseWorkflow(text).jobs);
-  const token = world.addWorkflowToken(repository, tokenPermissions(job?.permissions ?? {}));
+  const all = Object.values(parseWorkflow(text).jobs).flatMap(({ permissions = {} }) => Object.entries(permissions));
+  const widest = Object.fromEntries([...all, ...all.filter(([, access]) => access === "write")]);
+  const token = world.addWorkflowToken(repository, tokenPermissions(widest));
   const ofEnvironments = [...repository.environments.values()].map((environment) => environment.secrets);
 
   return Object.assign({ GITHUB_TOKEN: token.value }, secrets, ...ofEnvironments);
@@ -111,14 +114,9 @@ function listVariables(run: WorkflowRun, event: EventPayload, { repository, apiU
   };
 }
 
-/** Points each pinned `uses:` to a local folder, so that act downloads nothing. */
-function replaceRepositories({ text, called }: Workflow, folder: string): readonly string[] {
-  const pins = `${text}${called}`.matchAll(/uses: ([\w-]+\/[\w-]+)\S*@(\w+)/g);
-  const flags = [...pins].map(([, name, ref]) => {
-    const local = name === "actions/checkout" ? join(import.meta.dirname, "checkout") : join(folder, "published");
-    return `--local-repository=${name}@${ref}=${local}`;
-  });
-  return [...new Set(flags)];
+/** Points the action's pin to a local folder, so that act downloads nothing. */
+function replaceAction({ text }: Workflow, folder: string): string {
+  return `--local-repository=${/(?<=uses: )\S+/.exec(text)?.[0]}=${join(folder, "published")}`;
 }
 
 function startAct(folder: string, args: readonly string[]) {
@@ -132,14 +130,12 @@ function startAct(folder: string, args: readonly string[]) {
     "--platform=talos=-self-hosted",
     // The job `watch` waits for the job `plan`, so they must run together.
     "--concurrent-jobs=4",
-    "--no-skip-checkout",
     "--no-cache-server",
     "--json",
   ];
   const env = {
     PATH: `${dirname(process.execPath)}:${PATH}`,
     HOME: folder,
-    PUBLISHED: join(folder, "published"),
     NODE_COMPILE_CACHE,
     NODE_OPTIONS: loopbackFlag,
     ACT_DISABLE_VERSION_CHECK: "1",

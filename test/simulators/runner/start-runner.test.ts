@@ -271,79 +271,16 @@ describe("startRunner()", () => {
     expect(scene.runner.finished[0]?.outputs).toEqual(outputs);
   });
 
-  describe("with a workflow that calls another", () => {
-    const caller = (permissions: string) => `
-on:
-  workflow_dispatch:
-    inputs:${inputs}
-jobs:
-  talos:
-    permissions: { ${permissions} }
-    uses: OWNER/talos-chatops/.github/workflows/reusable.yaml@0000000
-    with: { print: "from the caller: \${{ inputs.print }}" }
-    secrets: { TOKEN: "\${{ secrets.OTHER }}" }
-`;
-    const reusable = `
-on:
-  workflow_call:
-    secrets: { TOKEN: {}, UNPASSED: {} }
-    inputs:
-      print: { type: string, default: "" }
-      runner: { type: string, default: '["self-hosted"]' }
-jobs:
-  act:
-    name: \${{ inputs.print }}
-    runs-on: \${{ fromJSON(inputs.runner) }}
-    environment: talos-main
-    permissions: { checks: write }
-    steps:
-      - uses: OWNER/action@0000000
-        with: { print: "\${{ inputs.print }} \${{ secrets.TOKEN }}\${{ secrets.UNPASSED }}" }
-`;
-    const startCaller = (permissions: string) =>
-      startRunnerScene({
-        files: { ".github/workflows/run.yaml": caller(permissions) },
-        workflowText: (path) => (path === ".github/workflows/reusable.yaml" ? reusable : undefined),
-        secrets: { OTHER: "s3cret" },
-      });
-
-    it("passes inputs and secrets, and combines the job names", async () => {
-      const scene = await startCaller("checks: write");
-      const id = await scene.dispatch();
-      await scene.runner.settled();
-      expect(await jobsOf(scene, id)).toEqual(["talos / from the caller: hello completed success"]);
-      expect(scene.runner.finished[0]?.step?.log).toContain("from the caller: hello s3cret");
-    });
-
-    it("passes only the environment secrets that the caller names", async () => {
-      const scene = await startCaller("checks: write");
-      scene.world.addEnvironment(scene.repository, "talos-main", { secrets: { TOKEN: "named", UNPASSED: "other" } });
-      await scene.dispatch();
-      await scene.runner.settled();
-      expect(scene.runner.finished[0]?.step?.outputs).toEqual({ value: "from the caller: hello named" });
-    });
-
-    it("doesn't start if it needs more permissions than the caller has", async () => {
-      const scene = await startCaller("checks: read");
-      const id = await scene.dispatch();
-      await scene.runner.settled();
-      expect(runOf(scene, id).conclusion).toBe("startup_failure");
-      expect(scene.runner.problems).toEqual([expect.stringContaining("'checks: write'")]);
-    });
-  });
-
   it("runs examples/workflows/bot.yaml on a scale set", async () => {
-    const read = (path: string) => readFileSync(path, "utf8");
     const scene = await startRunnerScene({
-      files: { ".github/workflows/bot.yaml": read("examples/workflows/bot.yaml") },
-      workflowText: read,
+      files: { ".github/workflows/bot.yaml": readFileSync("examples/workflows/bot.yaml", "utf8") },
       scaleSet: "talos",
     });
     const id = await scene.dispatch({ "request-id": "4711", command: "diff" }, "bot.yaml");
     await scene.runner.settled();
     expect(scene.runner.problems).toEqual([]);
     expect((await jobsOf(scene, id)).filter((job: string) => !job.endsWith("skipped"))).toEqual([
-      "talos / plan completed success",
+      "plan completed success",
     ]);
     expect(runOf(scene, id).title).toContain("request 4711");
   });

@@ -1,0 +1,154 @@
+/** Decides which workflow files a repository needs, and what each of them contains. */
+import { type Settings, syncFrequency, usesSyncWorkflow } from "../../../cluster/cluster.ts";
+import { logLine } from "../../../report/text/terminal.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
+import type { CommandCall } from "../../../terminal/command.ts";
+import { hasBackups, reviewedEnvironment } from "../../doctor/check-settings.ts";
+import { workflowPath } from "../../doctor/check-workflows.ts";
+import type { Workflow } from "../../doctor/read-workflow.ts";
+import { currentRunner, type Mode } from "../choose.ts";
+import type { ActionSource } from "../find-action.ts";
+import { hasEnvironments, type SetupState } from "../setup-state.ts";
+import { defaultDiffName, type Purpose, renderWorkflow, type WorkflowValues } from "./render-workflow.ts";
+import { updateWorkflow } from "./update-workflow.ts";
+
+export interface WorkflowChoices {
+  readonly mode: Mode;
+  readonly settings: Settings;
+  readonly action: ActionSource;
+  readonly runner: string;
+  /** The names of the secrets that the settings need. */
+  readonly secrets: readonly string[];
+  readonly paths: readonly string[];
+}
+
+const defaultPaths: Readonly<Record<Purpose, string>> = {
+  diff: ".github/workflows/talos-diff.yaml",
+  commands: ".github/workflows/talos-chatops.yaml",
+  schedule: ".github/workflows/talos-schedule.yaml",
+};
+
+/**
+ * Plans the workflow files. A workflow without a version is its owner's, and only gets new pins.
+ *
+ * @returns the desired text of each workflow, or undefined for one that the mode no longer needs
+ * @throws UserError `workflow_outdated` if a newer talos-chatops wrote a workflow, `input_invalid` if a name is taken
+ */
+export async function planWorkflows(
+  { output }: CommandCall,
+  state: SetupState,
+  choices: WorkflowChoices,
+): Promise<ReadonlyMap<string, string | undefined>> {
+  const desired = new Map<string, string | undefined>();
+  const purposes = neededPurposes(choices);
+  for (const workflow of state.workflows) {
+    const { path, text, version } = workflow;
+    refuseNewer(path, version);
+    if (version === undefined)
+      output.say(`note: setup updates only the pins in ${logLine(path)}, because it has no ${versionVariable}.`);
+
+    const stays = version === undefined || purposes.includes(purposeOf(workflow));
+    desired.set(path, stays ? pin(text, choices.action) : undefined);
+  }
+
+  for (const purpose of purposes) {
+    const existing = findWorkflow(state, purpose);
+    // A second workflow for the same purpose would answer everything twice.
+    if (existing && existing.version === undefined) continue;
+
+    const path = choosePath(state, purpose, choices.settings);
+    if (path !== existing?.path) await requireFreeName(state, path);
+    if (existing) desired.set(existing.path, undefined);
+    desired.set(path, writeWorkflow(purpose, state, choices));
+  }
+  return desired;
+}
+
+function refuseNewer(path: string, version: number | undefined): void {
+  if (version === undefined || version <= workflowVersion) return;
+  throw new UserError(`Cannot update ${path}: a newer talos-chatops wrote it`, {
+    code: "workflow_outdated",
+    hint: "Update your copy of talos-chatops, then run setup again.",
+  });
+}
+
+function neededPurposes({ mode }: WorkflowChoices): readonly Purpose[] {
+  return mode === "diff" ? ["diff"] : ["diff", "commands", "schedule"];
+}
+
+/** Finds the workflow that `setup` maintains for the purpose, or else one of the owner's. */
+function findWorkflow({ workflows }: SetupState, purpose: Purpose): Workflow | undefined {
+  const all = workflows.filter((workflow) => purposeOf(workflow) === purpose);
+  const maintained = all.filter(({ version }) => version !== undefined);
+  return maintained.find(({ path }) => path === defaultPaths[purpose]) ?? maintained[0] ?? all[0];
+}
+
+function purposeOf({ triggers }: Workflow): Purpose {
+  if (triggers.includes("pull_request")) return "diff";
+  return triggers.includes("schedule") ? "schedule" : "commands";
+}
+
+function choosePath(state: SetupState, purpose: Purpose, { bot }: Settings): string {
+  if (bot && purpose === "commands") return workflowPath(bot);
+  return findWorkflow(state, purpose)?.path ?? defaultPaths[purpose];
+}
+
+async function requireFreeName({ files }: SetupState, path: string): Promise<void> {
+  if ((await files.read(path)) === undefined) return;
+  throw new UserError(`Cannot write ${path}: another workflow has that name`, {
+    code: "input_invalid",
+    hint: "Rename that file.",
+  });
+}
+
+function writeWorkflow(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
+  const rendered = renderWorkflow(purpose, valuesOf(state, choices));
+  const existing = findWorkflow(state, purpose)?.text;
+  if (existing === undefined) return rendered;
+
+  const moved = purpose === "diff" ? existing : moveJobs(existing, currentRunner(state), choices.runner);
+  return pin(updateWorkflow(moved, rendered), choices.action);
+}
+
+function valuesOf(state: SetupState, { settings, action, runner, secrets, paths }: WorkflowChoices): WorkflowValues {
+  const { clusters, bot } = settings;
+  return {
+    action: formatPin(action),
+    runner,
+    secrets,
+    paths,
+    branch: state.defaultBranch,
+    // A pull request that moves the pin then runs the new action, which fails if it needs newer workflows.
+    diffPaths: [...paths, choosePath(state, "diff", settings)],
+    diffName: findWorkflow(state, "diff")?.name ?? defaultDiffName,
+    hasEnvironments: hasEnvironments(state),
+    hasReviewers: clusters.some((cluster) => reviewedEnvironment(cluster) !== undefined),
+    hasBot: bot !== undefined,
+    hasBackups: clusters.some(hasBackups),
+    canRestore: clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli"),
+    usesOidc: clusters.some(({ secrets: { akeyless } }) => akeyless?.accessType === "github"),
+    syncs: clusters.some(usesSyncWorkflow) ? syncFrequency(clusters) : undefined,
+  };
+}
+
+/** Replaces one label in every `runs-on`. Jobs that the owner has put on another runner stay there. */
+function moveJobs(text: string, from: string, to: string): string {
+  return text.replace(/(?<=runs-on:).*/g, (labels) =>
+    labels.replace(/[\w.-]+/g, (word) => (word === from ? to : word)),
+  );
+}
+
+/** Points every `uses:` of talos-chatops to the source. One that points there already keeps its comment. */
+function pin(text: string, action: ActionSource): string {
+  return text.replace(
+    /(?<=uses: )["']?([\w-]+)\/talos-chatops@([\w./-]+)["']?( +#.*)?/g,
+    (old, owner, commit, comment) =>
+      owner === action.owner && commit === action.commit && comment ? old : formatPin(action),
+  );
+}
+
+/** Renovate skips a commit without a comment that names its tag or branch: https://docs.renovatebot.com/modules/manager/github-actions/ */
+function formatPin({ owner, commit, follows }: ActionSource): string {
+  return `${owner}/talos-chatops@${commit} # ${follows}`;
+}
