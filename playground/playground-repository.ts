@@ -90,7 +90,8 @@ export function addApp(world: World, owner: string): App {
   });
 }
 
-async function readFiles(root: string): Promise<Record<string, string>> {
+/** Reads all files in a folder, by their relative paths. */
+export async function readFiles(root: string): Promise<Record<string, string>> {
   const entries = await readdir(root, { recursive: true, withFileTypes: true });
   const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
   const files = paths.map(async (path) => [relative(root, path).split(sep).join("/"), await readFile(path, "utf8")]);

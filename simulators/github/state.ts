@@ -223,8 +223,10 @@ export interface Token {
   /** Set for installation tokens. */
   readonly installation?: Installation;
   readonly permissions: TokenPermissions;
+  /** Set for a person's classic token. */
+  readonly scopes?: readonly string[];
   /** Repository ids. The token can't see other private repositories. */
-  readonly repositories: ReadonlySet<number>;
+  repositories: ReadonlySet<number>;
   /** Default: never. */
   readonly expiresAt?: string;
   /** Installation tokens use the installation's quota instead. */

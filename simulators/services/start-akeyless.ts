@@ -17,6 +17,8 @@ export interface AkeylessOptions {
   readonly allowed?: readonly string[];
   /** Overrides the response, to simulate a failure. */
   readonly fault?: (request: ServiceRequest, count: number) => ServiceAnswer | typeof noAnswer | undefined;
+  /** Default: a free port. */
+  readonly port?: number;
 }
 
 const token = "t-0123456789abcdef";
@@ -27,7 +29,7 @@ export async function startAkeyless(options: AkeylessOptions): Promise<HttpServi
   return startHttpService((request) => {
     count += 1;
     return options.fault?.(request, count) ?? answer(request, options);
-  });
+  }, options.port);
 }
 
 function answer(request: ServiceRequest, options: AkeylessOptions): ServiceAnswer {

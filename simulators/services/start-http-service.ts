@@ -29,8 +29,8 @@ export const noAnswer = Symbol("no answer");
 
 export type Answer = (request: ServiceRequest) => ServiceAnswer | typeof noAnswer;
 
-/** Starts a simulated service as a real HTTP server on a free loopback port. */
-export async function startHttpService(answer: Answer): Promise<HttpService> {
+/** Starts a simulated service as a real HTTP server on loopback. The default is a free port. */
+export async function startHttpService(answer: Answer, port = 0): Promise<HttpService> {
   const requests: ServiceRequest[] = [];
   const server = createServer(async (incoming, outgoing) => {
     const url = new URL(incoming.url ?? "/", "http://127.0.0.1");
@@ -49,7 +49,7 @@ export async function startHttpService(answer: Answer): Promise<HttpService> {
       given.body === undefined ? "" : isText || Buffer.isBuffer(given.body) ? given.body : JSON.stringify(given.body),
     );
   });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
   const address = server.address();
   if (address === null || typeof address === "string") throw new Error("the service has no port");
   return {

@@ -17,6 +17,8 @@ export interface ImageFactoryOptions {
   /** Requires an anonymous token for manifests, like other registries. */
   readonly wantsToken?: boolean;
   readonly fault?: (request: ServiceRequest, count: number) => ServiceAnswer | typeof noAnswer | undefined;
+  /** Default: a free port. */
+  readonly port?: number;
 }
 
 const token = "anonymous-token";
@@ -36,7 +38,7 @@ export async function startImageFactory(options: ImageFactoryOptions): Promise<H
     if (request.path.startsWith("/schematics/") && request.method === "GET") return read(request.path, schematics);
     if (request.path === "/token") return { status: 200, body: { token } };
     return manifest(request, schematics, options);
-  });
+  }, options.port);
 }
 
 const idOf = (text: string) => createHash("sha256").update(text).digest("hex");

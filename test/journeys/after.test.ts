@@ -124,7 +124,7 @@ describe("a merge for staging and production", () => {
     await run(scheduleEvent(origin), { hoursLater: 2 });
     expect(cluster.writes()).not.toEqual([]);
     expect(comments()).not.toMatch(/⏳ waiting/);
-    expect([...repository.runs.values()].at(-1)?.jobs.map(({ labels }) => labels)).toEqual([["talos"], ["production"]]);
+    expect([...repository.runs.values()].at(-1)?.jobs.flatMap(({ labels }) => labels)).toEqual(["talos", "production"]);
     scene.expectNoSecrets();
   });
 

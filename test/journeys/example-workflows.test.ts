@@ -42,7 +42,7 @@ describe.concurrent("examples/workflows", () => {
         { workflow: example("schedule"), event: scheduleEvent(scene.from, "17 5 * * *"), idTokenUrl },
       ),
     ];
-    expect(answers.map(states)).toEqual(Array(3).fill(["plan done", "operate skipped"]));
+    expect(answers.map((answer) => states(answer)[0])).toEqual(["plan done", "plan done", "drift done"]);
     expect(answers.map(({ jobs }) => jobs[0]?.step?.outputs["changed"])).toEqual(["true", "true", "false"]);
   });
 

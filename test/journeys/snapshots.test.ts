@@ -2,12 +2,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pullRequestEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import type { JobResult } from "../../simulators/runner/run-workflow.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
 import { atEnd } from "../support/at-end.ts";
 import { startChatops } from "../support/chatops-scene.ts";
 
 const workflow = readFileSync("examples/workflows/schedule.yaml", "utf8");
+const started = (jobs: readonly JobResult[]) => jobs.filter(({ state }) => state !== "skipped");
 
 test("a scheduled run saves an artifact without an approval or an admin, and a comment lists it", async () => {
   const scene = await startChatops({
@@ -29,7 +31,7 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
   expect([...artifacts.keys()], "a manual run deletes nothing").toEqual([1, 2, 3, 4, 5, 6, 7]);
 
   const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from, "43 2 * * *") });
-  expect(jobs).toMatchObject([
+  expect(started(jobs)).toMatchObject([
     { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* is saved at .*artifacts\/8.* Deleted/) } },
   ]);
   expect(
@@ -45,7 +47,9 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
 test("a run fails if its snapshot wouldn't outlive the job, or if a pull request started it", async () => {
   const scene = await startChatops();
   const { jobs } = await scene.dispatch({}, { workflow, event: scheduleEvent(scene.from, "43 2 * * *") });
-  expect(jobs).toMatchObject([{ state: "failed", step: { summary: expect.stringContaining("is temporary") } }]);
+  expect(started(jobs)).toMatchObject([
+    { state: "failed", step: { summary: expect.stringContaining("is temporary") } },
+  ]);
   const opened = pullRequestEvent(scene.from, { issue: scene.issue, action: "opened" });
   expect((await scene.run(opened, { inputs: { mode: "snapshot" } })).outputs["result"]).toContain("ref_refused");
 });

@@ -30,10 +30,12 @@ test("an outdated workflow starts nothing, and setup updates it without losing t
   expect(day.finished.at(-1)?.step?.summary).toContain("workflow_outdated");
 
   expect(await day.say(issue, "/talos upgrade talos-m02")).not.toContainEqual(expect.stringContaining("operate"));
-  expect(issue.comments.at(-1)?.body).toMatch(/npx github:tools\/talos-chatops#\w{40} setup --action tools\//);
+  const [, hinted = ""] =
+    /`npx github:tools\/talos-chatops#\w+ setup (.*?)`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];
+  expect(hinted).toMatch(/^--action tools\/talos-chatops@\w+$/);
   expect(calls(day)).toBe(callsBefore);
 
-  await day.setup("--yes", storeEnvironment);
+  await day.setup(`${hinted} --yes`, storeEnvironment);
   expect(day.merge()[commands]).toMatch(/"extra\/\*\*".*runs-on: \[self-hosted, nas\].*MY_TOKEN: mine/s);
   expect(await day.say(openPull(day), "/talos upgrade talos-m02")).toContain("operate done talos-chatops");
 });

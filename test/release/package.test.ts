@@ -29,7 +29,7 @@ const nodes = findPrograms("node")
 const quiet = (code: number, text: string) => ({ code, stdout: expect.stringContaining(text), stderr: "" });
 
 beforeAll(async () => {
-  for (const path of ["package.json", "README.md", "LICENSE", ".gitignore", "examples", "scripts"]) {
+  for (const path of ["package.json", "README.md", "LICENSE", ".gitignore", "src/onboarding", "scripts"]) {
     await cp(path, join(folder, "clone", path), { recursive: true });
   }
   await cp(bundles, join(folder, "clone/dist"), { recursive: true });

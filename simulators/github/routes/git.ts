@@ -124,7 +124,9 @@ function listCommits(call: Call): Answer {
 }
 
 function resolve(repository: Repository, name: string): string {
-  const sha = repository.branches.get(name) ?? name;
+  const isShort = /^[0-9a-f]{7,39}$/.test(name);
+  const whole = isShort ? repository.objects.commits.keys().find((sha) => sha.startsWith(name)) : undefined;
+  const sha = repository.branches.get(name) ?? whole ?? name;
   if (!repository.objects.commits.has(sha)) throw new Refusal(404, "Not Found");
   return sha;
 }

@@ -4,6 +4,7 @@ import type { User } from "../state.ts";
 
 /** Users, team memberships and push activity. */
 export const peopleRoutes: readonly Route[] = [
+  { method: "GET", path: "/user", needs: [], handle: readOwnProfile },
   {
     method: "GET",
     path: "/users/:username",
@@ -19,6 +20,15 @@ export const peopleRoutes: readonly Route[] = [
   },
   { method: "GET", path: "/repos/:owner/:repo/activity", needs: ["contents=read"], handle: listActivity },
 ];
+
+function readOwnProfile({ token: { actor, scopes }, apiUrl }: Call): Answer {
+  if (actor.type !== "User") throw new Refusal(403, "Resource not accessible by integration");
+  return {
+    status: 200,
+    body: presentProfile(actor, apiUrl),
+    headers: scopes && { "x-oauth-scopes": scopes.join(", ") },
+  };
+}
 
 function userOf({ state, parameters }: Call): User {
   const wanted = parameters["username"]?.toLowerCase();

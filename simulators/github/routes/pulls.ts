@@ -1,4 +1,5 @@
 import { openIssue } from "../issues.ts";
+import { mergePull } from "../merges.ts";
 import { presentChanges } from "../present-commit.ts";
 import { presentListedPull, presentPull, presentReview } from "../present-pull.ts";
 import {
@@ -23,6 +24,7 @@ export const pullRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/files", needs, handle: listFiles },
   { method: "GET", path: "/repos/:owner/:repo/pulls/:number/reviews", needs, handle: listReviews },
   { method: "GET", path: "/repos/:owner/:repo/commits/:sha/pulls", needs, handle: listMergedPulls },
+  { method: "PUT", path: "/repos/:owner/:repo/pulls/:number/merge", needs: ["contents=write"], handle: merge },
 ];
 
 function listPulls(call: Call): Answer {
@@ -48,6 +50,12 @@ function createPull(call: Call): Answer {
     pull,
   });
   return { status: 201, body: presentPull({ apiUrl: call.apiUrl, repository }, issue, pull) };
+}
+
+function merge(call: Call): Answer {
+  const method = (["squash", "rebase"] as const).find((name) => name === textOf(call, "merge_method")) ?? "merge";
+  const sha = mergePull(call.state, { repository: repositoryOf(call), issue: issueOf(call) }, method, call.token.actor);
+  return { status: 200, body: { sha, merged: true, message: "Pull Request successfully merged" } };
 }
 
 function pullOf(call: Call): Issue & { readonly pull: Pull } {

@@ -77,6 +77,7 @@ function readCurrentRun({ context, environment }: Runner): CurrentRun {
     ref: context.ref,
     workflow,
     workflowVersion: environment[versionVariable],
-    action: source && commit ? `${source}@${commit}` : undefined,
+    // A full commit id looks like a secret, and would be redacted.
+    action: source && commit ? `${source}@${commit.replace(/^([0-9a-f]{12})[0-9a-f]{28}$/, "$1")}` : undefined,
   };
 }

@@ -29,7 +29,7 @@ export interface CurrentRun {
   readonly workflow: string | undefined;
   /** The version that `setup` gave the workflow. Undefined if its owner maintains it. */
   readonly workflowVersion?: string;
-  /** The action's repository and commit, as in `uses:`. */
+  /** The action's repository and short commit id, such as `acme/talos-chatops@3f8a1c9e7b2d`. */
   readonly action?: string;
 }
 

@@ -23,6 +23,8 @@ interface NamedSource {
   readonly ref: string;
 }
 
+const releaseTag = `v${packageJson.version}`;
+
 /** The clone or npm package that this program runs from. */
 export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? import.meta.dirname;
 
@@ -47,9 +49,13 @@ export async function findAction(call: CommandCall, state: SetupState): Promise<
   }
 
   // GitHub runs a private action only in those of its owner's repositories that were given access.
-  const found = await findPublicCommit({ ...state.remote.github, at: { owner, repo: "talos-chatops" } }, ref, call);
+  const github = { ...state.remote.github, at: { owner, repo: "talos-chatops" } };
+  const found = await findPublicCommit(github, ref, call);
   if (found === undefined) throw unusable(`${name} doesn't exist or isn't public`);
-  return { owner, commit: found.sha, follows: found.sha.startsWith(ref) ? found.defaultBranch : ref };
+  if (!found.sha.startsWith(ref)) return { owner, commit: found.sha, follows: ref };
+
+  const release = await findPublicCommit(github, releaseTag, call);
+  return { owner, commit: found.sha, follows: release?.sha === found.sha ? releaseTag : found.defaultBranch };
 }
 
 /** Chooses the copy that is running. Workflows that use another owner's copy keep it. */
@@ -60,7 +66,7 @@ async function defaultSource({ workflows }: SetupState): Promise<NamedSource | u
 }
 
 async function runningSource(): Promise<NamedSource | undefined> {
-  if (!existsSync(join(packageRoot, ".git"))) return parseSource(`${publisher}@v${packageJson.version}`);
+  if (!existsSync(join(packageRoot, ".git"))) return parseSource(`${publisher}@${releaseTag}`);
   const [origin, head] = await Promise.all([readRemote(packageRoot), readHead(packageRoot)]);
   return origin?.host === "github.com" && head ? parseSource(`${origin.repository}@${head.commit}`) : undefined;
 }

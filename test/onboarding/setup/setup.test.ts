@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { identityToRecipient } from "age-encryption";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import packageJson from "../../../package.json" with { type: "json" };
 import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
 import type { Repository } from "../../../simulators/github/state.ts";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
@@ -201,6 +202,16 @@ describe("talos-chatops setup", () => {
     expect(await setup("--mode solo --yes")).toContain("setup updates only the pins in");
     expect(merge()[diff]).toBe(`${own}tools/talos-chatops@${action.branches.get("main")} # main\n`);
     expect(parse(merge()[chatops] ?? "").on.workflow_run.workflows).toEqual(["Mine"]);
+  });
+
+  test("names the release after the pin, so that Renovate proposes only releases", async () => {
+    const { setup, merge, world, action } = await start();
+    const commit = action.branches.get("main") ?? "";
+    action.branches.set(`v${packageJson.version}`, commit);
+    world.push(action, "main", { "later.txt": "" });
+
+    await setup(`--action tools/talos-chatops@${commit} --yes`);
+    expect(merge()[diff]).toContain(`@${commit} # v${packageJson.version}\n`);
   });
 
   test("refuses a workflow from a newer talos-chatops", async () => {

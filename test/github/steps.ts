@@ -1,0 +1,148 @@
+/** The main path, in the order of a user's first day. One person asks, approves and merges. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { readFiles } from "../../playground/playground-repository.ts";
+import { sealSecret } from "../../src/adapters/github/seal-secret.ts";
+import { labWorkflow, versions } from "./lab.ts";
+import { cloneOf, createClone, runSetup, startBot } from "./programs.ts";
+import { comment, createRepository, merge, propose, waitForReply } from "./repository.ts";
+import { type Trial, waitUntil } from "./trial.ts";
+import { dispatch, findWaitingRun, review, waitForEvent, waitForRun } from "./workflow-runs.ts";
+
+const upgrade = "/talos upgrade talos-m02";
+const template = "talos/machineconfig.yaml.j2";
+const [firstVersion, secondVersion, thirdVersion] = versions;
+
+export const steps: readonly { readonly name: string; run(trial: Trial): Promise<void> }[] = [
+  { name: "create the repository", run: create },
+  { name: "start the nodes and the runner", run: startLab },
+  { name: "run setup, and merge its pull request", run: setUp },
+  { name: "get the offline diff", run: getOfflineDiff },
+  { name: "get the live diff", run: getLiveDiff },
+  { name: `comment ${upgrade}, and reject it`, run: reject },
+  { name: `comment ${upgrade}, and cancel its run`, run: cancel },
+  { name: `comment ${upgrade}, and approve it`, run: approve },
+  { name: "merge, and sync the nodes", run: mergeAndSync },
+  { name: "save a snapshot as an artifact", run: saveSnapshot },
+  { name: "set up the bot, and start it", run: setUpBot },
+  { name: "add the label talos/upgrade/talos-m02, and approve it", run: upgradeByLabel },
+  { name: "comment /talos upgrade talos-m03 to the bot, and approve it", run: upgradeByBot },
+];
+
+async function create(trial: Trial): Promise<void> {
+  await createClone(trial);
+  const files = await readFiles(cloneOf(trial));
+  await createRepository(trial, { ...files, ".github/workflows/lab.yaml": labWorkflow(trial.action) });
+}
+
+/** The lab gets a token that can only register a runner for this repository, and expires after an hour. */
+async function startLab(trial: Trial): Promise<void> {
+  const { api, repo } = trial;
+  const { token } = (await api.actions.createRegistrationTokenForRepo(repo)).data;
+  const { key, key_id } = (await api.actions.getRepoPublicKey(repo)).data;
+  const encrypted_value = sealSecret(token, Buffer.from(key, "base64")).toString("base64");
+  await api.actions.createOrUpdateRepoSecret({ ...repo, secret_name: "RUNNER_TOKEN", encrypted_value, key_id });
+  await dispatch(trial, "lab.yaml");
+
+  const isOnline = async () =>
+    (await api.actions.listSelfHostedRunnersForRepo(repo)).data.runners.some(({ status }) => status === "online");
+  await waitUntil("the runner is online", isOnline, trial);
+}
+
+/** `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner. */
+function setUp(trial: Trial): Promise<void> {
+  return mergeSetup(trial, ["--mode=approval", `--reviewers=${trial.login}`, "--on-merge=sync", "--backups=artifact"]);
+}
+
+async function mergeSetup(trial: Trial, flags: readonly string[]): Promise<void> {
+  await merge(trial, await runSetup(trial, flags));
+  await waitForEvent(trial, "push", trial.main.sha);
+}
+
+async function getOfflineDiff(trial: Trial): Promise<void> {
+  await proposeUpdate(trial, secondVersion);
+  await waitForEvent(trial, "pull_request", trial.pull.sha);
+  await waitForReply(trial, new RegExp(secondVersion));
+}
+
+/** It replaces the offline diff, in the same comment. */
+function getLiveDiff(trial: Trial): Promise<void> {
+  return waitForReply(trial, new RegExp(`^(?!.*Compared offline).*${secondVersion}`, "s"));
+}
+
+async function reject(trial: Trial): Promise<void> {
+  await comment(trial, upgrade);
+  await review(trial, "rejected");
+  await waitForReply(trial, /rejected by/);
+}
+
+async function cancel(trial: Trial): Promise<void> {
+  await comment(trial, upgrade);
+  const run_id = await findWaitingRun(trial);
+  await trial.api.actions.cancelWorkflowRun({ ...trial.repo, run_id });
+  await waitForRun(trial, run_id, "cancelled");
+}
+
+async function approve(trial: Trial): Promise<void> {
+  await comment(trial, upgrade);
+  await approveUpgrade(trial, "talos-m02");
+}
+
+async function mergeAndSync(trial: Trial): Promise<void> {
+  await merge(trial, trial.pull.number);
+  await waitForEvent(trial, "push", trial.main.sha);
+  await waitForReply(trial, /\/talos sync.*✅ done/);
+}
+
+async function saveSnapshot(trial: Trial): Promise<void> {
+  const listSnapshots = async () => {
+    const { data } = await trial.api.actions.listArtifactsForRepo(trial.repo);
+    return data.artifacts.filter(({ name }) => name.endsWith(".db.age")).map(({ id }) => id);
+  };
+  // The upgrade of a control plane node has saved one too.
+  const known = await listSnapshots();
+
+  await dispatch(trial, "talos-schedule.yaml", { mode: "snapshot" });
+  const hasNew = async () => (await listSnapshots()).some((id) => !known.includes(id));
+  await waitUntil("there is a new snapshot", hasNew, trial);
+}
+
+async function setUpBot(trial: Trial): Promise<void> {
+  await mergeSetup(trial, ["--bot=new"]);
+  await startBot(trial);
+}
+
+async function upgradeByLabel(trial: Trial): Promise<void> {
+  await proposeUpdate(trial, thirdVersion);
+  const label = { issue_number: trial.pull.number, labels: ["talos/upgrade/talos-m02"] };
+  await trial.api.issues.addLabels({ ...trial.repo, ...label });
+
+  await approveUpgrade(trial, "talos-m02");
+  await waitForRequest(trial, "talos-m02");
+}
+
+async function upgradeByBot(trial: Trial): Promise<void> {
+  await comment(trial, "/talos upgrade talos-m03");
+  await approveUpgrade(trial, "talos-m03");
+  await waitForRequest(trial, "talos-m03");
+}
+
+async function approveUpgrade(trial: Trial, node: string): Promise<void> {
+  await review(trial, "approved");
+  await waitForReply(trial, new RegExp(`upgrade ${node}.*✅ done, 1 of 1 node`));
+}
+
+async function waitForRequest({ api, repo, pull, signal }: Trial, node: string): Promise<void> {
+  const hasSucceeded = async () => {
+    const { data } = await api.checks.listForRef({ ...repo, ref: pull.sha });
+    const ofBot = data.check_runs.filter(({ app }) => app?.slug !== "github-actions");
+    return ofBot.some(({ name, conclusion }) => name.includes(node) && conclusion === "success");
+  };
+  await waitUntil("the bot's check run has succeeded", hasSucceeded, { signal });
+}
+
+/** Opens a pull request that updates Talos on all nodes. */
+async function proposeUpdate(trial: Trial, to: string): Promise<void> {
+  const text = await readFile(join(cloneOf(trial), template), "utf8");
+  await propose(trial, `talos-${to}`, { [template]: text.replaceAll(`:${firstVersion}`, `:${to}`) });
+}

@@ -1,0 +1,152 @@
+/** `npm run test:github`, unchanged, against the simulated GitHub. */
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { expect, test } from "vitest";
+import { readShippedAction } from "../../playground/start-playground.ts";
+import type { Repository, WorkflowRun } from "../../simulators/github/state.ts";
+import { spawnNode } from "../../simulators/process/spawn-node.ts";
+import { runnerVersion } from "../../simulators/runner/runner-pool.ts";
+import { startWorkflows } from "../../simulators/runner/start-workflows.ts";
+import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
+import { startHttpService } from "../../simulators/services/start-http-service.ts";
+import { startNodes } from "../github/lab.ts";
+import { steps } from "../github/steps.ts";
+import { atEnd } from "../support/at-end.ts";
+import { bundles } from "../support/bundles.ts";
+import { startTestGitHub } from "../support/github.ts";
+import { findSetupPage, registerInBrowser } from "../support/register-in-browser.ts";
+import { adminPermissions, textsOf } from "../support/setup-scene.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+
+async function start({ scopes = ["repo", "workflow", "delete_repo"] } = {}) {
+  const github = await startTestGitHub();
+  const { world, server } = github;
+  world.addUser("lab", { type: "Organization" });
+  world.addRepository("tools/talos-chatops");
+  const permissions = { ...adminPermissions, checks: "read", deployments: "write" } as const;
+  const token = world.addToken({ actor: world.addUser("alice"), permissions, scopes, repositories: [] }).value;
+  const names = () => world.state.repositories.map(({ owner, name }) => `${owner.login}/${name}`);
+
+  /** @param onLine gets each line of the output, and a function that presses Ctrl-C */
+  async function run(
+    name: string,
+    { answer = "yes", onLine = (_: string, __: () => void): unknown => undefined } = {},
+  ) {
+    const flags = ["--action=tools/talos-chatops@main", `--bundles=${bundles}`, `--ports=${await findFreePorts()}`];
+    const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token, PATH: process.env["PATH"] ?? "" };
+    const child = spawnNode(["test/github/run.ts", name, ...flags], { environment });
+    atEnd(async () => void child.kill());
+    child.stdin.end(`${answer}\n`);
+
+    const lines: string[] = [];
+    for (const stream of [child.stdout, child.stderr]) {
+      createInterface(stream).on("line", (line) => {
+        lines.push(line);
+        process.getBuiltinModule("fs").appendFileSync("/tmp/gh.log", `${line}\n`); // DEBUG
+        onLine(line.trim(), () => child.kill("SIGINT"));
+      });
+    }
+
+    const [exitCode] = await once(child, "close");
+    expect(lines.join()).not.toContain(token);
+    return { exitCode, output: lines.join("\n") };
+  }
+
+  return { ...github, token, names, before: names(), run };
+}
+
+async function findFreePorts(): Promise<readonly string[]> {
+  const services = await Promise.all([1, 2].map(() => startHttpService(() => ({ status: 404 }))));
+  await Promise.all(services.map(({ close }) => close()));
+  return services.map(({ url }) => new URL(url).port);
+}
+
+/** Runs the repository's workflows. In place of the lab's job, it starts the same nodes and registers a runner. */
+async function startActions({ world, server }: Awaited<ReturnType<typeof start>>, repository: Repository) {
+  const home = await temporaryFolder();
+  const lab = await startNodes(await temporaryFolder(textsOf(repository)), home);
+  const artifacts = await startArtifactService(repository);
+  const environment = { ...artifacts.environment, HOME: home };
+
+  const register = ({ path }: WorkflowRun) => {
+    const runner = { id: 1, name: "lab", labels: ["talos"], version: runnerVersion, isOnline: true, isBusy: false };
+    return path.endsWith("/lab.yaml") && repository.runners.push(runner) > 0;
+  };
+  const action = await readShippedAction(bundles);
+  const stop = startWorkflows({ world, repository, action, environment, apiUrl: server.url, takeOver: register });
+  for (const run of repository.runs.values()) register(run);
+
+  atEnd(async () => void (await stop().finally(() => Promise.all([lab.stop(), artifacts.close()]))));
+  return lab.cluster;
+}
+
+test("goes through the main path, and deletes its repository", async () => {
+  const scene = await start();
+  const { world, server, token } = scene;
+  let cluster: ReturnType<typeof startActions> | undefined;
+  let repository: Repository | undefined;
+  const onLine = (line: string) => {
+    repository = world.state.repositories.find(({ name }) => name === "trial") ?? repository;
+    if (repository && line.startsWith("passed")) cluster ??= startActions(scene, repository);
+
+    const page = findSetupPage(line);
+    if (page) return registerInBrowser(world, page, "alice");
+  };
+
+  const { exitCode, output } = await scene.run("lab/trial", { onLine });
+  expect(output.match(/(?<=^passed +)\S.*(?= \(\d+ s\)$)/gm), output).toEqual(steps.map(({ name }) => name));
+  expect(output).toMatch(/Left for you: delete the App.*\nDeleted lab\/trial\.$/);
+  expect(exitCode).toBe(0);
+  expect(scene.names()).toEqual(scene.before);
+
+  const nodes = await cluster;
+  const versions = ["talos-m01", "talos-m02", "talos-m03"].map((name) => nodes?.node(name).machine.booted.version);
+  expect(versions).toEqual(["v1.11.6", "v1.11.7", "v1.11.7"]);
+  expect(JSON.stringify([repository?.secrets, server.requests.map(({ body }) => body)])).not.toContain(token);
+});
+
+test.each([
+  { name: "a repository that exists", repository: "acme/home-ops", says: "acme/home-ops exists" },
+  { name: "a token that couldn't delete it", scopes: ["repo", "workflow"], says: "lacks delete_repo" },
+  { name: "an answer other than yes", answer: "", says: "the public repository alice/trial" },
+])("writes nothing for $name", async ({ repository = "alice/trial", scopes, answer, says }) => {
+  const { run, server } = await start({ scopes });
+
+  expect(await run(repository, { answer })).toEqual({ exitCode: 2, output: expect.stringContaining(says) });
+  expect(server.requests.filter(({ method }) => method !== "GET")).toEqual([]);
+});
+
+test("shows the request and the answer that failed, and cleans up", async () => {
+  const { run, server, names, before } = await start();
+  server.faults.add({ method: "POST", path: /registration-token/, fault: { kind: "status", status: 403 } });
+
+  const { exitCode, output } = await run("alice/trial");
+  expect(output).toMatch(
+    /failed +start the nodes.*request: POST \S+registration-token\s+answer: 403 .*not run +run setup/s,
+  );
+  expect([exitCode, names()]).toEqual([1, before]);
+});
+
+test("cleans up after Ctrl-C, also after a second one", async () => {
+  const { run, names, before } = await start();
+  const onLine = (line: string, interrupt: () => void) => /^(passed|stopped)/.test(line) && interrupt();
+
+  const { exitCode, output } = await run("alice/trial", { onLine });
+  expect(output).toContain("stopped  start the nodes and the runner");
+  expect([exitCode, names()]).toEqual([1, before]);
+});
+
+test("leaves a repository alone that has taken the name of its own", async () => {
+  const { run, world, names } = await start();
+  const onLine = (line: string, interrupt: () => void) => {
+    const own = world.state.repositories.at(-1);
+    if (!line.startsWith("passed") || !own) return;
+
+    world.removeRepository(own);
+    world.addRepository("alice/trial");
+    interrupt();
+  };
+
+  expect((await run("alice/trial", { onLine })).output).toContain("another repository has its name now");
+  expect(names()).toContain("alice/trial");
+});
