@@ -4,8 +4,9 @@ import packageJson from "../../package.json" with { type: "json" };
 import type { Clock } from "../operations/ports/clock.ts";
 import { UserError } from "../shared/errors.ts";
 import type { BotOptions } from "./options/bot-options.ts";
+import { findVariables } from "./options/find-variables.ts";
 import { formatProblems, formatUsage } from "./options/option-table.ts";
-import { findAddresses, readOptions } from "./options/read-options.ts";
+import { readOptions } from "./options/read-options.ts";
 import { type RunningBot, startBot } from "./start-bot.ts";
 import { type BotLog, createLog } from "./telemetry/create-log.ts";
 
@@ -13,34 +14,21 @@ const exit = { ok: 0, failed: 1, misused: 2 } as const;
 
 const unknownArgument = "error: There is no such command or option\nhint: Run talos-chatops-bot --help.\n";
 
-/** Runs `talos-chatops-bot`: starts the server, or handles `setup`, `--help` or `--version`. */
+/** Runs `talos-chatops-bot`: starts the bot, or handles `--help` or `--version`. */
 export async function main(): Promise<void> {
   const [argument, ...rest] = process.argv.slice(2);
-  if (argument === "setup") return setUp(rest);
   if (argument === "--help" || argument === "-h") return end(exit.ok, process.stdout, formatUsage());
   if (argument === "--version") return end(exit.ok, process.stdout, `talos-chatops-bot ${packageJson.version}\n`);
-  if (argument !== undefined) return end(exit.misused, process.stderr, unknownArgument);
+  if (argument?.startsWith("-") || rest.length > 0) return end(exit.misused, process.stderr, unknownArgument);
 
-  const read = readOptions(process.env, (path) => readFileSync(path, "utf8"));
-  if (read.kind === "problems") return end(exit.misused, process.stderr, formatProblems(read.problems));
-  await run(read.options);
-}
-
-async function setUp(args: readonly string[]): Promise<void> {
-  const { runSetupCommand, setupUsage } = await import("./setup/setup-command.ts");
-  if (args.includes("--help") || args.includes("-h")) return end(exit.ok, process.stdout, setupUsage);
-
-  const stop = new AbortController();
-  for (const signal of ["SIGTERM", "SIGINT"]) process.once(signal, () => stop.abort());
-
-  const { GITHUB_API_URL, GHE_HOST } = process.env;
-  const say = (line: string) => console.log(line);
-  const call = { args, ...findAddresses(GITHUB_API_URL, GHE_HOST), directory: process.cwd(), say, signal: stop.signal };
-  await runSetupCommand(call).catch((error: unknown) => {
-    if (stop.signal.aborted) return end(exit.failed, process.stderr, "error: interrupted\n");
+  try {
+    const read = readOptions(await findVariables(process.env, argument), (path) => readFileSync(path, "utf8"));
+    if (read.kind === "problems") return end(exit.misused, process.stderr, formatProblems(read.problems));
+    await run(read.options);
+  } catch (error) {
     if (!(error instanceof UserError)) throw error;
     end(exit.misused, process.stderr, `error: ${error.message}\nhint: ${error.hint ?? ""}\n`);
-  });
+  }
 }
 
 function end(code: number, stream: NodeJS.WriteStream, text: string): void {

@@ -50,4 +50,41 @@ export const eventNeeds: readonly EventNeed[] = [
 
 export const webhookPath = "/api/github/webhooks";
 
-export const defaultAppName = "talos-chatops";
+/**
+ * The webhook URL of a bot without a public address. Names in `.invalid` never resolve (RFC 6761), so nobody receives
+ * the deliveries. GitHub logs them as failed, with their payloads, and the bot fetches them from that log.
+ */
+export const unreachableWebhook = "https://talos-chatops.invalid/";
+
+/** An App that `setup` can register. */
+export interface AppKind {
+  readonly role: "bot" | "runner";
+  /** `setup` adds a suffix, because a name must be unique on GitHub. */
+  readonly name: string;
+  readonly description: string;
+  readonly permissions: readonly PermissionNeed[];
+  readonly events: readonly EventNeed[];
+  /** The default. Undefined for an App without a webhook. */
+  readonly webhookUrl?: string;
+}
+
+export const botApp: AppKind = {
+  role: "bot",
+  name: "talos-chatops",
+  description: "Manages Talos Linux clusters from pull request comments and labels.",
+  permissions: permissionNeeds,
+  events: eventNeeds,
+  webhookUrl: unreachableWebhook,
+};
+
+/** For deploy/compose. It is an App of its own, because the bot must not be able to change the repository's protection. */
+export const runnerApp: AppKind = {
+  role: "runner",
+  name: "talos-runner",
+  description: "Registers a self-hosted runner for each job of talos-chatops.",
+  permissions: [
+    { name: "administration", access: "write", why: "registers a new runner for each job" },
+    { name: "metadata", access: "read", why: "every App needs it" },
+  ],
+  events: [],
+};

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { isScalar, parse, parseDocument, visit } from "yaml";
-import { appManifest } from "../../src/bot/setup/setup-pages.ts";
-import { defaultAppName, eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
+import { appManifest } from "../../src/onboarding/setup/app-pages.ts";
+import { botApp, eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
 import { botHandlers } from "../support/start-bot.ts";
 
 const text = readFileSync("app.yml", "utf8");
@@ -43,7 +43,8 @@ describe("app.yml", () => {
 
   test("matches the manifest that setup sends", () => {
     const { hook_attributes, redirect_url, ...sent } = appManifest({
-      name: defaultAppName,
+      kind: botApp,
+      name: botApp.name,
       webhookUrl: "https://bot.example.com/",
       redirectUrl: "http://localhost/created",
     });

@@ -113,6 +113,10 @@ export async function startFirstDay({
     },
     /** Starts the bot, and a runner that takes its runs. */
     async startBot() {
+      this.startRunner();
+      await startBotAlone();
+    },
+    startRunner() {
       const { secrets } = repository;
       const { close } = startRunner({
         world,
@@ -124,7 +128,6 @@ export async function startFirstDay({
         scaleSet: "talos",
       });
       atEnd(close);
-      await startBotAlone();
     },
   };
 }

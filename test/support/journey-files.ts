@@ -15,7 +15,7 @@ export const journeyFiles = [
   "adapters/{image-factory,kubernetes,talos}/*",
   "adapters/secret-stores/{akeyless,create-secret-stores,onepassword}",
   "adapters/{snapshots/open-snapshots,workspace/open-revision}",
-  "bot/{start-bot,http/*,deliveries/sweep-deliveries,setup/run-setup}",
+  "bot/{start-bot,http/*,deliveries/sweep-deliveries}",
   "bot/commands/{on-comment,on-label,on-rerequest,record-approval}",
   "bot/requests/{any-order,dispatching,follow-request,poll}",
   "cli/!(interrupts)",

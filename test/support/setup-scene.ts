@@ -3,12 +3,14 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import type { Repository, TokenPermissions } from "../../simulators/github/state.ts";
+import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
 import { run as runDoctor } from "../../src/cli/commands/doctor.ts";
 import { run as runSetup } from "../../src/cli/commands/setup.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { createOutput } from "../../src/terminal/output.ts";
-import { calm, type TestGitHub } from "./github.ts";
+import { calm, startTestGitHub, type TestGitHub } from "./github.ts";
+import { findSetupPage, registerInBrowser } from "./register-in-browser.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 export const adminPermissions: TokenPermissions = Object.fromEntries(
@@ -31,6 +33,23 @@ export function textsOf({ objects, branches }: Repository, branch = "main"): Rec
   );
 }
 
+const example = await openWorkspace("examples/talos-v1.11");
+
+export const exampleFiles = Object.fromEntries(
+  await Promise.all((await example.list("")).map(async (path) => [path, await example.read(path)])),
+);
+
+/** Starts a GitHub with the example as `acme/lab`, and clones it. */
+export async function cloneExample(
+  more: Record<string, string> = {},
+  options: { isPrivate?: boolean; defaultBranch?: string } = {},
+) {
+  const github = await startTestGitHub();
+  github.world.addUser("bob");
+  const repository = github.world.addRepository("acme/lab", { files: { ...exampleFiles, ...more }, ...options });
+  return { ...github, repository, ...(await cloneForSetup({ ...github, repository })) };
+}
+
 export async function cloneForSetup({ world, server, repository }: TestGitHub) {
   const root = await temporaryFolder();
   const write = (path: string, text: string) =>
@@ -44,12 +63,21 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
   const token = (permissions = adminPermissions) =>
     world.addToken({ actor: world.addUser("alice"), permissions, repositories: [repository] }).value;
   const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token(), HOME: root, PATH: await temporaryFolder() };
-  const setup = (line: string, variables: Readonly<Record<string, string>> = {}, answers?: readonly string[]) =>
+  const browser = (text: string) => {
+    const page = findSetupPage(text);
+    return page && registerInBrowser(world, page, repository.owner.login);
+  };
+  const setup = (
+    line: string,
+    variables: Readonly<Record<string, string>> = {},
+    answers?: readonly string[],
+    watch: Watch = { onOutput: browser },
+  ) =>
     runCommand(
       `setup --action tools/talos-chatops@${action.branches.get("main")} ${line}`,
       root,
       { ...environment, ...variables },
-      answers,
+      { answers, ...watch },
     );
   const doctor = () => runCommand("doctor", root, environment);
   const merge = () => {
@@ -62,12 +90,18 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
   return { root, action, environment, write, token, setup, doctor, merge, writes };
 }
 
+interface Watch {
+  /** Gets each piece of output. By default, the repository's owner registers and installs each App that `setup` asks for. */
+  readonly onOutput?: (text: string) => unknown;
+  readonly signal?: AbortSignal;
+}
+
 /** With answers, it runs on a terminal. */
 async function runCommand(
   line: string,
   directory: string,
   environment: Record<string, string>,
-  answers?: readonly string[],
+  { answers, onOutput, signal = calm.signal }: Watch & { readonly answers?: readonly string[] } = {},
 ) {
   const invocation = readCommandLine(line.trim().split(" "), 100);
   if (invocation.kind !== "run") throw new Error(invocation.text);
@@ -78,12 +112,13 @@ async function runCommand(
   let text = "";
   const write = (chunk: Buffer, _: string, done: () => void) => {
     text += chunk;
+    onOutput?.(String(chunk));
     if (String(chunk).endsWith(": ")) stdin.push(left.length > 0 ? `${left.shift()}\n` : null);
     done();
   };
   const stdout = Object.assign(new Writable({ write }), { isTTY });
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
   const run = line === "doctor" ? runDoctor : runSetup;
-  await run({ ...invocation, output, environment, directory, stdin, ...calm, deferInterrupt: () => calm.signal });
+  await run({ ...invocation, output, environment, directory, stdin, signal, deferInterrupt: () => calm.signal });
   return text;
 }

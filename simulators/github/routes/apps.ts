@@ -118,7 +118,7 @@ function convertManifest(call: Omit<AppCall, "app">): Answer {
   const app = createApp(state, { ...readManifest(manifest.text), owner: manifest.owner });
   const secrets = {
     client_secret: randomBytes(20).toString("hex"),
-    webhook_secret: app.webhookSecret,
+    webhook_secret: app.webhookUrl === undefined ? null : app.webhookSecret,
     pem: app.privateKey,
   };
   return { status: 201, body: { ...presentApp(app, apiUrl), ...secrets } };

@@ -65,6 +65,7 @@ function writeEnvironment(call: Call): Answer {
     ...environment,
     reviewers: [...state.users.values(), ...state.teams.values()].filter(({ id }) => ids.includes(id)),
     preventsSelfReview: body["prevent_self_review"] === true,
+    adminsMayBypass: body["can_admins_bypass"] !== false,
     branches: policy.custom_branch_policies ? "custom" : policy.protected_branches ? "protected" : "all",
   });
   return readEnvironment(call);

@@ -16,8 +16,10 @@ export async function protectEnvironment(
   options: GitHubCallOptions,
 ) {
   const { rest, repo } = await openApi(github, options);
+  // GitHub's description lacks `can_admins_bypass`, but it works: https://github.com/google/go-github/issues/2725
+  const reviewRules = { reviewers: [...reviewers], prevent_self_review: preventsSelfReview, can_admins_bypass: false };
   // Plans without reviewers refuse these fields even if they are empty.
-  const review = reviewers.length > 0 ? { reviewers: [...reviewers], prevent_self_review: preventsSelfReview } : {};
+  const review = reviewers.length > 0 ? reviewRules : {};
   const call = rest.repos.createOrUpdateEnvironment({
     ...repo,
     environment_name: name,

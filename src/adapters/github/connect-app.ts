@@ -14,10 +14,42 @@ export async function connectApp(
   return connectGitHub({ ...connection, token });
 }
 
-/** Sets the secret with which GitHub signs the App's webhook deliveries. */
-export async function setWebhookSecret(app: GitHub, secret: string, options: GitHubCallOptions): Promise<void> {
-  const { rest, request } = await openApi(app, options);
-  await awaitApi(rest.apps.updateWebhookConfigForApp({ secret, request }), "set the webhook secret");
+/** The repository that an App is for. Its owner owns the App too. */
+export interface AppHome {
+  /** Such as `https://github.com`. */
+  readonly webUrl: string;
+  readonly owner: string;
+  readonly ownerId: number;
+  readonly isOrganization: boolean;
+  /** `owner/name` */
+  readonly repository: string;
+  readonly repositoryId: number;
+}
+
+/** Reads what GitHub's pages for registering and installing an App need to know about the repository. */
+export async function readAppHome(github: GitHub, options: GitHubCallOptions): Promise<AppHome> {
+  const { rest, repo } = await openApi(github, options);
+  const { id, full_name, html_url, owner } = (await awaitApi(rest.repos.get(repo), "read the repository")).data;
+  return {
+    webUrl: new URL(html_url).origin,
+    owner: owner.login,
+    ownerId: owner.id,
+    isOrganization: owner.type === "Organization",
+    repository: full_name,
+    repositoryId: id,
+  };
+}
+
+/** Sets where GitHub sends the App's webhook deliveries, or the secret with which it signs them. */
+export async function updateWebhook(
+  app: GitHub,
+  change: { readonly url: string } | { readonly secret: string },
+  options: GitHubCallOptions,
+): Promise<void> {
+  const { request } = await openApi(app, options);
+  // In `data`, because Octokit would take a parameter `url` as the address of this call, and send the token there.
+  const call = (await app.octokit()).request("PATCH /app/hook/config", { data: change, request });
+  await awaitApi(call, "update the App's webhook");
 }
 
 /** Exchanges the code from GitHub's manifest flow for the App's credentials. GitHub returns them only once. */

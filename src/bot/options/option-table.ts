@@ -13,7 +13,7 @@ export const optionTable = [
   {
     name: "APP_ID",
     about: "ID of the GitHub App",
-    hint: 'Take the "App ID" from the App\'s settings page on GitHub.',
+    hint: 'Run talos-chatops setup --bot new in your repository, or take the "App ID" from the App\'s page.',
   },
   {
     name: "PRIVATE_KEY",
@@ -64,10 +64,10 @@ export function formatUsage(): string {
   const rows = optionTable.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}`);
   return `talos-chatops-bot: the GitHub App that turns comments on pull requests into operations on Talos clusters.
 
-Usage: talos-chatops-bot [--help | --version]
-       talos-chatops-bot setup --url <address>    register the App and save its credentials
+Usage: talos-chatops-bot [<environment file> | --help | --version]
 
-It listens for GitHub's webhooks until it gets SIGTERM or SIGINT. Configure it with environment variables:
+It handles GitHub's events until it gets SIGTERM or SIGINT. Without a file and without APP_ID, it reads the file
+that talos-chatops setup --bot new wrote. Variables in the environment win over those in the file:
 
 ${rows.join("\n")}
 

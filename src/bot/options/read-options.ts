@@ -150,7 +150,7 @@ function isAddress(url: string): boolean {
  *
  * @param apiUrl wins over `host`
  */
-export function findAddresses(apiUrl: string | undefined, host: string | undefined): ServerAddresses {
+function findAddresses(apiUrl: string | undefined, host: string | undefined): ServerAddresses {
   if (apiUrl !== undefined) return { apiUrl: withoutSlash(apiUrl), serverUrl: webAddress(new URL(apiUrl)) };
   if (host === undefined || host === "github.com") {
     return { apiUrl: "https://api.github.com", serverUrl: "https://github.com" };

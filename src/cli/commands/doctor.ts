@@ -60,7 +60,7 @@ export async function examine(
 
   const isDiffsOnly = repositoryFindings.includes(diffsOnly);
   const isRelevant = ({ code }: Finding) => !(isDiffsOnly && code === "environment_unnamed");
-  const usesNoBot = settings && !settings.bot && !clients.app;
+  const usesNoBot = settings && !settings.bot && !call.environment["APP_ID"];
   const needsNodes = settings && !isDiffsOnly;
   const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
   // Proposed settings have made no backup yet.

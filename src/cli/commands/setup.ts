@@ -6,6 +6,7 @@ import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.t
 import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
 import { writersAreAdmins } from "../../onboarding/doctor/examine-credentials.ts";
 import { renderFindings } from "../../onboarding/doctor/finding.ts";
+import { openGitHub } from "../../onboarding/doctor/open-github.ts";
 import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
 import { withSettings } from "../../onboarding/init/propose-settings.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../../onboarding/setup/choose.ts";
@@ -15,6 +16,7 @@ import { planFiles } from "../../onboarding/setup/plan-files.ts";
 import { planRepository } from "../../onboarding/setup/plan-repository.ts";
 import { neededSecrets, planSecrets } from "../../onboarding/setup/plan-secrets.ts";
 import { findSetupLayout } from "../../onboarding/setup/plan-settings.ts";
+import { planStart, type StartPlan } from "../../onboarding/setup/plan-start.ts";
 import { hasEnvironments, readSetupState, type SetupState } from "../../onboarding/setup/setup-state.ts";
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
 import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
@@ -27,11 +29,16 @@ import { openRepository } from "../../terminal/open-repository.ts";
 import { formatNote } from "../../terminal/show-error.ts";
 import { examine } from "./doctor.ts";
 
+interface SetupPlan {
+  readonly steps: readonly SetupStep[];
+  readonly start: StartPlan["start"];
+}
+
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   try {
     const state = await readSetupState(call);
-    const steps = await planSetup(call, state);
+    const { steps, start } = await planSetup(call, state);
     const changes = steps.filter(({ apply }) => apply);
 
     call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
@@ -39,18 +46,18 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     if (changes.length > 0 && !call.options.flag("yes")) await confirm(call, {});
 
     await applySteps(call, changes);
-    return await checkSetup(call, state, steps);
+    return await checkSetup(call, state, { steps, start });
   } catch (error) {
     throw withUserTokenHint(error);
   }
 }
 
-async function planSetup(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
+async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPlan> {
   const action = await findAction(call, state);
   const layout = await findSetupLayout(call, state);
   const mode = await chooseMode(call, currentMode(state, layout.clusters));
   const runner = mode === "diff" ? "" : await chooseRunner(call, currentRunner(state));
-  const { text, snapshotKey } = await editSettings(call, state, layout, mode);
+  const { text, snapshotKey, bot } = await editSettings(call, state, layout, mode);
   const settings = await readSettings(withSettings(text, state.local.files));
   const edited = { ...layout, clusters: settings.clusters };
 
@@ -61,15 +68,18 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<readonly
 
   const steps = repository ? [...repository.steps, ...(await planSecrets(call, state, edited))] : [];
   if (snapshotKey) steps.push(snapshotKey.step);
+  const apps = mode === "diff" ? undefined : await planStart(call, state, { bot: bot?.app, label: runner });
+  if (apps) steps.push(...apps.steps);
   // Last, so that no workflow exists before its protection.
-  steps.push(...(await planFiles(call, state, new Map([[defaultSettingsPath, text], ...owners, ...workflows]))));
+  const files = new Map([[defaultSettingsPath, text], ...owners, ...workflows]);
+  steps.push(...(await planFiles(call, state, files, bot?.complete)));
 
   showFiles(call, steps);
   call.output.say(
     `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.commit}\n`,
   );
   if (mode !== "diff") await showRisks(call, state);
-  return steps;
+  return { steps, start: apps?.start };
 }
 
 /** Says before the confirmation who else can change the cluster. */
@@ -116,20 +126,24 @@ async function applySteps(call: CommandCall, steps: readonly SetupStep[]): Promi
 /** Runs `doctor` as if the pull request were merged. */
 async function checkSetup(
   call: CommandCall,
-  { remote, clients }: SetupState,
-  steps: readonly SetupStep[],
+  { remote, local }: SetupState,
+  { steps, start }: SetupPlan,
 ): Promise<ExitCode> {
   const { output } = call;
   const proposed = remote && (await findSetupBranch(remote.github, remote.login, call));
+  // Opened again, because there may now be an App's key.
+  const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
-  // The plan has already said this.
-  const findings = examined.filter(({ code }) => code !== "pushers_are_admins");
+  // The plan has already said who is an admin, and a bot that isn't started yet accepts no delivery.
+  const findings = examined.filter(({ code }) => code !== "pushers_are_admins" && !code.startsWith("deliveries_"));
 
   const heading = proposed ? "doctor, after the merge" : "doctor";
   if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);
 
   const merge = proposed ? [{ title: "Review and merge the pull request", manual: `${proposed.pullRequest}` }] : [];
-  report(call, [...steps, ...merge], { pullRequest: proposed?.pullRequest, findings });
+  report(call, [...steps, ...merge], { pullRequest: proposed?.pullRequest, findings, start });
+  // Not one of the steps, because those are wrapped, and a wrapped command can't be copied.
+  if (start && !output.json) output.write(`\n${start.title}:\n  ${logLine(start.command)}\n`);
   return findings.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 

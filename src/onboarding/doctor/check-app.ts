@@ -108,7 +108,7 @@ export function checkDeliveries({ count, failed }: Deliveries, app: App): readon
 
   const answers = [...new Set(failed.map(({ event, status }) => `${event} ${status || "without an answer"}`))];
   const message = `${failed.length} of the last ${count} deliveries failed: ${answers.slice(0, 5).join(", ")}`;
-  const hint = `See ${app.url}/advanced. 400 means a wrong secret, 503 that the bot was stopping. The bot retries deliveries for three days.`;
+  const hint = `See ${app.url}/advanced. 400 means a wrong secret, 503 that the bot was stopping. The bot fetches failed deliveries from GitHub for three days.`;
   if (failed.length === count) return [error("deliveries_failing", message, hint)];
   return [warning("deliveries_failed", message, hint)];
 }

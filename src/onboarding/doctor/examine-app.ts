@@ -7,6 +7,7 @@ import {
   readWebhook,
 } from "../../adapters/github/app-state.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { unreachableWebhook } from "../../shared/app-needs.ts";
 import { checkApp, checkDeliveries, checkInstallation, checkWebhook } from "./check-app.ts";
 import { type Finding, findingsOf, tryCheck } from "./finding.ts";
 import type { GitHubClients } from "./open-github.ts";
@@ -16,6 +17,12 @@ export interface ExaminedApp {
   /** A client with an installation token, if the App is installed. */
   readonly github: GitHub | undefined;
 }
+
+/** All deliveries fail then, so they don't show whether the bot is running. */
+const fetchesEvents = findingsOf("app").ok(
+  "webhook_polled",
+  "The App needs no public address: the bot fetches its events",
+);
 
 const dayMs = 86_400_000;
 
@@ -52,6 +59,7 @@ export async function examineApp(
         readWebhook(github, { signal }),
         readDeliveries(github, { signal, since: new Date(now.getTime() - dayMs) }),
       ]);
+      if (webhook.url === unreachableWebhook) return [...checkApp(state, settingsApp), fetchesEvents];
       return [...checkApp(state, settingsApp), ...checkWebhook(webhook, state), ...checkDeliveries(deliveries, state)];
     });
     return [...installationFindings, ...appFindings];

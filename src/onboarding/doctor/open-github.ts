@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
 import { connectApp } from "../../adapters/github/connect-app.ts";
 import { connectGitHub, type GitHub } from "../../adapters/github/connect-github.ts";
+import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
 import { findCheckout, readRemote } from "../../adapters/workspace/git.ts";
 import { UserError } from "../../shared/errors.ts";
 import { pathOutside } from "../../shared/search-path.ts";
@@ -14,6 +15,7 @@ import type { CommandCall } from "../../terminal/command.ts";
 export interface GitHubClients {
   /** `owner/name` */
   readonly repository: string | undefined;
+  readonly apiUrl: string;
   /** Uses the user's token. */
   readonly github: GitHub | undefined;
   /** Uses the App's private key. */
@@ -30,21 +32,28 @@ const publicApi = "https://api.github.com";
  * @throws UserError `input_invalid`, `credential_invalid`
  */
 export async function openGitHub(call: CommandCall, root: string): Promise<GitHubClients> {
-  const { environment, output } = call;
+  const { output } = call;
   const { repository, apiUrl } = await findRepository(call, root);
   const log = { warn: (message: string) => output.say(`note: ${message}`) };
   const connection = { apiUrl, repository: repository ?? "", log, paced: false };
 
   const token = (await readToken(call)) ?? (repository && (await readGhToken(call, root, apiUrl)));
-  const { APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH } = environment;
-  const credentials = await readAppCredentials({ APP_ID, PRIVATE_KEY, PRIVATE_KEY_PATH });
+  const credentials = await readAppKey(call, repository);
 
   return {
     repository,
+    apiUrl,
     github: repository === undefined || token === undefined ? undefined : connectGitHub({ ...connection, token }),
     app: credentials && (await connectApp(credentials, connection)),
     byToken: (value) => connectGitHub({ ...connection, token: value }),
   };
+}
+
+/** Reads the App's ID and key from the environment, else from the file that `setup` wrote for the repository. */
+async function readAppKey({ environment }: CommandCall, repository: string | undefined) {
+  const given = await readAppCredentials(environment);
+  if (given !== undefined || repository === undefined) return given;
+  return readAppCredentials((await readAppFile(appFileOf(environment, repository, "bot"))) ?? {});
 }
 
 /**

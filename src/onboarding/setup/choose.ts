@@ -23,7 +23,9 @@ export function currentMode({ workflows }: SetupState, clusters: readonly Cluste
 }
 
 /** Chooses whether the repository only shows diffs, or changes clusters with or without approval. */
-export function chooseMode(call: CommandCall, preset: Mode): Promise<Mode> {
+export function chooseMode(call: CommandCall, current: Mode): Promise<Mode> {
+  const needsCommands = call.options.text("bot") === "new" || call.options.flag("compose");
+  const preset = needsCommands && current === "diff" ? "approval" : current;
   const parse = (text: string) => modes.find((mode) => mode === text);
   return choose(call, {
     flag: "mode",
@@ -83,17 +85,25 @@ export function chooseBackups(call: CommandCall, preset: "artifact" | "none"): P
   return choose(call, { flag: "backups", menu: backupMenu, label: "Backups", preset, parse, hint });
 }
 
-/** Chooses the bot's App ID, or undefined for no bot. */
-export async function chooseBot(call: CommandCall, preset: number | undefined): Promise<number | undefined> {
+const botMenu = `
+  The bot is optional. It adds labels as commands, and approval by comment. See docs/guides/bot.md.
+  new       Register a GitHub App for it in your browser.
+  123456    Use the App with this ID.
+  none      No bot.
+`;
+
+/** Chooses the bot's App ID, `new` for an App that `setup` registers, or undefined for no bot. */
+export async function chooseBot(call: CommandCall, preset: number | undefined): Promise<number | "new" | undefined> {
   const answer = await choose(call, {
     flag: "bot",
-    menu: "\n  The bot is optional. It adds labels as commands, and approval by comment. See docs/guides/bot.md.\n",
-    label: "App ID of your bot",
+    menu: botMenu,
+    label: "Bot",
     preset: String(preset ?? "none"),
-    parse: (text) => /^(none|[1-9]\d{0,14})$/.exec(text)?.[0],
-    hint: "Use the number APP_ID from the bot's setup, or none.",
+    parse: (text) => /^(new|none|[1-9]\d{0,14})$/.exec(text)?.[0],
+    hint: "Use new, the ID of your App, or none.",
   });
-  return answer === "none" ? undefined : Number(answer);
+  if (answer === "none") return undefined;
+  return answer === "new" ? answer : Number(answer);
 }
 
 /** Chooses one to six logins or teams as the reviewers of an environment. */

@@ -4,7 +4,8 @@ import { readEnvironment } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
-import { chooseBackups, chooseBot, chooseOnMerge, currentMode, type Mode } from "./choose.ts";
+import { chooseBackups, chooseOnMerge, currentMode, type Mode } from "./choose.ts";
+import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import type { SetupState } from "./setup-state.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
@@ -13,6 +14,7 @@ interface EditedSettings {
   readonly text: string;
   /** Set if the settings name a new recipient. */
   readonly snapshotKey?: SnapshotKey;
+  readonly bot?: BotPlan;
 }
 
 interface Editing {
@@ -38,10 +40,10 @@ export async function editSettings(
 
   await editOnMerge(editing);
   const snapshotKey = await editSnapshots(editing);
-  await editBot(editing);
+  const bot = await editBot(editing);
   for (const cluster of clusters) await editApprovals(cluster, mode, editing);
 
-  return { text: format() === before ? text : format(), snapshotKey };
+  return { text: format() === before ? text : format(), snapshotKey, bot };
 }
 
 /** Sets what a merge does. Clusters that differ keep their values, unless the flag is given. */
@@ -80,11 +82,12 @@ function bucketAt(url: string) {
   return { url, region: /\bs3\.([a-z0-9-]+)\.amazonaws\.com/.exec(url)?.[1] };
 }
 
-async function editBot({ call, document }: Editing): Promise<void> {
-  const appId = await chooseBot(call, Number(document.getIn(["bot", "appId"])) || undefined);
+async function editBot({ call, state, document }: Editing): Promise<BotPlan> {
+  const bot = await planBot(call, state, Number(document.getIn(["bot", "appId"])) || undefined);
 
-  if (appId === undefined) document.delete("bot");
-  else document.setIn(["bot", "appId"], appId);
+  if (bot.appId === undefined) document.delete("bot");
+  else document.setIn(["bot", "appId"], bot.appId);
+  return bot;
 }
 
 async function editApprovals(cluster: Cluster, mode: Mode, editing: Editing): Promise<void> {

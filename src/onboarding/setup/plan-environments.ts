@@ -85,7 +85,7 @@ async function planReviewers(call: CommandCall, remote: RemoteState, name: strin
   const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";
 
   return {
-    details: [`Reviewers: ${names.join(", ")}. ${rule}`],
+    details: [`Reviewers: ${names.join(", ")}. ${rule} Admins can't bypass the review.`],
     apply: () =>
       protectEnvironment(remote.github, { name, reviewers, preventsSelfReview }, call).catch((error: unknown) => {
         const needsEnterprise =
@@ -114,6 +114,6 @@ async function findReviewer(call: CommandCall, { github }: RemoteState, name: st
 function reviewersUnavailable(name: string): UserError {
   return new UserError(`Cannot set the reviewers of ${name}: a private repository needs GitHub Enterprise for them`, {
     code: "approval_unavailable",
-    hint: "Use --mode solo. Or approve by comment: pass --bot with your App ID (docs/guides/bot.md), and no --reviewers.",
+    hint: "Use --mode solo. Or approve by comment: pass --bot new (docs/guides/bot.md), and no --reviewers.",
   });
 }

@@ -13,11 +13,16 @@ const body = `Written by \`talos-chatops setup\`. Check that the settings list e
 
 After you merge this, each pull request that changes a machine config gets a comment with the diff.`;
 
-/** Puts the files that differ into a pull request, or without a token into the working tree. */
+/**
+ * Puts the files that differ into a pull request, or without a token into the working tree.
+ *
+ * @param complete fills in what only the earlier steps can know, before a text goes into the pull request
+ */
 export async function planFiles(
   call: CommandCall,
   state: SetupState,
   desired: ReadonlyMap<string, string | undefined>,
+  complete: (text: string) => string = (text) => text,
 ): Promise<readonly SetupStep[]> {
   const { remote, local, defaultBranch } = state;
   const all = await Promise.all(
@@ -47,7 +52,8 @@ export async function planFiles(
   }
 
   const apply = async () => {
-    await proposeFiles(github, base, { command: "setup", title, body, files }, call);
+    const completed = files.map(({ path, text }) => ({ path, text: text && complete(text) }));
+    await proposeFiles(github, base, { command: "setup", title, body, files: completed }, call);
   };
   const stepTitle = base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request";
   return [{ title: stepTitle, details, files, manual, apply }];

@@ -58,13 +58,15 @@ async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Se
 }
 
 async function planRunner(call: CommandCall, { remote }: SetupState, label: string): Steps {
+  if (call.options.flag("compose")) return [];
+
   const found = remote && (await listRunners(remote.github, call));
   if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];
 
   return [
     {
       title: `Start a runner with the label ${label}, or a scale set with that name`,
-      manual: "See docs/guides/runners.md.",
+      manual: "Run setup again with --compose, or see docs/guides/runners.md.",
     },
   ];
 }

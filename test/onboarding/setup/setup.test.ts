@@ -6,28 +6,15 @@ import { parse } from "yaml";
 import packageJson from "../../../package.json" with { type: "json" };
 import { unsealSecret } from "../../../simulators/github/routes/settings.ts";
 import type { Repository } from "../../../simulators/github/state.ts";
-import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
-import { startTestGitHub } from "../../support/github.ts";
-import { adminPermissions, cloneForSetup } from "../../support/setup-scene.ts";
+import { adminPermissions, exampleFiles as files, cloneExample as start } from "../../support/setup-scene.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const settings = ".github/talos-chatops.yaml";
 const diff = ".github/workflows/talos-diff.yaml";
 const chatops = ".github/workflows/talos-chatops.yaml";
 const schedule = ".github/workflows/talos-schedule.yaml";
-const example = await openWorkspace("examples/talos-v1.11");
-const files = Object.fromEntries(
-  await Promise.all((await example.list("")).map(async (path) => [path, await example.read(path)])),
-);
 const workflowsIn = (texts: object) => Object.keys(texts).filter((path) => path.startsWith(".github/workflows/"));
 const secretsOf = ({ environments }: Repository) => environments.get("talos-chatops")?.secrets;
-
-async function start(more: Record<string, string> = {}, options: { isPrivate?: boolean; defaultBranch?: string } = {}) {
-  const github = await startTestGitHub();
-  github.world.addUser("bob");
-  const repository = github.world.addRepository("acme/lab", { files: { ...files, ...more }, ...options });
-  return { ...github, repository, ...(await cloneForSetup({ ...github, repository })) };
-}
 
 describe("talos-chatops setup", () => {
   test("asks again after a wrong answer, and follows the answers", async () => {

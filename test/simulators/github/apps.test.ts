@@ -3,7 +3,8 @@ import { Probot, ProbotOctokit } from "probot";
 import { describe, expect, it } from "vitest";
 import { startGitHub } from "../../../simulators/github/start-github.ts";
 import { createWorld } from "../../../simulators/github/world.ts";
-import { appManifest } from "../../../src/bot/setup/setup-pages.ts";
+import { appManifest } from "../../../src/onboarding/setup/app-pages.ts";
+import { botApp } from "../../../src/shared/app-needs.ts";
 import { home, startAppScene } from "../../support/github-app.ts";
 
 type Claims = Readonly<Record<string, unknown>>;
@@ -226,7 +227,12 @@ describe("an App on the simulated GitHub", () => {
   it("is created once from a confirmed manifest", async () => {
     const { world, server } = await startAppScene();
     const webhookUrl = "https://bot.example.test/hook";
-    const manifest = appManifest({ name: "Talos of acme", webhookUrl, redirectUrl: "http://127.0.0.1:3000" });
+    const manifest = appManifest({
+      kind: botApp,
+      name: "Talos of acme",
+      webhookUrl,
+      redirectUrl: "http://127.0.0.1:3000",
+    });
     const code = world.confirmManifest(manifest, { person: "alice" });
     const convert = () => ask(`${server.url}/app-manifests/${code}/conversions`, "", { method: "POST" });
     expect(await convert()).toMatchObject({

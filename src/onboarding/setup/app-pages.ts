@@ -1,38 +1,27 @@
-/** The setup's pages and the App manifest. The pages have no scripts and load nothing. */
+/** The pages that register the App, and its manifest. The pages have no scripts and load nothing. */
 
-import { eventNeeds, permissionNeeds } from "../../shared/app-needs.ts";
+import type { AppKind } from "../../shared/app-needs.ts";
 import { publisher } from "../../shared/publisher.ts";
 
 /** Renders the page that lists the App's permissions and posts its manifest to GitHub. */
 export function startPage(form: {
+  readonly kind: AppKind;
   readonly action: string;
   readonly manifest: object;
   readonly target: string;
 }): string {
-  const rows = permissionNeeds.map(
+  const rows = form.kind.permissions.map(
     ({ name, access, why }) => `<tr><td><code>${name}</code></td><td>${access}</td><td>${text(why)}</td></tr>`,
   );
   return page(
-    "Create the GitHub App",
-    `<p>GitHub will ask you to name the App and to create it on <b>${text(form.target)}</b>. Its private key and
-webhook secret are saved in this machine's environment file. They are never shown.</p>
+    `Create the ${form.kind.role}'s GitHub App`,
+    `<p>GitHub will ask you to name the App and to create it on <b>${text(form.target)}</b>, and then to install it.
+Its private key is saved on this machine, and never shown. Afterwards, go back to your terminal.</p>
 <table><tr><th>permission</th><th>access</th><th>why</th></tr>${rows.join("")}</table>
-<p>Events: ${eventNeeds.map(({ name }) => `<code>${name}</code>`).join(", ")}.</p>
+<p>Events: ${form.kind.events.map(({ name }) => `<code>${name}</code>`).join(", ") || "none"}.</p>
 <form action="${text(form.action)}" method="post">
 <input type="hidden" name="manifest" value="${text(JSON.stringify(form.manifest))}">
 <button type="submit">Create the App on GitHub</button></form>`,
-  );
-}
-
-/** Renders the page with the next steps after the App is created. */
-export function createdPage(app: { readonly url: string; readonly slug: string; readonly appId: number }): string {
-  return page(
-    "App created",
-    `<p>Its credentials are saved. Next steps:</p>
-<ol><li><a href="${text(app.url)}/installations/new">Install ${text(app.slug)}</a> only on your cluster's repository.</li>
-<li>Put <code>bot: { appId: ${app.appId} }</code> into <code>.github/talos-chatops.yaml</code> on the default branch.</li>
-<li>Start the bot, then run <code>talos-chatops doctor</code>.</li></ol>
-<p>You can close this page.</p>`,
   );
 }
 
@@ -65,28 +54,28 @@ function text(plain: string): string {
 }
 
 export interface AppManifestOptions {
+  readonly kind: AppKind;
   readonly name: string;
-  readonly webhookUrl: string;
+  readonly webhookUrl: string | undefined;
   readonly redirectUrl: string;
 }
 
-const description = "Manages Talos Linux clusters from pull request comments and labels.";
 const homepage = `https://github.com/${publisher}`;
 
 /**
- * Builds the manifest that registers the bot as a private GitHub App.
+ * Builds the manifest that registers a private GitHub App.
  *
  * https://docs.github.com/en/apps/sharing-github-apps/registering-a-github-app-from-a-manifest
  */
-export function appManifest({ name, webhookUrl, redirectUrl }: AppManifestOptions) {
+export function appManifest({ kind, name, webhookUrl, redirectUrl }: AppManifestOptions) {
   return {
     name,
-    description,
+    description: kind.description,
     url: homepage,
     public: false,
-    hook_attributes: { url: webhookUrl, active: true },
+    hook_attributes: webhookUrl === undefined ? undefined : { url: webhookUrl, active: true },
     redirect_url: redirectUrl,
-    default_permissions: Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access])),
-    default_events: eventNeeds.map(({ name }) => name),
+    default_permissions: Object.fromEntries(kind.permissions.map(({ name, access }) => [name, access])),
+    default_events: kind.events.map(({ name }) => name),
   };
 }

@@ -1,14 +1,10 @@
 import { generateKeyPairSync } from "node:crypto";
-import { readFile, stat, writeFile } from "node:fs/promises";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { readAppCredentials } from "../../../src/adapters/github/app-credentials.ts";
-import { readEnvValue } from "../../../src/bot/setup/env-file.ts";
-import { runSetup, type SetupOptions } from "../../../src/bot/setup/run-setup.ts";
-import { permissionNeeds } from "../../../src/shared/app-needs.ts";
-import { temporaryFolder } from "../../support/temporary-folder.ts";
+import { type RegisteredApp, registerApp } from "../../../src/onboarding/setup/register-app.ts";
+import { botApp, permissionNeeds } from "../../../src/shared/app-needs.ts";
+import { findSetupPage, readSetupForm } from "../../support/register-in-browser.ts";
 
 const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
 const pem = privateKey.export({ type: "pkcs1", format: "pem" }).toString();
@@ -44,88 +40,82 @@ async function startApi(webhookSecret: string | null) {
   return { apiUrl: `http://127.0.0.1:${port}`, patched };
 }
 
-async function startSetup(options: Partial<SetupOptions> & { readonly webhookSecret?: string | null } = {}) {
-  const { webhookSecret = longSecret, ...given } = options;
+const webhookUrl = "https://bot.example.com/api/github/webhooks";
+const home = {
+  ...{ webUrl: "https://github.com", owner: "acme", ownerId: 7, isOrganization: false },
+  ...{ repository: "acme/home-ops", repositoryId: 8 },
+};
+
+async function startSetup({ webhookSecret = longSecret as string | null, place = {} } = {}) {
   const { apiUrl, patched } = await startApi(webhookSecret);
-  const envPath = join(await temporaryFolder(), ".env");
   const stop = new AbortController();
-  const lines: string[] = [];
   const opened = Promise.withResolvers<string>();
-  const say = (line: string) => {
-    lines.push(line);
-    const url = /^Open (\S+)/.exec(line)?.[1];
-    if (url !== undefined) opened.resolve(url);
-  };
-  const done = runSetup({
-    webUrl: "https://github.com",
-    apiUrl,
-    webhookUrl: "https://bot.example.com",
-    envPath,
-    say,
-    signal: stop.signal,
-    ...given,
-  });
+  const saved: RegisteredApp[] = [];
+  const done = registerApp(
+    { apiUrl, home: { ...home, ...place }, kind: botApp, name: "talos-chatops", webhookUrl },
+    {
+      save: async (app) => void saved.push(app),
+      say: (line) => opened.resolve(findSetupPage(line) ?? ""),
+      signal: stop.signal,
+    },
+  );
   done.catch((error: unknown) => opened.reject(error));
   onTestFinished(() => stop.abort());
+
   const origin = await opened.promise;
-  const page = await (await fetch(origin)).text();
-  const action = /action="([^"]*)"/.exec(page)?.[1] ?? "";
-  const manifest = JSON.parse((/value="([^"]*)"/.exec(page)?.[1] ?? "").replaceAll("&quot;", '"'));
-  const state = new URL(action).searchParams.get("state") ?? "";
-  const comeBack = (query: Record<string, string>) => fetch(`${origin}created?${new URLSearchParams(query)}`);
-  return { done, stop, envPath, lines, origin, action, manifest, state, comeBack, patched };
+  const { action, manifest } = await readSetupForm(origin);
+  const state = action.searchParams.get("state") ?? "";
+  const comeBack = (query: Record<string, string>) =>
+    fetch(`${origin}created?${new URLSearchParams(query)}`, { redirect: "manual" });
+  return { done, stop, saved, origin, action: action.href, manifest, state, comeBack, patched };
 }
 
-describe("runSetup()", () => {
+describe("registerApp()", () => {
   test("sends the manifest to GitHub and redirects back to loopback", async () => {
     const { action, manifest, origin } = await startSetup();
     expect(action).toMatch(/^https:\/\/github\.com\/settings\/apps\/new\?state=[\w-]{43}$/);
     expect(manifest).toMatchObject({
       public: false,
       redirect_url: `${origin}created`,
-      hook_attributes: { url: "https://bot.example.com/api/github/webhooks", active: true },
+      hook_attributes: { url: webhookUrl, active: true },
       default_permissions: Object.fromEntries(permissionNeeds.map(({ name, access }) => [name, access])),
     });
   });
 
   test("supports an organization on GitHub Enterprise Server", async () => {
-    const { action } = await startSetup({ organization: "acme", webUrl: "https://ghes.example.com/" });
+    const { action } = await startSetup({ place: { isOrganization: true, webUrl: "https://ghes.example.com" } });
     expect(action).toMatch(/^https:\/\/ghes\.example\.com\/organizations\/acme\/settings\/apps\/new\?state=/);
   });
 
-  test("writes valid credentials that only their owner can read", async () => {
-    const { done, envPath, lines, state, comeBack } = await startSetup();
+  test("saves the credentials, and leads the browser on to install the App on the repository", async () => {
+    const { done, saved, state, comeBack } = await startSetup();
     const page = await comeBack({ code: "code-1", state });
-    expect(page.status).toBe(200);
-    expect(await page.text()).toContain("appId: 4711");
-    expect(await done).toEqual({ appId: 4711, slug: "talos-chatops", url: "https://github.com/apps/talos-chatops" });
-    expect((await stat(envPath)).mode & 0o777).toBe(0o600);
-    const text = await readFile(envPath, "utf8");
-    const PRIVATE_KEY = readEnvValue(text, "PRIVATE_KEY");
-    expect(readEnvValue(text, "WEBHOOK_SECRET")).toBe(longSecret);
-    expect(await readAppCredentials({ APP_ID: readEnvValue(text, "APP_ID"), PRIVATE_KEY })).toEqual({
+    expect(page.headers.get("location")).toBe(
+      "https://github.com/apps/talos-chatops/installations/new/permissions?suggested_target_id=7&repository_ids[]=8",
+    );
+    expect(await done).toMatchObject({
       appId: 4711,
+      slug: "talos-chatops",
       privateKey: pem,
+      webhookSecret: longSecret,
     });
-    expect(lines.join("\n")).not.toContain(longSecret);
-    expect(lines.join("\n")).not.toContain(PRIVATE_KEY);
+    expect(saved).toEqual([await done]);
   });
 
   test.each([null, "short"])("generates a secret if GitHub returns %j", async (webhookSecret) => {
-    const { done, envPath, state, comeBack, patched } = await startSetup({ webhookSecret });
+    const { done, state, comeBack, patched } = await startSetup({ webhookSecret });
     await comeBack({ code: "code-1", state });
-    await done;
-    const secret = readEnvValue(await readFile(envPath, "utf8"), "WEBHOOK_SECRET");
+    const { webhookSecret: secret } = await done;
     expect(secret).toMatch(/^[0-9a-f]{64}$/);
     expect(patched).toEqual([{ auth: expect.stringMatching(/^bearer ey/i), body: { secret } }]);
   });
 
   test("refuses a code with the wrong state and keeps waiting", async () => {
-    const { done, envPath, state, comeBack } = await startSetup();
+    const { done, saved, state, comeBack } = await startSetup();
     expect((await comeBack({ code: "code-1", state: "x".repeat(43) })).status).toBe(400);
     expect((await comeBack({ code: "code-1" })).status).toBe(400);
-    await expect(stat(envPath)).rejects.toMatchObject({ code: "ENOENT" });
-    expect((await comeBack({ code: "code-1", state })).status).toBe(200);
+    expect(saved).toEqual([]);
+    expect((await comeBack({ code: "code-1", state })).status).toBe(303);
     await done;
   });
 
@@ -158,7 +148,7 @@ describe("runSetup()", () => {
         .end();
     });
     expect(status).toBe(404);
-    expect((await comeBack({ code: "code-1", state })).status).toBe(200);
+    expect((await comeBack({ code: "code-1", state })).status).toBe(303);
     await done;
   });
 
@@ -168,17 +158,4 @@ describe("runSetup()", () => {
     await expect(done).rejects.toThrow();
     await expect(fetch(origin)).rejects.toThrow();
   });
-
-  test("refuses a file that already has an APP_ID", async () => {
-    const envPath = join(await temporaryFolder(), ".env");
-    await writeFile(envPath, "APP_ID=1\n");
-    await expect(startSetup({ envPath })).rejects.toMatchObject({ code: "input_invalid" });
-  });
-
-  test.each(["http://bot.example.com", "bot.example.com", "https://me@bot.example.com/"])(
-    "refuses the webhook address %s",
-    async (webhookUrl) => {
-      await expect(startSetup({ webhookUrl })).rejects.toMatchObject({ code: "input_invalid" });
-    },
-  );
 });

@@ -1,0 +1,19 @@
+/** Docker Compose reads deploy/compose with the command that `setup` prints. That needs no Docker. */
+import { expect, test } from "vitest";
+import { runScript } from "../support/installed-programs.ts";
+import { cloneExample } from "../support/setup-scene.ts";
+
+test.each([
+  { flags: "--bot new --compose", names: ["bot", "runner"] },
+  { flags: "--compose", names: ["runner"] },
+])("after setup $flags, each service gets its own App", async ({ flags, names }) => {
+  const { setup, root } = await cloneExample();
+  const command = (await setup(`${flags} --yes`)).trim().split("\n").at(-1) ?? "";
+  const script = command.replace("docker compose", "docker-compose").replace("up -d", "config --format json");
+
+  const { code, stdout, stderr } = await runScript(script, root);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+  const { services } = JSON.parse(stdout);
+  expect(Object.keys(services)).toEqual(names);
+  expect(new Set(names.map((name) => services[name].environment.APP_ID)).size).toBe(names.length);
+});

@@ -1,0 +1,24 @@
+/** Reads deploy/compose/compose.yaml as Docker Compose would, for tests that run its commands without Docker. */
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { parse } from "yaml";
+import { readAppFile } from "../../src/adapters/workspace/app-file.ts";
+
+export const composeFile = "deploy/compose/compose.yaml";
+
+export const { services } = parse(readFileSync(composeFile, "utf8"));
+
+/**
+ * Returns a service's command, with this machine's paths for those of its volumes, and its variables.
+ *
+ * @param output of `setup --compose`, which ends with the command that starts the services
+ */
+export async function readService(name: "bot" | "runner", output: string) {
+  const { command, env_file, volumes } = services[name];
+  const keys = /^ {2}TALOS_CHATOPS_KEYS=(\S+) docker compose /m.exec(output)?.[1];
+  const [source, target] = volumes[0].split(":");
+  const onHost = (word: string) => word.replace(target, resolve(composeFile, "..", source));
+
+  const words: readonly string[] = command.map(onHost);
+  return { words, environment: await readAppFile(env_file.replace(/\$\{TALOS_CHATOPS_KEYS:-\.\}/, keys)) };
+}
