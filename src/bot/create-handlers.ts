@@ -13,7 +13,7 @@ import { Follower } from "./requests/follower.ts";
 import { createKnownRuns, requestOfEvent } from "./requests/known-runs.ts";
 import type { RequestMetrics } from "./telemetry/create-metrics.ts";
 
-/** A delivery can arrive twice or out of order. If a handler throws, the delivery is requested again. */
+/** A delivery can arrive twice or out of order. If a handler throws, the delivery is fetched again. */
 export type BotHandler = (delivery: Pick<Delivery, "id" | "name" | "payload">, repo: BotRepository) => Promise<void>;
 
 export type HandlerTable = readonly (readonly [

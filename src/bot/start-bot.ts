@@ -87,7 +87,7 @@ export async function startBot(options: BotOptions, runtime: Runtime): Promise<R
     log.info("ready", { app });
   });
 
-  const sweep = { app: () => probot.auth(), journal, isWanted, metrics, log, clock };
+  const sweep = { app: () => probot.auth(), queue, journal, isWanted, metrics, log, clock };
   const loops = ready.then(
     () => Promise.all([sweepDeliveries(sweep, stopping.signal), follower.poll(stopping.signal)]),
     () => undefined,

@@ -1,6 +1,6 @@
 /** The npm package, installed in an empty folder and used with each Node.js on the PATH. */
 
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -17,7 +17,7 @@ import { exampleRepository } from "../support/example-repository.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
 import { findPrograms, runScript } from "../support/installed-programs.ts";
 import { readFolder } from "../support/render-repository.ts";
-import { cloneForSetup } from "../support/setup-scene.ts";
+import { cloneExample, cloneForSetup } from "../support/setup-scene.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 
@@ -29,7 +29,7 @@ const nodes = findPrograms("node")
 const quiet = (code: number, text: string) => ({ code, stdout: expect.stringContaining(text), stderr: "" });
 
 beforeAll(async () => {
-  for (const path of ["package.json", "README.md", "LICENSE", ".gitignore", "src/onboarding", "scripts"]) {
+  for (const path of ["package.json", "README.md", "LICENSE", ".gitignore", "deploy", "src/onboarding", "scripts"]) {
     await cp(path, join(folder, "clone", path), { recursive: true });
   }
   await cp(bundles, join(folder, "clone/dist"), { recursive: true });
@@ -56,13 +56,32 @@ describe("the npm package", () => {
   test("has only the files that a user needs, and no dependencies", async () => {
     const paths = Object.keys(readFolder(join(modules, "talos-chatops")));
     expect(new Set(paths.map((path) => path.split("/", 2).join("/")))).toEqual(
-      new Set(["LICENSE", "README.md", "package.json", "dist/bot", "dist/cli", "src/onboarding"]),
+      new Set(["LICENSE", "README.md", "package.json", "deploy/compose", "dist/bot", "dist/cli", "src/onboarding"]),
     );
     expect(await readdir(modules)).toEqual([".bin", ".package-lock.json", "talos-chatops"]);
   });
 
   test.each(Object.keys(packageJson.bin))("installs the command %s", async (name) => {
     expect(await runScript(`.bin/${name} --version`, modules, { HOME: folder })).toEqual(quiet(0, packageJson.version));
+  });
+
+  test("starts the bot with the command that setup prints, and without an argument", async () => {
+    const { setup, root, environment } = await cloneExample();
+    await setup("--bot new --yes");
+    const variables = { ...environment, PATH: process.env["PATH"] ?? "" };
+    const { stdout } = await runScript(`${modules}/.bin/talos-chatops setup --yes`, root, variables);
+    const printed = stdout.trim().split("\n").at(-1);
+    expect(printed).toContain(modules);
+
+    for (const command of [printed, `${modules}/.bin/talos-chatops-bot`]) {
+      const bot = spawn("sh", ["-c", `exec ${command}`], { env: { PATH: variables.PATH, HOME: root, PORT: "0" } });
+      onTestFinished(() => void bot.kill());
+      let log = "";
+      bot.stdout.on("data", (chunk) => {
+        log += chunk;
+      });
+      await expect.poll(() => log).toContain('"source":"polling"');
+    }
   });
 
   // The compiler refuses language features after ES2024, but it knows all of Node.js 24.

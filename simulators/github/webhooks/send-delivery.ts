@@ -13,6 +13,9 @@ export async function sendDelivery(
   { url, headers, body }: Pick<Delivery, "url" | "headers" | "body">,
   { answerWithinMs, signal }: { readonly answerWithinMs: number; readonly signal: AbortSignal },
 ): Promise<DeliveryOutcome> {
+  // Such a name never resolves. Asking anyway would send a DNS query out of the machine.
+  if (URL.parse(url)?.hostname.endsWith(".invalid")) return { ...unreachable, durationSeconds: 0 };
+
   const began = performance.now();
   const answer = await new Promise<Answer>((resolve) => {
     const timeout = AbortSignal.timeout(answerWithinMs);

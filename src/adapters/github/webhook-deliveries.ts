@@ -1,4 +1,4 @@
-/** Lists and repeats an App's webhook deliveries. Needs the App's own token. */
+/** Lists and reads an App's webhook deliveries. Needs the App's own token. */
 
 import type { GitHubCallOptions, GitHubClient } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
@@ -30,10 +30,24 @@ export async function listDeliveries(app: AppClient, cursor: string | undefined,
   return awaitApi(call, "list the App's webhook deliveries");
 }
 
-/** Asks GitHub to send a webhook delivery again. */
-export async function redeliver(app: AppClient, attemptId: string, { signal }: { signal: AbortSignal }): Promise<void> {
-  const route = `POST /app/hook/deliveries/${encodeURIComponent(attemptId)}/attempts`;
-  await awaitApi(app.request(route, { request: { signal } }), "request a redelivery");
+/** Reads the payload of an attempt, also of one that failed. `bytes` is roughly its size. */
+export async function readPayload(app: AppClient, attemptId: string, { signal }: GitHubCallOptions) {
+  const route = `GET /app/hook/deliveries/${encodeURIComponent(attemptId)}`;
+  const call = app.request(route, { request: { signal, parseSuccessResponseBody: false } });
+  const text = await awaitApi(
+    call.then(({ data }) => readText(data)),
+    "read a webhook delivery",
+  );
+
+  const payload: unknown = JSON.parse(text).request?.payload;
+  if (typeof payload !== "object" || payload === null) throw new Error("GitHub returned a delivery without a payload");
+  return { payload, bytes: Buffer.byteLength(text) };
+}
+
+/** Reads where GitHub sends the App's deliveries. */
+export async function readWebhookUrl(app: AppClient, { signal }: GitHubCallOptions): Promise<string | undefined> {
+  const call = app.request("GET /app/hook/config", { request: { signal } });
+  return (await awaitApi(call, "read the App's webhook")).data.url;
 }
 
 /** Reads the unparsed body, which is a stream despite Octokit's types. */

@@ -131,7 +131,7 @@ interface DeliveryWork {
 /**
  * Passes a delivery to its handlers, and records the metrics.
  *
- * Never rejects. A failure goes into the journal, so that the next sweep requests a redelivery.
+ * Never rejects. A failure goes into the journal, so that the next sweep fetches the delivery again.
  */
 export async function workOnDelivery(delivery: Delivery, work: DeliveryWork): Promise<void> {
   const { receive, journal, metrics, now } = work;

@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import type { BotLog } from "../telemetry/create-log.ts";
 
-/** A webhook delivery with a valid signature. */
+/** A webhook delivery with a valid signature, or one that was fetched from GitHub. */
 export interface Delivery {
   /** `X-GitHub-Delivery`. A redelivery has the same id. */
   readonly id: string;

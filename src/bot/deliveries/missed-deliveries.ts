@@ -1,17 +1,18 @@
-/** Finds the deliveries that no process has handled, and decides when to retry each one. */
+/** Finds the deliveries that no process has handled, and decides when to fetch each one. */
 
 import type { DeliveryAttempt } from "../../adapters/github/webhook-deliveries.ts";
-import type { RedeliveryReason } from "../telemetry/create-metrics.ts";
+import type { FetchReason } from "../telemetry/create-metrics.ts";
 import type { DeliveryFilter } from "./delivery.ts";
 
-export interface MissedDelivery {
-  readonly guid: string;
-  readonly event: string;
-  /** The newest attempt. */
-  readonly attemptId: string;
-  readonly attempts: number;
+/** GitHub's newest attempt of a delivery. */
+export interface MissedDelivery extends DeliveryAttempt {
+  readonly reason: FetchReason;
+}
+
+/** How often this process has fetched a delivery, and when it last did. */
+export interface Fetches {
+  readonly count: number;
   readonly lastAt: number;
-  readonly reason: RedeliveryReason;
 }
 
 export interface MissedRules {
@@ -29,8 +30,7 @@ export function findMissed(attempts: readonly DeliveryAttempt[], rules: MissedRu
   return [...Map.groupBy(attempts, ({ guid }) => guid)].flatMap(([guid, all]) => {
     const newest = all.reduce((a, b) => (b.at >= a.at ? b : a));
     const reason = rules.isWanted(newest.event, newest.action) ? reasonFor(guid, all, rules) : undefined;
-    if (reason === undefined) return [];
-    return [{ guid, event: newest.event, attemptId: newest.id, attempts: all.length, lastAt: newest.at, reason }];
+    return reason === undefined ? [] : [{ ...newest, reason }];
   });
 }
 
@@ -38,35 +38,42 @@ function reasonFor(
   guid: string,
   attempts: readonly DeliveryAttempt[],
   { failedAt, isRecent, knows }: MissedRules,
-): RedeliveryReason | undefined {
+): FetchReason | undefined {
+  if (failedAt(guid) !== undefined) return "failed";
+  if (knows(guid)) return undefined;
+
   const accepted = attempts.filter(({ status }) => status >= 200 && status < 300);
   if (accepted.length === 0) return "missed";
-
-  const acceptedAt = Math.max(...accepted.map(({ at }) => at));
-  const failure = failedAt(guid);
-  // If it was accepted after the failure, another process has it.
-  if (failure !== undefined) return acceptedAt <= failure ? "failed" : undefined;
-  return isRecent(acceptedAt) && !knows(guid) ? "recent" : undefined;
+  return accepted.some(({ at }) => isRecent(at)) ? "recent" : undefined;
 }
 
-export const maxAttempts = 8;
+export const maxFetches = 8;
 
 const maxPauseMs = 3_600_000;
 
-/** Decides whether to request a delivery again now. Backs off exponentially from one minute to one hour. */
-export function isDue({ reason, attempts, lastAt }: MissedDelivery, now: number): boolean {
-  if (attempts >= maxAttempts) return false;
-  if (reason === "recent") return true;
+/** Decides whether to fetch a delivery now. After the first time, the pause grows from ten seconds to one hour. */
+export function isDue(fetches: Fetches | undefined, now: number): boolean {
+  if (fetches === undefined) return true;
 
-  const pauseMs = Math.min(60_000 * 2 ** (attempts - 1), maxPauseMs);
-  return now - lastAt >= pauseMs;
+  const pauseMs = Math.min(10_000 * 3 ** (fetches.count - 1), maxPauseMs);
+  return fetches.count < maxFetches && now - fetches.lastAt >= pauseMs;
 }
 
-/** These go first, because a person is waiting for a reply. */
-const commandEvents = new Set(["issue_comment", "pull_request"]);
+/** Not edits: an operation edits its progress comment all the time. */
+const commandEvents = new Set(["issue_comment.created", "pull_request.labeled"]);
+/** An older command is refused anyway. */
+const freshMs = 15 * 60_000;
 
-/** Sorts deliveries for redelivery: possible commands first, then the longest wait. */
-export function inOrder(missed: readonly MissedDelivery[]): readonly MissedDelivery[] {
-  const rank = ({ event }: MissedDelivery) => (commandEvents.has(event) ? 0 : 1);
-  return missed.toSorted((a, b) => rank(a) - rank(b) || a.lastAt - b.lastAt);
+/**
+ * Sorts deliveries by urgency: fresh ones before old ones, then possible commands first, then the newest first.
+ *
+ * So a new command doesn't wait behind a backlog, whether from a restart or from a stranger's comments.
+ */
+export function byUrgency(missed: readonly MissedDelivery[], now: number): readonly MissedDelivery[] {
+  const rank = ({ event, action, at }: MissedDelivery) => {
+    const isFresh = now - at <= freshMs;
+    const mayBeCommand = commandEvents.has(`${event}.${action}`);
+    return (isFresh ? 0 : 2) + (mayBeCommand ? 0 : 1);
+  };
+  return missed.toSorted((a, b) => rank(a) - rank(b) || b.at - a.at);
 }

@@ -1,50 +1,65 @@
-/** Asks GitHub to repeat failed deliveries. GitHub never retries on its own. */
+/**
+ * Fetches the deliveries that didn't reach the bot from GitHub's log, and queues them. GitHub never retries on its own.
+ * A bot without a public address gets all its deliveries this way.
+ */
 
 import {
   type AppClient,
   type DeliveryAttempt,
   listDeliveries,
-  redeliver,
+  readPayload,
+  readWebhookUrl,
 } from "../../adapters/github/webhook-deliveries.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
+import { unreachableWebhook } from "../../shared/app-needs.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
-import type { DeliveryFilter } from "./delivery.ts";
-import type { DeliveryJournal } from "./delivery-queue.ts";
-import { findMissed, inOrder, isDue, type MissedDelivery, maxAttempts } from "./missed-deliveries.ts";
+import { type DeliveryFilter, laneOf } from "./delivery.ts";
+import type { DeliveryJournal, DeliveryQueue } from "./delivery-queue.ts";
+import { byUrgency, type Fetches, findMissed, isDue, type MissedDelivery, maxFetches } from "./missed-deliveries.ts";
 
 export interface SweepOptions {
   /** A client with the App's own token. */
   readonly app: () => Promise<AppClient>;
-  readonly journal: Pick<DeliveryJournal, "failedAt" | "knows">;
+  readonly queue: Pick<DeliveryQueue, "offer">;
+  readonly journal: DeliveryJournal;
   readonly isWanted: DeliveryFilter;
-  readonly metrics: Pick<Metrics, "gaveUp" | "redelivered" | "swept">;
+  readonly metrics: Pick<Metrics, "fetched" | "gaveUp" | "swept">;
   readonly log: BotLog;
   readonly clock: Clock;
 }
 
-const everyMs = 3 * 60_000;
-/** GitHub can redeliver for three days. */
-const repeatableMs = 3 * 86_400_000;
+interface Pace {
+  readonly source: "polling" | "webhooks";
+  readonly everyMs: number;
+  /** How many deliveries one sweep fetches. */
+  readonly batch: number;
+}
+
+/** GitHub documents no rate limit for an App's own token. Even in a flood, this stays below 5,000 calls an hour. */
+const polling: Pace = { source: "polling", everyMs: 5_000, batch: 4 };
+const webhooks: Pace = { source: "webhooks", everyMs: 3 * 60_000, batch: 100 };
+
+/** GitHub keeps deliveries for three days. */
+const keptMs = 3 * 86_400_000;
 /** The previous process may not have handled what it accepted in its last minutes. */
 const recentMs = 5 * 60_000;
 /** GitHub's clock may be ahead of ours. */
 const skewMs = 60_000;
-/** Sweeps overlap, because GitHub lists attempts with a delay. */
+/** Full listings overlap, because GitHub can list an attempt minutes late. */
 const overlapMs = 15 * 60_000;
 const maxPages = 50;
-const maxRedeliveries = 100;
 
-/** Sweeps now and then every few minutes, until the signal aborts. Several processes can sweep at once. */
+/** Sweeps until the signal aborts. Several processes can sweep at once, because handlers are safe to repeat. */
 export async function sweepDeliveries(options: SweepOptions, signal: AbortSignal): Promise<void> {
   const { clock, log, metrics } = options;
   const memory: SweepMemory = {
     startedAt: clock.now(),
+    pace: undefined,
     attempts: new Map(),
-    sweptUntil: undefined,
+    listedAt: undefined,
     recentSince: Number.POSITIVE_INFINITY,
-    redelivered: new Set(),
-    givenUp: new Set(),
+    fetches: new Map(),
   };
 
   while (!signal.aborted) {
@@ -56,54 +71,76 @@ export async function sweepDeliveries(options: SweepOptions, signal: AbortSignal
       metrics.swept("failed");
       log.failure("cannot check for missed deliveries", error);
     }
-    await clock.sleep(everyMs, signal).catch(() => undefined);
+    await clock.sleep((memory.pace ?? polling).everyMs, signal).catch(() => undefined);
   }
 }
 
 interface SweepMemory {
   readonly startedAt: number;
+  pace: Pace | undefined;
   /** Missed and recent attempts, by id. */
-  attempts: ReadonlyMap<string, DeliveryAttempt>;
-  /** When the last complete sweep started. */
-  sweptUntil: number | undefined;
+  readonly attempts: Map<string, DeliveryAttempt>;
+  /** When the last full listing started. */
+  listedAt: number | undefined;
   /** The start of the previous process's last minutes. */
   recentSince: number;
-  /** Deliveries from those minutes that were already requested again. */
-  readonly redelivered: Set<string>;
-  readonly givenUp: Set<string>;
+  /** By GUID. */
+  readonly fetches: Map<string, Fetches>;
 }
 
-/** Reads the attempts since the last sweep, and requests the missed deliveries that are due. */
+/** Lists the new attempts, and queues the most urgent of the missed deliveries. */
 async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSignal): Promise<void> {
   const { clock, journal, isWanted } = options;
   const now = clock.now();
   const app = await options.app();
-  const since = memory.sweptUntil === undefined ? now - repeatableMs : memory.sweptUntil - overlapMs;
-  const listed = await listSince(app, since, options, signal);
-  if (memory.sweptUntil === undefined) memory.recentSince = lastAcceptedBefore(memory.startedAt, listed) - recentMs;
 
-  const attempts = new Map([...memory.attempts, ...listed.map((entry) => [entry.id, entry] as const)]);
-  const missed = findMissed([...attempts.values()], {
+  const isFull = memory.listedAt === undefined || now - memory.listedAt >= webhooks.everyMs;
+  if (isFull) await choosePace(app, memory, options, signal);
+  const listed = await (isFull ? listAll : listNew)(app, memory, options, signal);
+  for (const attempt of listed) memory.attempts.set(attempt.id, attempt);
+
+  const missed = findMissed([...memory.attempts.values()], {
     isWanted,
     failedAt: journal.failedAt,
-    knows: (guid) => journal.knows(guid) || memory.redelivered.has(guid),
+    knows: journal.knows,
     isRecent: (at) => at >= memory.recentSince && at <= memory.startedAt + skewMs,
   });
-
-  memory.attempts = keepNeeded(attempts, missed, now);
-  memory.sweptUntil = now;
+  forgetUnneeded(memory, missed, now);
   noteGivenUp(missed, memory, options);
-  await redeliverDue(app, missed, memory, options, signal);
+
+  const due = missed.filter(({ guid }) => isDue(memory.fetches.get(guid), now));
+  const batch = byUrgency(due, now).slice(0, memory.pace?.batch);
+  for (const delivery of batch.toReversed()) await fetchDelivery(app, delivery, memory, options, signal);
 }
 
-function lastAcceptedBefore(startedAt: number, attempts: readonly DeliveryAttempt[]): number {
-  const accepted = attempts.filter(({ status, at }) => status >= 200 && status < 300 && at <= startedAt);
-  return accepted.reduce((last, { at }) => Math.max(last, at), Number.NEGATIVE_INFINITY);
+/** Reads from the App's webhook URL whether deliveries can reach the bot. */
+async function choosePace(app: AppClient, memory: SweepMemory, { log }: SweepOptions, signal: AbortSignal) {
+  const pace = (await readWebhookUrl(app, { signal })) === unreachableWebhook ? polling : webhooks;
+  if (pace !== memory.pace) log.info("receiving events", { source: pace.source });
+  memory.pace = pace;
 }
 
-async function listSince(
+/** Lists the attempts since the last full listing, or at the start all that GitHub has kept. */
+async function listAll(app: AppClient, memory: SweepMemory, options: SweepOptions, signal: AbortSignal) {
+  const now = options.clock.now();
+  const since = memory.listedAt === undefined ? now - keptMs : memory.listedAt - overlapMs;
+  const listed = await listUntil(app, ({ at }) => at < since, options, signal);
+
+  if (memory.listedAt === undefined) memory.recentSince = lastAcceptedBefore(memory.startedAt, listed) - recentMs;
+  memory.listedAt = now;
+  return listed.filter(({ at }) => at >= since);
+}
+
+/** Lists the pages that have only new attempts, and the next one. That is usually one call. */
+async function listNew(app: AppClient, memory: SweepMemory, options: SweepOptions, signal: AbortSignal) {
+  const since = options.clock.now() - overlapMs;
+  const listed = await listUntil(app, ({ id, at }) => at < since || memory.attempts.has(id), options, signal);
+  return listed.filter(({ at }) => at >= since);
+}
+
+async function listUntil(
   app: AppClient,
-  since: number,
+  endsListing: (attempt: DeliveryAttempt) => boolean,
   { log }: SweepOptions,
   signal: AbortSignal,
 ): Promise<readonly DeliveryAttempt[]> {
@@ -112,8 +149,8 @@ async function listSince(
 
   for (let page = 0; page < maxPages; page++) {
     const { attempts: listed, cursor: next } = await listDeliveries(app, cursor, { signal });
-    attempts.push(...listed.filter(({ at }) => at >= since));
-    if (next === undefined || listed.length === 0 || listed.some(({ at }) => at < since)) return attempts;
+    attempts.push(...listed);
+    if (next === undefined || listed.length === 0 || listed.some(endsListing)) return attempts;
     cursor = next;
   }
 
@@ -121,55 +158,52 @@ async function listSince(
   return attempts;
 }
 
-/** Keeps missed deliveries to count their attempts, and recent ones because they may still fail. */
-function keepNeeded(
-  attempts: ReadonlyMap<string, DeliveryAttempt>,
-  missed: readonly MissedDelivery[],
-  now: number,
-): ReadonlyMap<string, DeliveryAttempt> {
+function lastAcceptedBefore(startedAt: number, attempts: readonly DeliveryAttempt[]): number {
+  const accepted = attempts.filter(({ status, at }) => status >= 200 && status < 300 && at <= startedAt);
+  return accepted.reduce((last, { at }) => Math.max(last, at), Number.NEGATIVE_INFINITY);
+}
+
+/** Keeps the missed deliveries, and those that arrived lately, because their handlers may still fail. */
+function forgetUnneeded({ attempts, fetches }: SweepMemory, missed: readonly MissedDelivery[], now: number): void {
   const guids = new Set(missed.map(({ guid }) => guid));
-  const isNeeded = ({ guid, at }: DeliveryAttempt) => {
-    const isRecent = at >= now - overlapMs;
-    const canBeRepeated = guids.has(guid) && at >= now - repeatableMs;
-    return isRecent || canBeRepeated;
-  };
+  for (const [id, { guid, at }] of attempts) {
+    const mayStillFail = Math.max(at, fetches.get(guid)?.lastAt ?? at) >= now - overlapMs;
+    const canBeFetched = guids.has(guid) && at >= now - keptMs;
+    if (mayStillFail || canBeFetched) continue;
 
-  return new Map([...attempts].filter(([, attempt]) => isNeeded(attempt)));
-}
-
-function noteGivenUp(
-  missed: readonly MissedDelivery[],
-  { givenUp }: SweepMemory,
-  { log, metrics }: SweepOptions,
-): void {
-  const exhausted = missed.filter(({ attempts }) => attempts >= maxAttempts);
-  for (const { guid, attempts } of exhausted.filter(({ guid }) => !givenUp.has(guid))) {
-    givenUp.add(guid);
-    metrics.gaveUp();
-    log.warn("gave up on a delivery after too many attempts", { delivery: guid, attempts });
+    attempts.delete(id);
+    fetches.delete(guid);
   }
-
-  const current = new Set(exhausted.map(({ guid }) => guid));
-  for (const guid of givenUp) if (!current.has(guid)) givenUp.delete(guid);
 }
 
-async function redeliverDue(
+/** Logs each delivery that was fetched too often, and marks it as handled. */
+function noteGivenUp(missed: readonly MissedDelivery[], { fetches }: SweepMemory, options: SweepOptions): void {
+  for (const { guid } of missed.filter(({ guid }) => fetches.get(guid)?.count === maxFetches)) {
+    options.journal.admit(guid);
+    options.metrics.gaveUp();
+    options.log.warn("gave up on a delivery after too many attempts", { delivery: guid, attempts: maxFetches });
+  }
+}
+
+/** Reads a delivery's payload, and queues it if a handler wants it. */
+async function fetchDelivery(
   app: AppClient,
-  missed: readonly MissedDelivery[],
-  { redelivered }: SweepMemory,
-  { clock, log, metrics }: SweepOptions,
+  { id, guid, event, action, reason }: MissedDelivery,
+  { fetches }: SweepMemory,
+  { queue, journal, isWanted, clock, log, metrics }: SweepOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const due = inOrder(missed.filter((delivery) => isDue(delivery, clock.now())));
-  for (const { guid, attemptId, reason, attempts } of due.slice(0, maxRedeliveries)) {
-    try {
-      await redeliver(app, attemptId, { signal });
-      if (reason === "recent") redelivered.add(guid);
-      metrics.redelivered(reason);
-      log.info("requested a redelivery", { delivery: guid, reason, attempts });
-    } catch (error) {
-      if (signal.aborted) throw error;
-      log.failure("cannot request a redelivery", error, { delivery: guid, reason });
-    }
+  fetches.set(guid, { count: (fetches.get(guid)?.count ?? 0) + 1, lastAt: clock.now() });
+
+  try {
+    const { payload, bytes } = await readPayload(app, id, { signal });
+    metrics.fetched(reason);
+    if (!journal.admit(guid) || !isWanted(event, action, payload)) return;
+
+    const delivery = { id: guid, name: event, payload, bytes, lane: laneOf(guid, payload), receivedAt: clock.now() };
+    if (!queue.offer(delivery)) journal.failed(guid, clock.now());
+  } catch (error) {
+    if (signal.aborted) throw error;
+    log.failure("cannot fetch a delivery", error, { delivery: guid, reason });
   }
 }

@@ -10,8 +10,8 @@ export type DeliveryOutcome =
   | "too_large"
   | "unsigned";
 
-/** Why a delivery is requested again. */
-export type RedeliveryReason = "failed" | "missed" | "recent";
+/** Why a delivery is fetched from GitHub. */
+export type FetchReason = "failed" | "missed" | "recent";
 
 export interface RequestMetrics {
   acknowledged(seconds: number): void;
@@ -31,7 +31,7 @@ export interface Metrics extends RequestMetrics {
   apiRequest(method: string, status: number | undefined): void;
   apiBudget(resource: string, remaining: number): void;
   swept(outcome: "failed" | "ok"): void;
-  redelivered(reason: RedeliveryReason): void;
+  fetched(reason: FetchReason): void;
   gaveUp(): void;
   text(): Promise<string>;
   readonly contentType: string;
@@ -92,7 +92,7 @@ export function createMetrics(gauges: Gauges): Metrics {
     registers,
   });
 
-  const redeliveries = counter("redeliveries", "Deliveries that GitHub was asked to repeat", "reason");
+  const fetches = counter("deliveries_fetched", "Deliveries fetched from GitHub", "reason");
   const givenUp = counter("deliveries_given_up", "Deliveries abandoned after too many attempts");
   gauge("queue_length", "Deliveries in the queue", gauges.queued);
   gauge("queue_working", "Deliveries being handled", gauges.working);
@@ -115,7 +115,7 @@ export function createMetrics(gauges: Gauges): Metrics {
       sweeps.inc({ outcome });
       if (outcome === "ok") lastSweep.setToCurrentTime();
     },
-    redelivered: (reason) => redeliveries.inc({ reason }),
+    fetched: (reason) => fetches.inc({ reason }),
     gaveUp: () => givenUp.inc(),
     text: () => registry.metrics(),
     contentType: registry.contentType,

@@ -1,6 +1,6 @@
 import { Octokit } from "@octokit/rest";
 import { describe, expect, it } from "vitest";
-import { listDeliveries, redeliver } from "../../../src/adapters/github/webhook-deliveries.ts";
+import { listDeliveries, readPayload } from "../../../src/adapters/github/webhook-deliveries.ts";
 import { calm } from "../../support/github.ts";
 import { interceptHttp } from "../../support/intercept-http.ts";
 
@@ -59,10 +59,20 @@ describe("listDeliveries()", () => {
   });
 });
 
-describe("redeliver()", () => {
-  it("redelivers an attempt by its id", async () => {
-    const asked = interceptHttp(api).post("/app/hook/deliveries/9007199254740993017/attempts").reply(202, {});
-    await redeliver(client, "9007199254740993017", calm);
-    expect(asked.isDone()).toBe(true);
+describe("readPayload()", () => {
+  const id = "9007199254740993017";
+  const answer = (payload: string) =>
+    interceptHttp(api)
+      .get(`/app/hook/deliveries/${id}`)
+      .reply(200, entry(id, `,"request":{"payload":${payload}}`));
+
+  it("reads an attempt by an id that is larger than a number can hold", async () => {
+    answer('{"action":"created"}');
+    expect(await readPayload(client, id, calm)).toMatchObject({ payload: { action: "created" } });
+  });
+
+  it("fails if GitHub returns no payload", async () => {
+    answer("null");
+    await expect(readPayload(client, id, calm)).rejects.toThrow("without a payload");
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { DeliveryAttempt } from "../../../src/adapters/github/webhook-deliveries.ts";
 import {
+  byUrgency,
   findMissed,
-  inOrder,
   isDue,
   type MissedRules,
-  maxAttempts,
+  maxFetches,
 } from "../../../src/bot/deliveries/missed-deliveries.ts";
 
 const minute = 60_000;
@@ -27,11 +27,7 @@ describe("findMissed()", () => {
     { name: "was accepted", attempts: [attempt("1", 0, 202)], reason: undefined },
     { name: "was accepted on a retry", attempts: [attempt("2", 5, 202), attempt("1", 0, 503)], reason: undefined },
     { name: "failed here", attempts: [attempt("1", 0, 202)], failedAt: 3, reason: "failed" },
-    {
-      name: "failed here and was accepted elsewhere",
-      attempts: [attempt("1", 0, 202), attempt("2", 5, 202)],
-      failedAt: 3,
-    },
+    { name: "this process has fetched", attempts: [attempt("1", 0, 502)], knows: true },
     { name: "was accepted just before the start", attempts: [attempt("1", 8, 202)], recentSince: 7, reason: "recent" },
     { name: "was accepted long before the start", attempts: [attempt("1", 6, 202)], recentSince: 7 },
     { name: "this process accepted", attempts: [attempt("1", 8, 202)], recentSince: 7, knows: true },
@@ -45,10 +41,10 @@ describe("findMissed()", () => {
     expect(missed.map((one) => one.reason)).toEqual(reason === undefined ? [] : [reason]);
   });
 
-  it("returns the newest attempt and the number of attempts", () => {
+  it("returns the newest attempt", () => {
     expect(findMissed([attempt("2", 5, 502), attempt("1", 0, 502), attempt("3", 1, 502, "h")], rules)).toMatchObject([
-      { guid: "g", attemptId: "2", attempts: 2, lastAt: 5 },
-      { guid: "h", attemptId: "3", attempts: 1, lastAt: 1 },
+      { guid: "g", id: "2", at: 5 },
+      { guid: "h", id: "3", at: 1 },
     ]);
   });
 
@@ -58,38 +54,34 @@ describe("findMissed()", () => {
 });
 
 describe("isDue()", () => {
-  const missed = { guid: "g", event: "issue_comment", attemptId: "1", lastAt: 0, reason: "missed" } as const;
+  it("doesn't delay the first fetch", () => {
+    expect(isDue(undefined, 0)).toBe(true);
+  });
 
   it.each([
-    { attempts: 1, after: minute },
-    { attempts: 2, after: 2 * minute },
-    { attempts: 5, after: 16 * minute },
-    { attempts: 7, after: 60 * minute },
-  ])("waits longer after each attempt: $after ms after number $attempts", ({ attempts, after }) => {
-    expect([after - 1, after].map((now) => isDue({ ...missed, attempts }, now))).toEqual([false, true]);
+    { count: 1, after: 10_000 },
+    { count: 2, after: 30_000 },
+    { count: 7, after: 60 * minute },
+  ])("waits longer after each fetch: $after ms after number $count", ({ count, after }) => {
+    expect([after - 1, after].map((now) => isDue({ count, lastAt: 0 }, now))).toEqual([false, true]);
   });
 
-  it("gives up after too many attempts", () => {
-    expect(isDue({ ...missed, attempts: maxAttempts }, Number.MAX_SAFE_INTEGER)).toBe(false);
-  });
-
-  it("doesn't delay recent deliveries", () => {
-    expect(isDue({ ...missed, attempts: 1, reason: "recent" }, 0)).toBe(true);
+  it("gives up after too many fetches", () => {
+    expect(isDue({ count: maxFetches, lastAt: 0 }, Number.MAX_SAFE_INTEGER)).toBe(false);
   });
 });
 
-describe("inOrder()", () => {
-  it("puts commands first, then sorts by last attempt", () => {
-    const one = (guid: string, event: string, lastAt: number) => ({
-      ...{ guid, event, lastAt },
-      ...{ attemptId: guid, attempts: 1, reason: "recent" as const },
-    });
-    const missed = [
-      one("a", "workflow_job", 1),
-      one("b", "pull_request", 9),
-      one("c", "workflow_run", 0),
-      one("d", "issue_comment", 5),
+describe("byUrgency()", () => {
+  it("puts fresh deliveries first, then commands, then the newest", () => {
+    const one = (guid: string, event: string, minutesAgo: number) =>
+      ({ ...attempt(guid, -minutesAgo * minute, 502, guid), event, reason: "missed" }) as const;
+    const sorted = [
+      { ...one("a", "pull_request", 1), action: "labeled" },
+      one("b", "issue_comment", 5),
+      { ...one("c", "issue_comment", 0), action: "edited" },
+      one("d", "issue_comment", 60),
+      one("e", "workflow_run", 20),
     ];
-    expect(inOrder(missed).map(({ guid }) => guid)).toEqual(["d", "b", "c", "a"]);
+    expect(byUrgency(sorted.toReversed(), 0)).toEqual(sorted);
   });
 });

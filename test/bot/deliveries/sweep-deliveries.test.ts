@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { AppClient } from "../../../src/adapters/github/webhook-deliveries.ts";
 import type { HandlerTable } from "../../../src/bot/create-handlers.ts";
-import { sweepDeliveries } from "../../../src/bot/deliveries/sweep-deliveries.ts";
-import { createLog } from "../../../src/bot/telemetry/create-log.ts";
 import type { Clock } from "../../../src/operations/ports/clock.ts";
+import { unreachableWebhook } from "../../../src/shared/app-needs.ts";
 import { eventually, realClock, type StartedBot, startTestBot } from "../../support/start-bot.ts";
 
 /** Comments that reach the handler, by their text. */
@@ -29,7 +27,7 @@ function createClock(aheadMs: number): Clock & { readonly sweepAgain: () => void
     now: () => Date.now() + aheadMs,
     sleep: (ms, signal) =>
       new Promise((resolve, reject) => {
-        if (ms !== 180_000) return realClock.sleep(ms, signal).then(resolve, reject);
+        if (ms !== 180_000 && ms !== 5_000) return realClock.sleep(ms, signal).then(resolve, reject);
         if (signal.aborted) return reject(signal.reason);
         wake = resolve;
         signal.addEventListener("abort", () => reject(signal.reason));
@@ -61,7 +59,7 @@ describe("sweepDeliveries()", () => {
       },
     });
     await eventually(() => heard.toSorted()).toEqual(["comment 1", "comment 2"]);
-    await eventually(() => bot.metric('talos_chatops_redeliveries_total{reason="missed"}')).toBe(2);
+    await eventually(() => bot.metric('talos_chatops_deliveries_fetched_total{reason="missed"}')).toBe(2);
   });
 
   it("recovers deliveries that failed after the start", async () => {
@@ -87,7 +85,7 @@ describe("sweepDeliveries()", () => {
     await eventually(() => bot.metric('talos_chatops_handler_failures_total{code="bug"}')).toBe(1);
     clock.sweepAgain();
     await eventually(() => heard).toEqual(["comment 1"]);
-    await eventually(() => bot.metric('talos_chatops_redeliveries_total{reason="failed"}')).toBe(1);
+    await eventually(() => bot.metric('talos_chatops_deliveries_fetched_total{reason="failed"}')).toBe(1);
   });
 
   it("recovers deliveries that another process accepted just before it died", async () => {
@@ -99,69 +97,20 @@ describe("sweepDeliveries()", () => {
     const { heard, handlers } = createHandler();
     const { app, options } = first;
     await startTestBot({ handlers, options: { appId: app.id, apiUrl: options.apiUrl, privateKey: app.privateKey } });
-    await eventually(() => first.app.deliveries.filter(({ isRedelivery }) => isRedelivery).length).toBe(1);
-    expect(heard).toEqual([]);
-    expect(dead.heard).toEqual(["comment 1"]);
-  });
-
-  it("recovers a long-dead process's last deliveries in batches", async () => {
-    const diedAt = Date.parse("2026-11-02T08:00:00Z");
-    const taken = Array.from({ length: 130 }, (_, id) => ({
-      ...{ id, guid: `g${id}`, status_code: 202, event: "issue_comment", action: "created" },
-      delivered_at: new Date(diedAt - id * 1_000).toISOString(),
-    }));
-    const tooOld = { ...taken[0], id: 200, guid: "old", delivered_at: new Date(diedAt - 400_000).toISOString() };
-    const asked: string[] = [];
-    const request = async (route: string) => {
-      if (route.startsWith("POST")) asked.push(route);
-      return { data: JSON.stringify([...taken, tooOld]), headers: {} };
-    };
-    const stop = new AbortController();
-    let sweep = 0;
-    const clock: Clock = {
-      now: () => diedAt + 3_600_000,
-      sleep: async () => {
-        sweep += 1;
-        if (sweep === 3) stop.abort();
-      },
-    };
-    const nothing = () => undefined;
-    await sweepDeliveries(
-      {
-        app: async () => ({ request }) as unknown as AppClient,
-        journal: { failedAt: nothing, knows: () => false },
-        isWanted: () => true,
-        metrics: { gaveUp: nothing, redelivered: nothing, swept: nothing },
-        log: createLog({ level: "error", secrets: [], write: nothing }),
-        clock,
-      },
-      stop.signal,
-    );
-    expect(asked).toHaveLength(130);
-    expect(new Set(asked).size).toBe(130);
-    expect(asked.join()).not.toContain("/200/");
-  });
-
-  it("handles a delivery once if two processes sweep at once", async () => {
-    const { heard, handlers } = createHandler();
-    const clock = createClock(aheadMs);
-    const bot = await startTestBot({
-      handlers,
-      runtime: { clock },
-      before: (scene) => {
-        scene.app.webhookUrl = "http://127.0.0.1:9/";
-        say(scene, "comment 1");
-      },
-    });
-    const { app, options } = bot;
-    const other = { appId: app.id, apiUrl: options.apiUrl, privateKey: app.privateKey };
-    await startTestBot({ handlers, options: other, runtime: { clock: createClock(aheadMs) } });
     await eventually(() => heard).toEqual(["comment 1"]);
+  });
+
+  it("fetches every delivery if the App has no public address", async () => {
+    const { heard, handlers } = createHandler();
+    const clock = createClock(0);
+    const bot = await startTestBot({ handlers, runtime: { clock } });
+    bot.app.webhookUrl = unreachableWebhook;
     await eventually(() => sweeps(bot)).toBe(1);
-    clock.sweepAgain();
-    await eventually(() => sweeps(bot)).toBe(2);
+    say(bot, "comment 1");
     await bot.server.webhooks.settled();
-    expect(heard).toEqual(["comment 1"]);
+    clock.sweepAgain();
+    await eventually(() => heard).toEqual(["comment 1"]);
+    expect(bot.app.deliveries.filter(({ isRedelivery }) => isRedelivery)).toEqual([]);
   });
 
   it("keeps sweeping after a GitHub error", async () => {
