@@ -1,5 +1,5 @@
-# Copy it to secret.yaml, fill it in, and keep it out of Git. Or create it from the file that `talos-chatops-bot setup` wrote:
-#   kubectl create secret generic talos-chatops-bot --from-env-file=.env
+# Copy it to secret.yaml, fill it in, and keep it out of Git. Or create it from the file that `talos-chatops setup --bot new` wrote:
+#   kubectl create secret generic talos-chatops-bot --from-env-file=bot.env
 apiVersion: v1
 kind: Secret
 metadata:

@@ -7,7 +7,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# A Secret with APP_ID, PRIVATE_KEY and WEBHOOK_SECRET: kubectl create secret generic talos-chatops-bot --from-env-file=.env
+# A Secret with APP_ID, PRIVATE_KEY and WEBHOOK_SECRET: kubectl create secret generic talos-chatops-bot --from-env-file=bot.env
 # The chart doesn't create it, because values end up in Git and in Helm's release records.
 # After you change it, `helm upgrade` restarts the pods.
 existingSecret: talos-chatops-bot

@@ -49,7 +49,7 @@ async function sweepFor(seconds: number, sent: readonly Sent[], url = unreachabl
   };
   const offer = ({ id }: { readonly id: string }) => {
     result.queued[id] = [...(result.queued[id] ?? []), now];
-    if (sent.find(({ guid }) => guid === id)?.fails) journal.failed(id, now);
+    if (sent.some(({ guid, fails }) => fails && guid === id)) journal.failed(id, now);
     return true;
   };
   const sleep = async (ms: number) => {
@@ -91,10 +91,10 @@ describe("sweepDeliveries() without a public address", () => {
   });
 
   it("takes a command at once after a flood of comments, and stays below GitHub's usual rate limit", async () => {
-    const flood = many(3_000, (index) => ({ at: index / 5 }));
-    const { queued, calls } = await sweepFor(900, [{ guid: "a", at: 601 }, ...flood]);
-    expect(queued["a"]).toEqual([605]);
-    expect(calls).toBeLessThan(5_000 / 4);
+    const flood = many(1_500, (index) => ({ at: index / 5 }));
+    const { queued, calls } = await sweepFor(450, [{ guid: "a", at: 301 }, ...flood]);
+    expect(queued["a"]).toEqual([305]);
+    expect(calls).toBeLessThan(5_000 / 8);
   });
 
   it("retries a delivery whose handler fails, and then gives up", async () => {
