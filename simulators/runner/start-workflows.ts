@@ -22,7 +22,9 @@ export function startWorkflows(options: WorkflowOptions): () => Promise<void> {
   const execute = (run: WorkflowRun, event: EventPayload) => {
     const text = repository.objects.files(run.sha)[run.path]?.content.toString() ?? "";
     const review = () =>
-      waitUntil(repository, () => run.status !== "waiting", { signal: new AbortController().signal });
+      waitUntil(repository, () => run.jobs.every(({ status }) => status !== "waiting"), {
+        signal: new AbortController().signal,
+      });
     const workflow = { path: run.path, text, secrets: repository.secrets };
     // A pull request's own workflow runs on a hosted runner.
     const environment = event.name === "pull_request" ? {} : options.environment;

@@ -116,7 +116,7 @@ async function findAction(api: Trial["api"], source: string): Promise<string> {
 export async function waitUntil<Value>(
   goal: string,
   ask: () => Promise<Value | false | undefined>,
-  { signal, minutes = 1 }: { readonly signal?: AbortSignal; readonly minutes?: number },
+  { signal, minutes = 10 }: { readonly signal?: AbortSignal; readonly minutes?: number },
 ): Promise<Value> {
   const startedAt = Date.now();
   for (let waitedMs = 0; waitedMs < minutes * 60_000; waitedMs = Date.now() - startedAt) {

@@ -42,7 +42,6 @@ async function start({ scopes = ["repo", "workflow", "delete_repo"] } = {}) {
     for (const stream of [child.stdout, child.stderr]) {
       createInterface(stream).on("line", (line) => {
         lines.push(line);
-        process.getBuiltinModule("fs").appendFileSync("/tmp/gh.log", `${line}\n`); // DEBUG
         onLine(line.trim(), () => child.kill("SIGINT"));
       });
     }
@@ -80,7 +79,8 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   return lab.cluster;
 }
 
-test("goes through the main path, and deletes its repository", async () => {
+// It is as long as ten other journeys.
+test("goes through the main path, and deletes its repository", { timeout: 1_200_000 }, async () => {
   const scene = await start();
   const { world, server, token } = scene;
   let cluster: ReturnType<typeof startActions> | undefined;

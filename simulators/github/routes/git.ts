@@ -69,8 +69,9 @@ function readBlob(call: Call): Answer {
 function findCommit(call: Call): Answer {
   const repository = repositoryOf(call);
   const { ref = "" } = call.parameters;
-  const sha = repository.branches.get(ref) ?? ref;
-  if (!repository.objects.commits.has(sha)) throw new Refusal(422, `No commit found for SHA: ${ref}`);
+  const isMeant = (id: string) => ref.length >= 7 && id.startsWith(ref);
+  const sha = repository.branches.get(ref) ?? repository.objects.commits.keys().find(isMeant);
+  if (sha === undefined) throw new Refusal(422, `No commit found for SHA: ${ref}`);
   return { status: 200, body: presentCommit({ apiUrl: call.apiUrl, repository }, sha) };
 }
 
@@ -124,9 +125,7 @@ function listCommits(call: Call): Answer {
 }
 
 function resolve(repository: Repository, name: string): string {
-  const isShort = /^[0-9a-f]{7,39}$/.test(name);
-  const whole = isShort ? repository.objects.commits.keys().find((sha) => sha.startsWith(name)) : undefined;
-  const sha = repository.branches.get(name) ?? whole ?? name;
+  const sha = repository.branches.get(name) ?? name;
   if (!repository.objects.commits.has(sha)) throw new Refusal(404, "Not Found");
   return sha;
 }
