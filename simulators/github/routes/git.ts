@@ -70,7 +70,7 @@ function findCommit(call: Call): Answer {
   const repository = repositoryOf(call);
   const { ref = "" } = call.parameters;
   const isMeant = (id: string) => ref.length >= 7 && id.startsWith(ref);
-  const sha = repository.branches.get(ref) ?? repository.objects.commits.keys().find(isMeant);
+  const sha = repository.branches.get(ref) ?? [...repository.objects.commits.keys()].find(isMeant);
   if (sha === undefined) throw new Refusal(422, `No commit found for SHA: ${ref}`);
   return { status: 200, body: presentCommit({ apiUrl: call.apiUrl, repository }, sha) };
 }
