@@ -1,8 +1,12 @@
-/** The first step of `npm run test:real`: installs the programs that are missing in .cache/programs/. It needs no root. */
+/**
+ * The first step of `npm run test:real`: installs the programs that are missing in .cache/programs/, without root.
+ * Only a missing browser needs root, because it comes with libraries and fonts for the whole machine.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { findBrowser } from "../test/real/support/find-browser.ts";
 import { folderOf, packages } from "../test/real/support/programs.ts";
 
 interface Installer {
@@ -41,8 +45,14 @@ const namespaces = {
     "On Ubuntu, run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0. Start a container with --privileged.",
 };
 
+const browser = {
+  probe: ["sh", "-c", '[ "$(id -u)" = 0 ] && grep -qx ID=debian /etc/os-release'],
+  need: "Chromium or Google Chrome, on the PATH or named in CHROMIUM. On Debian, run: sudo apt-get install chromium",
+};
+
+const lacksBrowser = findBrowser() === undefined;
 const pending = installers.filter(({ source }) => !isInstalled(source));
-const unmet = [...pending, namespaces].filter(({ probe }) => !succeeds(probe));
+const unmet = [...pending, namespaces, ...(lacksBrowser ? [browser] : [])].filter(({ probe }) => !succeeds(probe));
 if (unmet.length > 0) fail(`The tests with real programs need:\n${unmet.map(({ need }) => `- ${need}`).join("\n")}`);
 
 for (const { source, install } of pending) {
@@ -50,6 +60,7 @@ for (const { source, install } of pending) {
   install(folderOf(source));
   writeFileSync(receiptOf(source), packages[source].join("\n"));
 }
+if (lacksBrowser) installBrowser();
 
 /** The file that lists the packages of the last install that finished. */
 function receiptOf(source: Installer["source"]): string {
@@ -87,6 +98,13 @@ function unpackFromDebian(folder: string): void {
 function installFromPip(folder: string): void {
   rmSync(folder, { recursive: true, force: true });
   run(["python3", "-m", "pip", "install", "--quiet", "--only-binary=:all:", "--target", folder, ...packages.python]);
+}
+
+function installBrowser(): void {
+  console.log("Installing chromium");
+  const update = spawnSync("apt-get", ["-qq", "update"], { encoding: "utf8" });
+  const install = ["apt-get", "-qq", "install", "--no-install-recommends", "chromium", "fonts-liberation"];
+  run(["env", "DEBIAN_FRONTEND=noninteractive", ...install], { context: update.stderr });
 }
 
 function succeeds([program = "", ...args]: readonly string[]): boolean {

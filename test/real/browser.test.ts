@@ -1,20 +1,17 @@
 /** Uses the demo page in a real browser. */
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
-import { afterAll, beforeEach, describe, expect, it } from "vitest";
-import { startDemo } from "../../../playground/demo/start-demo.ts";
-import { stageNames } from "../../../src/chatops/command.ts";
-import { atEnd } from "../../support/at-end.ts";
-import { bundles } from "../../support/bundles.ts";
-import { openCamera, takesPictures } from "../../support/readme-pictures.ts";
+import { afterAll, describe, expect, it } from "vitest";
+import { startDemo } from "../../playground/demo/start-demo.ts";
+import { stageNames } from "../../src/chatops/command.ts";
+import { atEnd } from "../support/at-end.ts";
+import { bundles } from "../support/bundles.ts";
+import { openCamera, takesPictures } from "../support/readme-pictures.ts";
+import { findBrowser } from "./support/find-browser.ts";
 
-const executablePath = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
 const axe = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 let browser: Browser | undefined;
 
-beforeEach(({ skip }) =>
-  skip(!existsSync(executablePath), `${executablePath} is missing. Install it or set CHROMIUM.`),
-);
 afterAll(() => browser?.close());
 
 describe("the demo page", () => {
@@ -116,6 +113,7 @@ describe("the demo page", () => {
 });
 
 async function open(options: BrowserContextOptions, scenario = "plan") {
+  const executablePath = findBrowser() ?? expect.fail("There is no browser. Install Chromium, or set CHROMIUM.");
   const demo = await startDemo({ bundles, speed: takesPictures ? 3 : 100, scenario, port: 0 });
   atEnd(demo.close);
   const args = ["--disable-gpu", "--disable-lcd-text", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
