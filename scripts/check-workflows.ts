@@ -1,11 +1,11 @@
 /**
- * `npm run check:workflows`: lints our workflows and the examples with actionlint. It also requires actions pinned by
- * commit, declared permissions, and scripts without expressions.
+ * `npm run check:workflows`: checks our workflows, the examples and action.yml with GitHub's language service.
+ * It also requires actions pinned by commit, declared permissions, and scripts without expressions.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createLinter } from "actionlint";
 import { parse } from "yaml";
+import { judgeWorkflow } from "./judge-workflow.ts";
 
 interface Step {
   readonly uses?: string;
@@ -19,35 +19,21 @@ interface Workflow {
   >;
 }
 
-// The linter only knows the runners and inputs that existed when it was released.
-const outdated = new Set(["runner-label", "action"]);
-
-// Newer than the linter: https://docs.github.com/actions/reference/workflows-and-actions/contexts#job-context
-const isNewer = (message: string) =>
-  /^(property "workflow_(repository|sha)" is not defined|unknown permission scope "attestations"|unexpected key "deployment")/.test(
-    message,
-  );
-
-const lint = await createLinter();
 const files = [".github/workflows", "examples/workflows"].filter((folder) => existsSync(folder)).flatMap(listWorkflows);
-const findings = files.flatMap((file) => {
+const findings = await judgeWorkflow("action.yml", readFileSync("action.yml", "utf8"));
+for (const file of files) {
   const text = readFileSync(file, "utf8");
-  return [...lintSyntax(file, text), ...lintTrust(file, parse(text) as Workflow)];
-});
+  findings.push(...(await judgeWorkflow(file, text)), ...lintTrust(file, parse(text) as Workflow));
+}
+
 for (const finding of findings) console.error(finding);
-console.log(`${files.length} workflows, ${findings.length} findings`);
+console.log(`${files.length} workflows and action.yml, ${findings.length} findings`);
 if (findings.length > 0 || files.length === 0) process.exitCode = 1;
 
 function listWorkflows(folder: string): readonly string[] {
   return readdirSync(folder)
     .filter((name) => /\.ya?ml$/.test(name))
     .map((name) => join(folder, name));
-}
-
-function lintSyntax(file: string, text: string): readonly string[] {
-  return lint(text, file)
-    .filter(({ kind, message }) => !outdated.has(kind) && !isNewer(message))
-    .map(({ line, column, message }) => `${file}:${line}:${column}: ${message}`);
 }
 
 function lintTrust(file: string, workflow: Workflow): readonly string[] {

@@ -1,7 +1,7 @@
 /** The admit phase runs on a hosted runner without secrets. It decides whether a comment or a live diff gets a self-hosted job. */
 import { readDefaultBranch } from "../adapters/github/commits.ts";
 import { readRole } from "../adapters/github/people.ts";
-import { type QueriedBlob, queryRepository } from "../adapters/github/query-repository.ts";
+import { queryFile } from "../adapters/github/query-repository.ts";
 import type { Identity } from "../chatops/permission.ts";
 import type { Task } from "./choose-task.ts";
 import type { Job } from "./job/open-job.ts";
@@ -37,9 +37,8 @@ async function hasRole(author: Identity, { github, signal }: JobRepository): Pro
 /** Checks whether a permission rule lists the person. For most strangers, one GraphQL call rules that out. */
 async function isNamed(author: Identity, { github, settingsPath, settingsAt, signal }: JobRepository) {
   const login = author.login.toLowerCase();
-  const field = `settings: object(expression: ${JSON.stringify(`HEAD:${settingsPath}`)}) { ... on Blob { oid text } }`;
-  const answer = await queryRepository<{ readonly settings: QueriedBlob }>(github, [field], { signal });
-  if (answer !== undefined && !answer.settings?.text?.toLowerCase().includes(login)) return false;
+  const file = await queryFile(github, `HEAD:${settingsPath}`, { signal });
+  if (file !== undefined && !file?.text?.toLowerCase().includes(login)) return false;
 
   const { clusters } = await settingsAt((await readDefaultBranch(github, { signal })).sha);
   const named = clusters.flatMap(({ permissions }) => permissions).flatMap(({ users = [] }) => users);

@@ -25,6 +25,12 @@ export async function queryRepository<Fields>(
   }
 }
 
+/** Reads one file, given as `<commit>:<path>`. Returns undefined if the query fails. */
+export async function queryFile(github: GitHub, file: string, options: GitHubCallOptions) {
+  const field = `file: object(expression: ${JSON.stringify(file)}) { ... on Blob { oid text } }`;
+  return (await queryRepository<{ readonly file: QueriedBlob }>(github, [field], options))?.file;
+}
+
 /**
  * Returns a blob's text if it is the exact content for this id, without a byte order mark.
  *

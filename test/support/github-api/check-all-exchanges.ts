@@ -1,4 +1,4 @@
-/** Validates each test's requests to the simulated GitHub, and the responses, against GitHub's OpenAPI description. */
+/** Validates each test's requests to the simulated GitHub, and the responses, against GitHub's own descriptions. */
 import { afterAll, afterEach, expect } from "vitest";
 import { type Exchange, exchangeObservers } from "../../../simulators/github/exchange-observers.ts";
 
@@ -19,4 +19,19 @@ afterEach(async () => {
   const { checkExchange } = await import("./check-exchange.ts");
   const complaints = [...new Set(seen.flatMap(checkExchange))].slice(0, 20);
   expect(complaints, "differs from GitHub's OpenAPI description").toEqual([]);
+  expect(await checkQueries(seen), "differs from GitHub's GraphQL schema").toEqual([]);
 });
+
+/** Checks the GraphQL queries that the simulator has accepted. Tests send invalid ones on purpose. */
+async function checkQueries(seen: readonly Exchange[]): Promise<readonly string[]> {
+  const accepted = seen.filter(
+    ({ path, status, answer }) => path === "/graphql" && status === 200 && !Object(answer).errors,
+  );
+  if (accepted.length === 0) return [];
+
+  const { judgeQuery } = await import("../../../scripts/judge-query.ts");
+  return [...new Set(accepted.map(({ request }) => request))].flatMap((request) => {
+    const { query, variables } = JSON.parse(request);
+    return judgeQuery(query, variables);
+  });
+}

@@ -1,0 +1,31 @@
+/** `npm run check:queries`: checks every GraphQL query in src/ against GitHub's schema. */
+import { globSync } from "node:fs";
+import { recordSuccesses } from "../src/adapters/github/check-run.ts";
+import { readIdentity } from "../src/adapters/github/own-comments.ts";
+import { queryFile } from "../src/adapters/github/query-repository.ts";
+import { readBlob } from "../src/adapters/github/read-blobs.ts";
+import { readOverview } from "../src/adapters/github/read-overview.ts";
+import { judgeQueries, type Sender } from "./judge-queries.ts";
+
+const options = { signal: undefined };
+const sha = "a".repeat(40);
+const checks = { names: ["one", "two"], repositoryId: "R_1", sha, title: "Title", summary: "Summary" };
+const file = { path: "talos/node.yaml", kind: "file", sha, bytes: 1 } as const;
+const tree = { find: async () => file, below: async () => [file], known: () => [file] };
+
+const senders: readonly Sender[] = [
+  (github) => recordSuccesses(github, checks, options),
+  (github) => readIdentity(github, options),
+  (github) => queryFile(github, "HEAD:settings.yaml", options),
+  (github) => readBlob(github, file, tree, options),
+  (github) =>
+    readOverview(github, { number: 1, settingsPath: "settings.yaml", files: [`${sha}:${file.path}`] }, options),
+];
+
+// This file only passes on the queries of others.
+const files = globSync("src/**/*.ts", { exclude: ["src/adapters/github/connect-github.ts"] });
+const findings = await judgeQueries(files, senders);
+
+for (const finding of findings) console.error(finding);
+console.log(`${senders.length} GraphQL queries, ${findings.length} findings`);
+if (findings.length > 0) process.exitCode = 1;
