@@ -1,15 +1,16 @@
 # The bot: docker build -f deploy/Dockerfile -t talos-chatops-bot .
-# Pin both base images by digest. To find a digest: docker buildx imagetools inspect <image>.
+# Renovate adds the digests of both base images in its first pull request, and keeps them current.
+# Until then they aren't pinned, and the release workflow refuses to publish.
 
 # The bundle is the same for each architecture, so this stage needs no emulation.
-FROM --platform=$BUILDPLATFORM node:24-bookworm-slim AS bot
+FROM --platform=$BUILDPLATFORM node:24-trixie-slim AS bot
 COPY --chmod=0555 dist/bot /bot
 COPY --chmod=0444 LICENSE /bot/LICENSE
 # Fail the build if the bundle doesn't start.
 RUN ["node", "/bot/index.mjs", "--version"]
 
 # This image has no shell or package manager.
-FROM gcr.io/distroless/nodejs24-debian12:nonroot
+FROM gcr.io/distroless/nodejs24-debian13:nonroot
 LABEL org.opencontainers.image.title="talos-chatops-bot" \
       org.opencontainers.image.description="Manages Talos Linux clusters from pull request comments and labels" \
       org.opencontainers.image.source="https://github.com/OWNER/talos-chatops" \

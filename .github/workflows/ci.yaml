@@ -15,7 +15,8 @@ concurrency:
 jobs:
   checks-and-tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    # About twice what .ci/run needs, so that a slow runner doesn't fail.
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:

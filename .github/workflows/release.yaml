@@ -1,5 +1,8 @@
 # Publishes a tag such as v1.2.3. CONTRIBUTING.md explains what to set up first.
 # If a job fails, use "Re-run failed jobs". test/release/ runs the scripts of the named steps.
+#
+# npm never accepts a version twice, so its job decides the release. Before it, the image is built and pushed
+# without a tag. Everything that users can find by its version comes after it, and can be repeated.
 name: Release
 
 on:
@@ -17,7 +20,8 @@ jobs:
   # The only job that runs our dependencies. It can't publish anything.
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    # About twice what .ci/run needs, so that a slow runner doesn't fail.
+    timeout-minutes: 90
     permissions:
       contents: read
       actions: read
@@ -53,6 +57,16 @@ jobs:
         run: |
           rules=$(gh api "repos/$GITHUB_REPOSITORY/environments/release" --jq '.protection_rules[].type' || true)
           grep -qx required_reviewers <<< "$rules" || { echo "::error::Add required reviewers to the environment release"; exit 1; }
+      - name: Check the base images
+        run: |
+          if grep '^FROM ' deploy/Dockerfile | grep -v '@sha256:'; then
+            echo "::error::Pin these base images by digest in deploy/Dockerfile"; exit 1
+          fi
+      # A trusted publisher can only be added to a package that exists.
+      - name: Check the npm package
+        run: |
+          name=$(node -p 'require("./package.json").name')
+          npm view "$name" name || { echo "::error::Publish a placeholder of $name first. See CONTRIBUTING.md"; exit 1; }
       # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
@@ -62,7 +76,7 @@ jobs:
       # Tests, builds, and compares the build with dist/. The other jobs publish that dist/.
       - run: bash .ci/run
 
-  image-and-chart:
+  image:
     needs: verify
     environment: release
     runs-on: ubuntu-24.04
@@ -73,16 +87,16 @@ jobs:
       id-token: write
       attestations: write
     env:
-      VERSION: ${{ needs.verify.outputs.version }}
       IMAGE: ${{ needs.verify.outputs.registry }}/talos-chatops-bot
-      CHARTS: ${{ needs.verify.outputs.registry }}/charts
+    outputs:
+      digest: ${{ steps.image.outputs.digest }}
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with:
           persist-credentials: false
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - uses: docker/setup-buildx-action@37fe631027851001ddb9b187196cc803df7f5f0e # v4.3.0
-      # Helm and cosign use this login too.
+      # cosign uses this login too.
       - uses: docker/login-action@4907a6ddec9925e35a0a9e82d7399ccc52663121 # v4.1.0
         with:
           registry: ghcr.io
@@ -94,38 +108,18 @@ jobs:
           context: .
           file: deploy/Dockerfile
           platforms: linux/amd64,linux/arm64
-          tags: ${{ env.IMAGE }}:${{ env.VERSION }}
           sbom: true
-          push: true
-      - name: Package the chart
-        env:
-          DIGEST: ${{ steps.image.outputs.digest }}
-        run: |
-          cp -R deploy/charts/talos-chatops-bot "$RUNNER_TEMP/chart"
-          sed "s/^  tag: .*/  tag: $VERSION@${DIGEST:?}/" deploy/charts/talos-chatops-bot/values.yaml > "$RUNNER_TEMP/chart/values.yaml"
-          helm lint --strict "$RUNNER_TEMP/chart"
-          helm template --kube-version 1.30.0 "$RUNNER_TEMP/chart" | grep -F "image: \"$IMAGE:$VERSION@$DIGEST\""
-          helm package --destination "$RUNNER_TEMP" "$RUNNER_TEMP/chart"
-      - id: chart
-        run: |
-          helm push "$RUNNER_TEMP/talos-chatops-bot-$VERSION.tgz" "oci://$CHARTS" 2>&1 | tee "$RUNNER_TEMP/pushed"
-          grep '^Digest: ' "$RUNNER_TEMP/pushed" | sed 's/Digest: /digest=/' >> "$GITHUB_OUTPUT"
+          outputs: type=image,name=${{ env.IMAGE }},push-by-digest=true,name-canonical=true,push=true
       - env:
-          IMAGE_DIGEST: ${{ steps.image.outputs.digest }}
-          CHART_DIGEST: ${{ steps.chart.outputs.digest }}
-        run: cosign sign --yes "$IMAGE@$IMAGE_DIGEST" "$CHARTS/talos-chatops-bot@$CHART_DIGEST"
+          DIGEST: ${{ steps.image.outputs.digest }}
+        run: cosign sign --yes "$IMAGE@$DIGEST"
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
           subject-name: ${{ env.IMAGE }}
           subject-digest: ${{ steps.image.outputs.digest }}
-      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
-        with:
-          subject-name: ${{ env.CHARTS }}/talos-chatops-bot
-          subject-digest: ${{ steps.chart.outputs.digest }}
 
-  # After the image, because npm never accepts a version twice.
   npm:
-    needs: image-and-chart
+    needs: image
     environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 10
@@ -149,16 +143,58 @@ jobs:
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
           subject-path: talos-chatops-*.tgz
-      - env:
-          # Only the first release needs a token. Later ones use trusted publishing.
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+      # npm trusts this workflow in the environment release, so it needs no token.
+      - run: npm publish ./talos-chatops-*.tgz --provenance --access public
+
+  image-tag-and-chart:
+    needs: [verify, image, npm]
+    environment: release
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: read
+      packages: write
+      id-token: write
+      attestations: write
+    env:
+      VERSION: ${{ needs.verify.outputs.version }}
+      IMAGE: ${{ needs.verify.outputs.registry }}/talos-chatops-bot
+      DIGEST: ${{ needs.image.outputs.digest }}
+      CHARTS: ${{ needs.verify.outputs.registry }}/charts
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - uses: docker/setup-buildx-action@37fe631027851001ddb9b187196cc803df7f5f0e # v4.3.0
+      # Helm and cosign use this login too.
+      - uses: docker/login-action@4907a6ddec9925e35a0a9e82d7399ccc52663121 # v4.1.0
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - name: Package the chart
         run: |
-          registry=$(npm config get registry)
-          [ -z "$NPM_TOKEN" ] || npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
-          npm publish ./talos-chatops-*.tgz --provenance --access public
+          cp -R deploy/charts/talos-chatops-bot "$RUNNER_TEMP/chart"
+          sed "s/^  tag: .*/  tag: $VERSION@${DIGEST:?}/" deploy/charts/talos-chatops-bot/values.yaml > "$RUNNER_TEMP/chart/values.yaml"
+          helm lint --strict "$RUNNER_TEMP/chart"
+          helm template --kube-version 1.30.0 "$RUNNER_TEMP/chart" | grep -F "image: \"$IMAGE:$VERSION@$DIGEST\""
+          helm package --destination "$RUNNER_TEMP" "$RUNNER_TEMP/chart"
+      - run: docker buildx imagetools create --tag "$IMAGE:$VERSION" "$IMAGE@$DIGEST"
+      - id: chart
+        run: |
+          helm push "$RUNNER_TEMP/talos-chatops-bot-$VERSION.tgz" "oci://$CHARTS" 2>&1 | tee "$RUNNER_TEMP/pushed"
+          grep '^Digest: ' "$RUNNER_TEMP/pushed" | sed 's/Digest: /digest=/' >> "$GITHUB_OUTPUT"
+      - env:
+          CHART_DIGEST: ${{ steps.chart.outputs.digest }}
+        run: cosign sign --yes "$CHARTS/talos-chatops-bot@$CHART_DIGEST"
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ env.CHARTS }}/talos-chatops-bot
+          subject-digest: ${{ steps.chart.outputs.digest }}
 
   major-tag:
-    needs: npm
+    needs: image-tag-and-chart
     environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 5

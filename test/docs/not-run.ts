@@ -13,6 +13,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^node .*dist\/bot\/index\.mjs( setup .*)?$/, "they wait for a browser or for webhooks; test/bot/ starts both"],
   [/^(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],
   [/^(while sleep 5; do|done)$/, "the loop registers runners with the real GitHub"],
+  [/^npm trust /, "it needs an account on npm"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
   [/^npm (run|sbom|exec -- node script\.ts)$/, "they describe npm, and name no real script"],

@@ -28,13 +28,25 @@ describe("the release workflow", () => {
     expect(JSON.stringify(unreviewed)).not.toMatch(/"write"|secrets\./);
   });
 
-  test("publishes after the tests, and moves the major tag last", () => {
+  test("builds the image after the tests, and names no version until npm has the package", () => {
     expect(Object.entries(jobs).map(([name, { needs }]) => [needs, name])).toEqual([
       [undefined, "verify"],
-      ["verify", "image-and-chart"],
-      ["image-and-chart", "npm"],
-      ["npm", "major-tag"],
+      ["verify", "image"],
+      ["image", "npm"],
+      [["verify", "image", "npm"], "image-tag-and-chart"],
+      ["image-tag-and-chart", "major-tag"],
     ]);
+    expect(JSON.stringify(jobs["image"])).not.toMatch(/version/i);
+  });
+
+  test.each([
+    { last: `runtime@sha256:${"0".repeat(64)}`, code: 0 },
+    { last: "runtime:nonroot", code: 1 },
+  ])("exits with $code for the base image $last", async ({ last, code }) => {
+    const root = await temporaryFolder({
+      "deploy/Dockerfile": `FROM node@sha256:${"0".repeat(64)} AS bot\nFROM ${last}\n`,
+    });
+    expect(await runScript(scriptOf("Check the base images"), root)).toMatchObject({ code });
   });
 
   test("installs dependencies only in a job that can't publish", () => {
