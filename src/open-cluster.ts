@@ -162,10 +162,10 @@ export function openSopsStore(planned: RepositoryFiles, environment: ClusterOpti
 /** Creates the Talos client from the talosconfig. The caller closes it. */
 export async function openTalos(
   { context, maintenanceAddresses }: Cluster,
-  { talosconfig }: ClusterOptions,
+  { talosconfig, environment }: ClusterOptions,
 ): Promise<TalosConnection> {
   const { connectTalos } = await import("./adapters/talos/connect-talos.ts");
-  return connectTalos({ talosconfig, context, maintenanceAddresses, now: () => new Date() });
+  return connectTalos({ talosconfig, context, maintenanceAddresses, environment, now: () => new Date() });
 }
 
 /** Asks a control plane node for a new talosconfig. */
@@ -188,6 +188,7 @@ async function connect(cluster: Cluster, nodes: readonly Node[], options: Cluste
   const kubernetes = connectKubernetes({
     kubeconfig: () => readKubeconfig(talos, controlPlane, options),
     servers: controlPlane.map(({ address }) => address),
+    route: talos.route,
     lockNamespace: cluster.operations.lockNamespace,
     signer: talos.signer,
     now: () => new Date(),

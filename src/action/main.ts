@@ -1,6 +1,7 @@
 /** The action's two steps. Both entry points load this file only if there may be work to do. */
 import { info } from "@actions/core";
 import { context } from "@actions/github";
+import { useProxy } from "../shared/proxy/use-proxy.ts";
 import { chooseTask } from "./choose-task.ts";
 
 const runner = { context, environment: process.env };
@@ -11,12 +12,14 @@ export async function runMainStep(): Promise<void> {
   const task = await chooseTask({ name, payload, sha, ref });
   if (task.kind === "ignored") return info(`Nothing to do: ${task.reason}`);
 
+  await useProxy(process.env);
   const { runTask } = await import("./run-task.ts");
   await runTask(task, runner);
 }
 
 /** Cleans up after a main step that was cancelled or killed. */
 export async function runPostStep(): Promise<void> {
+  await useProxy(process.env);
   const { cleanUp } = await import("./operate-phase/clean-up.ts");
   await cleanUp(runner);
 }

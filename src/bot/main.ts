@@ -3,6 +3,7 @@ import { setTimeout } from "node:timers/promises";
 import packageJson from "../../package.json" with { type: "json" };
 import type { Clock } from "../operations/ports/clock.ts";
 import { UserError } from "../shared/errors.ts";
+import { useProxy } from "../shared/proxy/use-proxy.ts";
 import type { BotOptions } from "./options/bot-options.ts";
 import { formatProblems, formatUsage } from "./options/option-table.ts";
 import { findAddresses, readOptions } from "./options/read-options.ts";
@@ -15,6 +16,8 @@ const unknownArgument = "error: There is no such command or option\nhint: Run ta
 
 /** Runs `talos-chatops-bot`: starts the server, or handles `setup`, `--help` or `--version`. */
 export async function main(): Promise<void> {
+  await useProxy(process.env);
+
   const [argument, ...rest] = process.argv.slice(2);
   if (argument === "setup") return setUp(rest);
   if (argument === "--help" || argument === "-h") return end(exit.ok, process.stdout, formatUsage());

@@ -1,3 +1,4 @@
+import { useProxy } from "../shared/proxy/use-proxy.ts";
 import { type CommandOptions, commandOptions, type ExitCode } from "../terminal/command.ts";
 import { createOutput, type Output } from "../terminal/output.ts";
 import { showError } from "../terminal/show-error.ts";
@@ -37,6 +38,7 @@ async function run(argv: readonly string[], interrupts: Interrupts): Promise<Exi
     }
 
     output = outputFor(invocation.options);
+    await useProxy(process.env);
     const { run: runCommand } = await invocation.command.load();
     const { args, options } = invocation;
     const { signal, deferInterrupt } = interrupts;

@@ -1,6 +1,7 @@
 /** What adapters share: TLS errors, and HTTP requests with retries, timeouts and a size limit. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { systemErrorCode } from "./errors.ts";
+import { findProxyError } from "./proxy/proxy-error.ts";
 
 /** https://nodejs.org/api/tls.html#x509-certificate-error-codes */
 const unknownAuthorityCodes = [
@@ -127,6 +128,9 @@ export async function readText(response: Response, maxBytes: number): Promise<st
 /** Explains a failed request without quoting untrusted text. */
 export function describeFailure(error: unknown, timeoutMs: number): string {
   if (error instanceof DOMException && error.name === "TimeoutError") return `no response within ${timeoutMs / 1000} s`;
+
+  const proxy = findProxyError(error);
+  if (proxy !== undefined) return proxy.message;
 
   const cause = error instanceof Error ? (error.cause ?? error) : undefined;
   const code = systemErrorCode(cause);

@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
+import { chooseClusterProxy } from "../../src/shared/proxy/choose-proxy.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
+import { startProxy } from "../support/start-proxy.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { runProgram } from "./support/run-program.ts";
 import { talosctlVersion as version } from "./support/talosctl.ts";
@@ -110,4 +112,30 @@ test("talosctl downloads a kubeconfig", async () => {
 
   const { clusters } = parse(await readFile(join(directory, "kubeconfig"), "utf8"));
   expect(atob(clusters[0].cluster["certificate-authority-data"])).toBe(cluster.kubernetesAuthority.certificate);
+});
+
+test.each([
+  { scheme: "http", noProxy: "", isUsed: true },
+  { scheme: "socks5", noProxy: "", isUsed: true },
+  { scheme: "http", noProxy: "example.com,ADDRESS/24", isUsed: false },
+  { scheme: "http", noProxy: "ADDRESS:50000", isUsed: false },
+  { scheme: "http", noProxy: "ADDRESS:443,203.0.113.0/24", isUsed: true },
+] as const)("talosctl and we agree on a $scheme proxy with NO_PROXY=$noProxy", async ({ scheme, noProxy, isUsed }) => {
+  const cluster = await startFreeCluster({
+    nodes: [{ name: "m1", role: "controlplane", version, address: "192.0.2.11" }],
+  });
+  const { address, endpoint } = cluster.node("m1");
+  const proxy = await startProxy({ scheme, routes: { [`${address}:50000`]: endpoint } });
+  const directory = await temporaryFolder({ config: cluster.createTalosconfig({ endpoints: [address] }) });
+  const NO_PROXY = noProxy.replace("ADDRESS", address);
+  const environment = { TALOSCONFIG: "config", HTTPS_PROXY: proxy.url, https_proxy: "http://127.0.0.1:1", NO_PROXY };
+
+  // If talosctl shouldn't use the proxy, it gets a network without any route, so that it can't call a stranger.
+  const isolation = isUsed ? ["env"] : ["unshare", "--user", "--map-root-user", "--net"];
+  const [program = "", ...args] = [...isolation, "talosctl", "version", "--nodes", address];
+  const { code, stderr } = await runProgram(program, args, { directory, environment });
+
+  expect(code === 0, stderr).toBe(isUsed);
+  expect(stderr.includes(`dial tcp ${address}:50000`), stderr).toBe(!isUsed);
+  expect(chooseClusterProxy({ host: address, port: 50_000 }, { environment }) === proxy.url).toBe(isUsed);
 });

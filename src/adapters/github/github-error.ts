@@ -1,6 +1,7 @@
 /** Turns failed API calls into errors that say how to fix them. */
 
 import { UserError } from "../../shared/errors.ts";
+import { findProxyError, proxyHint } from "../../shared/proxy/proxy-error.ts";
 
 /** A key of a workflow's `permissions:` with the access a call needs. */
 export type TokenPermission =
@@ -35,7 +36,7 @@ export async function awaitApi<T>(
     return await call;
   } catch (cause) {
     if (isAbort(cause) || cause instanceof UserError) throw cause;
-    const [reason, hint] = explain(answerOf(cause), needs);
+    const [reason, hint] = explain(cause, needs);
     throw new UserError(`Cannot ${what}: ${reason}`, { code: "github_failed", hint, cause });
   }
 }
@@ -79,7 +80,11 @@ interface Answer {
   readonly headers: Readonly<Record<string, unknown>>;
 }
 
-function explain(answer: Answer | undefined, needs: TokenPermission): readonly [reason: string, hint: string] {
+function explain(error: unknown, needs: TokenPermission): readonly [reason: string, hint: string] {
+  const proxy = findProxyError(error);
+  if (proxy !== undefined) return [proxy.message, proxyHint];
+
+  const answer = answerOf(error);
   if (answer === undefined) return ["GitHub could not be reached", "Check the network and GitHub's status page."];
 
   const { status } = answer;

@@ -4,6 +4,7 @@ import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
+import type { ClusterRoute } from "../../shared/proxy/choose-proxy.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
 import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
@@ -19,6 +20,8 @@ export interface KubernetesOptions {
   readonly kubeconfig: () => Promise<string>;
   /** Addresses of the control plane nodes. They are tried if the kubeconfig's server doesn't respond. */
   readonly servers: readonly string[];
+  /** Default: no proxy. */
+  readonly route?: ClusterRoute;
   readonly lockNamespace: string;
   /** Signs and verifies the journal. */
   readonly signer: ClusterSigner;
@@ -36,9 +39,9 @@ export interface KubernetesConnection {
 
 /** Creates the probe, the control and the lock for a cluster's Kubernetes API. Connects on first use. */
 export function connectKubernetes(options: KubernetesOptions): KubernetesConnection {
-  const { lockNamespace, signer, now, timers = createTimers() } = options;
-  const credentials = createCredentials(options.kubeconfig, options.servers);
+  const { lockNamespace, signer, now, route = {}, timers = createTimers() } = options;
   const limits = { ...defaultRequestLimits, ...options.limits };
+  const credentials = createCredentials(options.kubeconfig, options.servers, { ...route, connectMs: limits.connectMs });
   const call = createCallApi(credentials, limits);
   const control = createControl(call);
 
@@ -49,7 +52,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
       readObject: control.readObject,
       previewObject: control.previewObject,
     },
-    control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, limits, abortable) },
+    control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, { limits, route }, abortable) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
     close: credentials.close,
   };

@@ -32,6 +32,7 @@ const defaultVariables = [
   "XDG_RUNTIME_DIR",
   "SystemRoot",
   "USERPROFILE",
+  ...["HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY", "https_proxy", "http_proxy", "no_proxy"],
 ];
 
 /**

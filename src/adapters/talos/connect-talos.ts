@@ -7,6 +7,7 @@ import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { Abortable, ComponentProbe, NodeProbe } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { NodeControl } from "../../operations/ports/node-control.ts";
+import { type ClusterRoute, chooseClusterProxy, type Environment } from "../../shared/proxy/choose-proxy.ts";
 import { type CallLimits, defaultLimits } from "./connection/call-limits.ts";
 import { dialAhead } from "./connection/dial-ahead.ts";
 import type { OpenNodes } from "./open-nodes.ts";
@@ -21,6 +22,8 @@ export interface TalosOptions {
   /** Default: the file's current context. */
   readonly context?: string;
   readonly maintenanceAddresses?: Cluster["maintenanceAddresses"];
+  /** Has the proxy variables (default: none). */
+  readonly environment?: Environment;
   readonly now: () => Date;
   readonly limits?: Partial<CallLimits>;
 }
@@ -30,6 +33,8 @@ export interface TalosConnection {
   readonly context: string;
   /** `host:port`, in the order they are tried. */
   readonly endpoints: readonly string[];
+  /** The Kubernetes API takes this route too. */
+  readonly route: ClusterRoute;
   readonly certificate: ClientCertificate;
   readonly signer: ClusterSigner;
   readonly liveNodes: LiveNodes;
@@ -50,7 +55,7 @@ export interface TalosConnection {
  * @throws UserError `talosconfig_invalid` or `credential_invalid`
  */
 export async function connectTalos(options: TalosOptions): Promise<TalosConnection> {
-  const { talosconfig, context, now, limits, maintenanceAddresses = {} } = options;
+  const { talosconfig, context, environment, now, limits, maintenanceAddresses = {} } = options;
   const load = () => readContext(talosconfig, context);
   const initial = await load();
 
@@ -67,10 +72,11 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     return credential.secureContext;
   };
 
-  const endpoints = initial.endpoints.map(parseEndpoint);
+  const route = { proxyUrl: initial.proxyUrl, environment };
+  const endpoints = initial.endpoints.map((text) => withProxy(parseEndpoint(text), route));
   const open = async () => {
     const [first] = endpoints;
-    const ahead = first && dialAhead(first);
+    const ahead = first && first.proxy === undefined ? dialAhead(first) : undefined;
     // Let the connection start before loading the gRPC code blocks the event loop.
     await setImmediate();
     const { openNodes } = await import("./open-nodes.ts");
@@ -93,7 +99,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
 
   const maintenance = () => import("./maintenance.ts");
   const maintenanceOptions = (node: Node, { signal }: Abortable) => ({
-    endpoint: maintenanceEndpoint(node, maintenanceAddresses, endpoints),
+    endpoint: withProxy(maintenanceEndpoint(node, maintenanceAddresses, endpoints), route),
     limits: { ...defaultLimits, ...limits },
     signal,
   });
@@ -102,6 +108,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
   return {
     context: initial.name,
     endpoints: labels,
+    route,
     certificate: credential.certificate,
     signer: createSigner(() => keys),
     liveNodes: { read: async (node, abortable) => (await nodes()).read(node, abortable) },
@@ -150,13 +157,17 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
     issueTalosconfig: async (node, request, abortable) =>
       (await control()).issueTalosconfig(
         node,
-        { ...request, context: initial.name, endpoints: initial.endpoints },
+        { ...request, context: initial.name, endpoints: initial.endpoints, proxyUrl: initial.proxyUrl },
         abortable,
       ),
     close: () => {
       opened?.then(({ close }) => close()).catch(() => undefined);
     },
   };
+}
+
+function withProxy(endpoint: Endpoint, route: ClusterRoute): Endpoint {
+  return { ...endpoint, proxy: chooseClusterProxy(endpoint, route) };
 }
 
 function callHeaders({ cluster }: TalosContext): Record<string, string> {

@@ -24,7 +24,7 @@ interface MachineOptions extends Abortable {
 export async function inspectMachine(node: Node, options: MachineOptions): Promise<MachineReading> {
   const { endpoint, limits, signal } = options;
   const socket = await dialUnverified(endpoint, limits.dialMs);
-  if (socket === undefined) return { kind: "unreachable", message: `${endpoint.label} doesn't respond` };
+  if (typeof socket === "string") return { kind: "unreachable", message: `${endpoint.label} ${socket}` };
 
   try {
     if (!hasMaintenanceName(socket)) return { kind: "configured" };
@@ -51,7 +51,7 @@ export async function applyFirstConfig(node: Node, { config, fingerprint }: Firs
   const { endpoint, limits, signal } = options;
   const cannot = `Cannot send the config of ${node.name}: ${endpoint.label}`;
   const socket = await dialUnverified(endpoint, limits.dialMs);
-  if (socket === undefined) throw new UserError(`${cannot} doesn't respond`, { code: "unreachable" });
+  if (typeof socket === "string") throw new UserError(`${cannot} ${socket}`, { code: "unreachable" });
 
   try {
     if (fingerprintOf(socket) !== fingerprint) {

@@ -1,5 +1,6 @@
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
+import { ProxyError } from "../../shared/proxy/proxy-error.ts";
 
 export interface DescribedError {
   readonly code?: string;
@@ -19,10 +20,11 @@ const maxFrames = 12;
 /**
  * Converts an error and its causes to fields for the log.
  *
- * Only a `UserError` is logged with its message. Other messages may quote untrusted text or secrets.
+ * Only a `UserError` or a `ProxyError` is logged with its message. Other messages may quote untrusted text or secrets.
  */
 export function describeError(error: unknown, redactor: Pick<Redactor, "text">, depth = 0): DescribedError {
   if (!(error instanceof Error)) return { kind: typeof error };
+  if (error instanceof ProxyError) return { kind: error.name, message: error.message };
 
   const showsCause = error.cause !== undefined && depth < maxCauses;
   const cause = showsCause ? describeError(error.cause, redactor, depth + 1) : undefined;

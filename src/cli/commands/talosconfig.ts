@@ -23,7 +23,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { text, expiresAt } = await issueTalosconfig(
     cluster,
     nodes,
-    { roles, hours },
+    { roles, hours, keepsProxy: true },
     clusterOptions(call, repository),
   );
   const summary = `a talosconfig for ${roles.join(", ")}, valid until ${expiresAt}`;

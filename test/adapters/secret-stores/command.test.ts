@@ -114,6 +114,7 @@ describe("createCommandStore()", () => {
       GITHUB_TOKEN: "g",
       ACTIONS_ID_TOKEN_REQUEST_TOKEN: "i",
       EXTRA: "e",
+      https_proxy: "http://proxy:3128",
     };
     const read = await start(`write(JSON.stringify({ all: JSON.stringify(process.env) }))`, environment, ["EXTRA"]);
     const [lookup] = await read("all");
@@ -122,6 +123,7 @@ describe("createCommandStore()", () => {
       HOME: "/home/someone",
       OP_SERVICE_ACCOUNT_TOKEN: "o",
       EXTRA: "e",
+      https_proxy: "http://proxy:3128",
     });
   });
 

@@ -3,6 +3,7 @@
 import type { KubernetesProblem } from "../../../health/observation.ts";
 import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
+import { ProxyError } from "../../../shared/proxy/proxy-error.ts";
 import { ApiFailure } from "./api-failure.ts";
 import type { Server } from "./credentials.ts";
 import { callTimeoutCode, connectTimeoutCode, type RequestLimits, responseTooLargeCode } from "./send-request.ts";
@@ -49,6 +50,7 @@ export function classifyCredentialFailure(error: unknown): unknown {
 }
 
 function describe(error: unknown, limits: RequestLimits): { readonly kind: Kind; readonly text: string } {
+  if (error instanceof ProxyError) return { kind: "unreachable", text: `cannot be reached (${error.message})` };
   if (isRefusedCredential(error)) return { kind: "credential", text: "rejected the client certificate" };
 
   const code = systemErrorCode(error);

@@ -1,8 +1,10 @@
 /** Loads the kubeconfig on first use, and again after its certificate is rejected. */
-import { Agent } from "node:https";
+import type { Agent } from "node:https";
 import { isIP, isIPv6 } from "node:net";
 import { createSecureContext } from "node:tls";
 import { UserError } from "../../../shared/errors.ts";
+import { withoutBrackets } from "../../../shared/proxy/parse-proxy.ts";
+import { type AgentRoute, createAgent } from "./create-agent.ts";
 import { type Kubeconfig, parseKubeconfig } from "./parse-kubeconfig.ts";
 
 export interface Server {
@@ -10,6 +12,8 @@ export interface Server {
   /** `10.0.0.11:6443` */
   readonly label: string;
   readonly agent: Agent;
+  /** Creates an agent that opens a new connection for each request. */
+  readonly createUnpooledAgent: () => Agent;
   readonly headers: Readonly<Record<string, string>>;
 }
 
@@ -30,12 +34,16 @@ export interface Credentials {
 const connectionsPerServer = 16;
 
 /** Creates a cache for the kubeconfig, with a connection pool for each API server. */
-export function createCredentials(kubeconfig: () => Promise<string>, servers: readonly string[]): Credentials {
+export function createCredentials(
+  kubeconfig: () => Promise<string>,
+  servers: readonly string[],
+  route: AgentRoute,
+): Credentials {
   let current: Promise<Access> | undefined;
   let latest: Access | undefined;
 
   const load = async () => {
-    latest = accessOf(await kubeconfig(), servers);
+    latest = accessOf(await kubeconfig(), servers, route);
     return latest;
   };
   const access = () => {
@@ -59,14 +67,18 @@ export function createCredentials(kubeconfig: () => Promise<string>, servers: re
   };
 }
 
-function accessOf(text: string, servers: readonly string[]): Access {
+function accessOf(text: string, servers: readonly string[], route: AgentRoute): Access {
   const kubeconfig = parseKubeconfig(text);
   const urls = new Set([new URL(kubeconfig.server).href, ...servers.map(serverUrl)]);
-  return { kubeconfig: text, servers: [...urls].map((url) => openServer(new URL(url), kubeconfig)) };
+  return { kubeconfig: text, servers: [...urls].map((url) => openServer(new URL(url), kubeconfig, route)) };
 }
 
-function openServer(url: URL, { authorities, certificate, key, serverName, token }: Kubeconfig): Server {
-  const host = url.hostname.replace(/^\[|\]$/g, "");
+function openServer(
+  url: URL,
+  { authorities, certificate, key, serverName, token }: Kubeconfig,
+  route: AgentRoute,
+): Server {
+  const host = withoutBrackets(url.hostname);
   // SNI doesn't allow IP addresses. Node checks those against the certificate through `host`.
   const servername = serverName ?? (isIP(host) === 0 ? host : "");
 
@@ -83,7 +95,8 @@ function openServer(url: URL, { authorities, certificate, key, serverName, token
   return {
     url,
     label: url.host,
-    agent: new Agent({ ...tls, servername, keepAlive: true, maxSockets: connectionsPerServer }),
+    agent: createAgent(url, { ...tls, servername, keepAlive: true, maxSockets: connectionsPerServer }, route),
+    createUnpooledAgent: () => createAgent(url, { ...tls, servername }, route),
     headers: token ? { authorization: `Bearer ${token}` } : {},
   };
 }

@@ -65,12 +65,15 @@ export function parseKubeconfig(source: string): Kubeconfig {
 }
 
 /**
- * Rewrites a kubeconfig for another server.
+ * Rewrites a kubeconfig for another server, and for a proxy if there is one.
  * Keeps only the fields that we know, so a node can't make kubectl or helm run a program.
  */
-export function withServer(source: string, server: string): string {
+export function withServer(source: string, server: string, proxyUrl?: string): string {
   const file = parseFile(source);
-  const clusters = file.clusters.map(({ name, cluster }) => ({ name, cluster: { ...cluster, server } }));
+  const clusters = file.clusters.map(({ name, cluster }) => ({
+    name,
+    cluster: { ...cluster, server, "proxy-url": proxyUrl },
+  }));
   return stringify({ apiVersion: "v1", kind: "Config", ...file, clusters }, { lineWidth: 0, compat: "yaml-1.1" });
 }
 

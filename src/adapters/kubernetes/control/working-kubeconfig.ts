@@ -1,5 +1,6 @@
 import type { Abortable } from "../../../health/probes.ts";
 import type { AdminKubeconfig } from "../../../operations/ports/kubernetes-control.ts";
+import type { ClusterRoute } from "../../../shared/proxy/choose-proxy.ts";
 import { ApiRefusal, attempt } from "../connection/api-failure.ts";
 import { classifyAttempts, classifyCredentialFailure, type FailedAttempt } from "../connection/classify-failure.ts";
 import type { Credentials } from "../connection/credentials.ts";
@@ -10,7 +11,7 @@ import { probeRequest } from "../reading/is-serving.ts";
 /** Returns a kubeconfig for the first server that accepts it. A virtual IP may exist only after the CNI is installed. */
 export function workingKubeconfig(
   credentials: Credentials,
-  limits: RequestLimits,
+  { limits, route }: { readonly limits: RequestLimits; readonly route: ClusterRoute },
   { signal }: Abortable,
 ): Promise<AdminKubeconfig> {
   return attempt("get a working kubeconfig", async () => {
@@ -18,6 +19,8 @@ export function workingKubeconfig(
       throw classifyCredentialFailure(error);
     });
     const parsed = parseKubeconfig(kubeconfig);
+    // A kubeconfig has no value for "no proxy".
+    const proxyUrl = route.proxyUrl === "direct" ? undefined : route.proxyUrl;
 
     const tries: FailedAttempt[] = [];
     let refusal: ApiRefusal | undefined;
@@ -28,7 +31,8 @@ export function workingKubeconfig(
       });
 
       const url = server === servers[0] ? parsed.server : server.url.origin;
-      if (response?.status === 200) return { text: withServer(kubeconfig, url), server: url, endpoint: parsed.server };
+      if (response?.status === 200)
+        return { text: withServer(kubeconfig, url, proxyUrl), server: url, endpoint: parsed.server };
       if (response) refusal = new ApiRefusal(response);
     }
 

@@ -1,4 +1,3 @@
-import { Agent } from "node:https";
 import type { Abortable } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { createCallApi } from "../connection/call-api.ts";
@@ -20,10 +19,7 @@ export async function isServing(
     const { kubeconfig, servers } = await credentials.access();
     const own = servers.filter(({ url }) => url.hostname === hostname);
     // Talos' firewall lets open connections go on, so only a new one shows that the port is still open.
-    const withNewAgent = own.map((server) => ({
-      ...server,
-      agent: new Agent({ ...server.agent.options, keepAlive: false }),
-    }));
+    const withNewAgent = own.map((server) => ({ ...server, agent: server.createUnpooledAgent() }));
     return { kubeconfig, servers: withNewAgent };
   };
 

@@ -1,9 +1,12 @@
 /** One endpoint and the one connection that all calls through it share. */
+import type { Socket } from "node:net";
 import type { SecureContext, TLSSocket } from "node:tls";
 import { connect } from "node:tls";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
 import { isUnknownAuthority } from "../../../shared/network.ts";
+import { openTunnel } from "../../../shared/proxy/open-tunnel.ts";
+import { SilentProxyError } from "../../../shared/proxy/proxy-error.ts";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 import { errorCodes } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";
@@ -49,12 +52,29 @@ export interface ChannelOptions {
 export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead }: ChannelOptions): Channel {
   let current: Connection | undefined;
   let dialling: Promise<Connection> | undefined;
-  let silentUntil = 0;
+  let silence: { readonly until: number; readonly error: DialError } | undefined;
+
+  /** Lets the next calls fail fast instead of waiting for the same timeout. */
+  function noteSilence(error: DialError): DialError {
+    silence = { until: performance.now() + 2 * limits.dialMs, error };
+    return error;
+  }
+
+  async function dialProxy(proxy: string): Promise<Socket> {
+    try {
+      return await openTunnel(proxy, endpoint, limits.dialMs);
+    } catch (cause) {
+      const error = new DialError("failed", endpoint, { cause });
+      throw cause instanceof SilentProxyError ? noteSilence(error) : error;
+    }
+  }
 
   async function dial(): Promise<Connection> {
-    if (performance.now() < silentUntil) throw new DialError("silent", endpoint);
+    if (silence !== undefined && performance.now() < silence.until) throw silence.error;
 
-    const connector = tlsConnector(endpoint, { secureContext: await secureContext(), socket: ahead?.take() });
+    const context = await secureContext();
+    const socket = endpoint.proxy === undefined ? ahead?.take() : await dialProxy(endpoint.proxy);
+    const connector = tlsConnector(endpoint, { secureContext: context, socket });
     const dialled = createConnection(endpoint, { limits, createConnection: connector });
     current = dialled;
 
@@ -62,9 +82,7 @@ export function createChannel(endpoint: Endpoint, { limits, secureContext, ahead
     if (state === "error") throw await dialErrorOf(endpoint, dialled.sessions.error(), limits);
     if (state === undefined) {
       dialled.sessions.abort();
-      // Let the next calls fail fast instead of waiting for the same timeout.
-      silentUntil = performance.now() + 2 * limits.dialMs;
-      throw new DialError("silent", endpoint);
+      throw noteSilence(new DialError("silent", endpoint));
     }
     return dialled;
   }
@@ -123,21 +141,29 @@ const maintenanceName = "maintenance-service.talos.dev";
  */
 export async function isInMaintenance(endpoint: Endpoint, { limitMs }: { readonly limitMs: number }): Promise<boolean> {
   const socket = await dialUnverified(endpoint, limitMs);
-  const isMaintenance = socket !== undefined && hasMaintenanceName(socket);
-  socket?.destroy();
+  if (typeof socket === "string") return false;
+
+  const isMaintenance = hasMaintenanceName(socket);
+  socket.destroy();
   return isMaintenance;
 }
 
 /** Tells whether the peer's certificate has the name of maintenance mode. Anyone can issue such a certificate. */
 export const hasMaintenanceName = (socket: TLSSocket) => socket.getPeerCertificate().subject?.CN === maintenanceName;
 
-/** Opens a TLS connection without verifying the peer. Returns undefined if that fails or times out. */
-export async function dialUnverified({ host, port }: Endpoint, limitMs: number): Promise<TLSSocket | undefined> {
+/** Opens a TLS connection without verifying the peer. If that fails, it returns why, as words that follow the endpoint. */
+export async function dialUnverified({ host, port, proxy }: Endpoint, limitMs: number): Promise<TLSSocket | string> {
+  const tunnel =
+    proxy === undefined ? undefined : await openTunnel(proxy, { host, port }, limitMs).catch((error: Error) => error);
+  if (tunnel instanceof Error) return `cannot be reached: ${tunnel.message}`;
+
   const { promise, resolve } = Promise.withResolvers<TLSSocket | undefined>();
-  const socket = connect({ host, port, ALPNProtocols: ["h2"], rejectUnauthorized: false }, () => resolve(socket));
+  const socket = connect({ host, port, socket: tunnel, ALPNProtocols: ["h2"], rejectUnauthorized: false }, () =>
+    resolve(socket),
+  );
   socket.on("error", () => resolve(undefined)).once("close", () => resolve(undefined));
 
   const connected = await settledWithin(promise, limitMs);
   if (connected === undefined) socket.destroy();
-  return connected;
+  return connected ?? "doesn't respond";
 }

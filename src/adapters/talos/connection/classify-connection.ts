@@ -2,6 +2,7 @@
 import { Code, type ConnectError } from "@connectrpc/connect";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
+import { findProxyError } from "../../../shared/proxy/proxy-error.ts";
 import {
   type Attempt,
   aboutEndpoint,
@@ -20,6 +21,10 @@ import { silentPeerCode } from "./session-manager.ts";
 /** Explains a failure without a gRPC status from the server, such as a failed dial or a lost connection. */
 export function classifyConnection(error: DialError | ConnectError, attempt: Attempt): CallFailure {
   if (error instanceof DialError && error.reason !== "failed") return endpointFailure(byReason[error.reason], attempt);
+
+  const proxy = findProxyError(error);
+  if (proxy !== undefined)
+    return endpointFailure(unreachable(`cannot be reached: ${proxy.message}`, checkProxy), attempt);
 
   const codes = errorCodes(error);
   const known = codes.map(problemOfCode).find((problem) => problem !== undefined);
@@ -92,6 +97,7 @@ const byReason: Readonly<Record<DialError["reason"], NodeProblem>> = {
   },
 };
 
+const checkProxy = "Check the node, and the proxy in the talosconfig's proxy-url or in HTTPS_PROXY and NO_PROXY.";
 const checkNetwork = "Check the network between here and the endpoint.";
 
 const byCode: Readonly<Record<string, NodeProblem>> = {

@@ -132,10 +132,10 @@ export class SessionManager extends Http2SessionManager {
 
 /**
  * Returns a function that opens verified TLS connections to the endpoint.
- * The first connection uses `socket`, if there is one.
+ * The first connection uses `socket`, if there is one. Through a proxy there is no second one: the channel dials again.
  */
 export function tlsConnector(
-  { host, port }: Endpoint,
+  { host, port, proxy }: Endpoint,
   { secureContext, socket }: { readonly secureContext: SecureContext; readonly socket: Socket | undefined },
 ): () => TLSSocket {
   let unused = socket;
@@ -143,6 +143,7 @@ export function tlsConnector(
   const servername = isIP(host) === 0 ? { servername: host } : {};
   return () => {
     const target = unused === undefined || unused.destroyed ? { port } : { socket: unused };
+    if (proxy !== undefined && "port" in target) throw new Error("the connection through the proxy has ended");
     unused = undefined;
     return connect({ ...target, ...servername, host, secureContext, ALPNProtocols: ["h2"] });
   };

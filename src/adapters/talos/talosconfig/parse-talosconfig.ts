@@ -6,6 +6,7 @@ import * as z from "zod/mini";
 import { UserError } from "../../../shared/errors.ts";
 import { nearestName } from "../../../shared/nearest-name.ts";
 import { fixKeyLabel } from "../../../shared/network.ts";
+import { parseProxy } from "../../../shared/proxy/parse-proxy.ts";
 
 export interface TalosContext {
   readonly name: string;
@@ -18,6 +19,8 @@ export interface TalosContext {
   readonly key: string;
   /** Selects the cluster at a proxy that serves several. */
   readonly cluster?: string;
+  /** A proxy's URL, which may contain a password, or `direct`. */
+  readonly proxyUrl?: string;
 }
 
 const optionalText = z.nullish(z.string());
@@ -68,6 +71,7 @@ export function parseTalosconfig(
     certificate: decodePem(entry.crt, `crt of ${where}`),
     key: fixKeyLabel(decodePem(entry.key, `key of ${where}`)),
     cluster: entry.cluster || undefined,
+    proxyUrl: entry["proxy-url"] || undefined,
   };
 }
 
@@ -111,8 +115,8 @@ function refuseUnsupported(entry: ContextEntry, where: string): void {
     throw invalid(`Cannot use ${where}: it signs in with a password (auth.basic)`, withCertificate);
 
   const proxy = entry["proxy-url"];
-  if (proxy && proxy !== "direct") {
-    throw invalid(`Cannot use ${where}: proxy-url isn't supported`, "Connect to the endpoints directly.");
+  if (proxy && proxy !== "direct" && !(proxy.includes("://") && parseProxy(proxy))) {
+    throw invalid(`Cannot use ${where}: its proxy-url isn't valid`, "Use an http, https or socks5 URL, or `direct`.");
   }
 }
 
@@ -139,6 +143,8 @@ export interface Endpoint {
   readonly port: number;
   /** `host:port`, with brackets around an IPv6 address. */
   readonly label: string;
+  /** The URL of the proxy to dial it through. It may contain a password. */
+  readonly proxy?: string;
 }
 
 const talosPort = 50_000;

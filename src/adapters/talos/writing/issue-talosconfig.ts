@@ -11,6 +11,8 @@ import type { Execute } from "./execute.ts";
 export interface TalosconfigRequest {
   readonly roles: readonly string[];
   readonly hours: number;
+  /** Copies `proxy-url`, without its user name and password, because the file may be for another person. */
+  readonly keepsProxy?: boolean;
 }
 
 export interface IssuedTalosconfig {
@@ -24,12 +26,13 @@ export interface IssuedTalosconfig {
 export interface ContextRequest extends TalosconfigRequest {
   readonly context: string;
   readonly endpoints: readonly string[];
+  readonly proxyUrl?: string;
 }
 
 /** Has the node issue a client certificate with these roles, and returns a talosconfig with it. */
 export async function requestTalosconfig(
   node: Node,
-  { roles, hours, context, endpoints }: ContextRequest,
+  { roles, hours, context, endpoints, keepsProxy, proxyUrl }: ContextRequest,
   { execute, signal }: Abortable & { readonly execute: Execute },
 ): Promise<IssuedTalosconfig> {
   const request = { roles: [...roles], crtTtl: { seconds: BigInt(hours * 3600) } };
@@ -50,8 +53,9 @@ export async function requestTalosconfig(
   }
 
   const [ca, crt, key] = [issued.ca, issued.crt, issued.key].map((pem) => Buffer.from(pem).toString("base64"));
+  const proxy = keepsProxy ? proxyUrl?.replace(/:\/\/.*@/s, "://") : undefined;
   return {
-    text: stringify({ context, contexts: { [context]: { endpoints, ca, crt, key } } }),
+    text: stringify({ context, contexts: { [context]: { endpoints, ca, crt, key, "proxy-url": proxy } } }),
     expiresAt: new X509Certificate(issued.crt).validToDate.toISOString().replace(".000", ""),
   };
 }

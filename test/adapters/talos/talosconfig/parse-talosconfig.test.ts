@@ -90,7 +90,7 @@ describe("parseTalosconfig()", () => {
       file: { contexts: { main: { ...entry, auth: { siderov1: { identity: "a@b.c" } } } } },
     },
     { name: "a password", file: { contexts: { main: { ...entry, auth: { basic: { username: "a" } } } } } },
-    { name: "a proxy", file: { contexts: { main: { ...entry, "proxy-url": "socks5://localhost" } } } },
+    { name: "an unknown kind of proxy", file: { contexts: { main: { ...entry, "proxy-url": "socks4://localhost" } } } },
   ])("parseTalosconfig() refuses $name", ({ file }) => {
     expect(() => parse(file)).toThrow(expect.objectContaining({ code: "talosconfig_invalid" }));
   });

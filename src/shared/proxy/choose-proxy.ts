@@ -1,0 +1,67 @@
+/** Decides from the environment whether a connection uses a proxy, and which. */
+import { BlockList, isIP } from "node:net";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+export interface Target {
+  /** Without brackets. */
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Returns the proxy for a request to a web service. Lowercase variables come first, as in GitHub's runner. */
+export function chooseWebProxy(protocol: string, target: Target, environment: Environment): string | undefined {
+  const read = (name: string) => environment[name] || environment[name.toUpperCase()] || undefined;
+  return isExempt(target, read("no_proxy")) ? undefined : read(protocol === "https:" ? "https_proxy" : "http_proxy");
+}
+
+/** How to reach a cluster's APIs. */
+export interface ClusterRoute {
+  /** The talosconfig's `proxy-url`: a URL, or `direct`. It overrides the environment. */
+  readonly proxyUrl?: string;
+  readonly environment?: Environment;
+}
+
+/** Returns the proxy for the Talos or Kubernetes API. Uppercase variables come first, as in talosctl and kubectl. */
+export function chooseClusterProxy(target: Target, { proxyUrl, environment = {} }: ClusterRoute): string | undefined {
+  if (proxyUrl !== undefined) return proxyUrl === "direct" ? undefined : proxyUrl;
+
+  const read = (name: string) => environment[name] || environment[name.toLowerCase()] || undefined;
+  const proxy = read("HTTPS_PROXY");
+  return proxy === undefined || isExempt(target, read("NO_PROXY")) ? undefined : proxy;
+}
+
+const loopback = "localhost,127.0.0.0/8,::1";
+
+/** Checks a target against loopback and `no_proxy`, by Go's rules: https://pkg.go.dev/golang.org/x/net/http/httpproxy#Config */
+function isExempt({ host, port }: Target, noProxy = ""): boolean {
+  const entries = `${loopback},${noProxy}`.toLowerCase().split(/[\s,]+/);
+  return entries.some((entry) => {
+    const [, bracketed, name, onlyPort] = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/.exec(entry) ?? [];
+    if (onlyPort !== undefined && Number(onlyPort) !== port) return false;
+    return matches(host.toLowerCase(), bracketed ?? name ?? entry);
+  });
+}
+
+function matches(host: string, pattern: string): boolean {
+  if (pattern === "*") return true;
+  if (pattern === "") return false;
+  if (isIP(host) !== 0) return isInRange(host, pattern);
+
+  const domain = pattern.replace(/^\*\./, ".");
+  return domain.startsWith(".") ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
+}
+
+/** `range` is an address or a CIDR. Anything else contains no address. */
+function isInRange(address: string, range: string): boolean {
+  const [, network = "", prefix] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
+  if (isIP(network) !== isIP(address)) return false;
+
+  const [family, bits] = isIP(address) === 4 ? (["ipv4", 32] as const) : (["ipv6", 128] as const);
+  const length = Number(prefix ?? bits);
+  if (length > bits) return false;
+
+  const list = new BlockList();
+  list.addSubnet(network, length, family);
+  return list.check(address, family);
+}
