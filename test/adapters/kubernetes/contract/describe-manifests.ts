@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import pMap from "p-map";
 import { describe, expect, test } from "vitest";
@@ -245,12 +246,20 @@ function describeHeldRollouts(openServer: OpenServer): void {
     Object.assign(agent.spec.template.spec, { tolerations: tolerates ? [{ operator: "Exists" }] : [] });
     await scene.apply(agent, "talos");
     const lost = (await runPods(scene, 3)).find(({ node }) => node === dead);
+    const nextSecond = Math.floor(Date.now() / 1000) * 1000 + 1000;
 
     const silence = { status: { conditions: [{ type: "Ready", status: "Unknown" }] } };
     await scene.patch(nodeObject(dead), silence, "/status");
     await scene.succeed("PATCH", `${lost?.path}/status`, silence, mergePatch);
     const counts = { desiredNumberScheduled: tolerates ? 3 : 2, numberMisscheduled: tolerates ? 0 : 1 };
-    await expect.poll(() => scene.read(agent)).toMatchObject({ status: { ...counts, numberAvailable: 2 } });
+    // The real controller counts again when a pod changes, but not when a NoSchedule taint arrives after that.
+    const touch = () =>
+      scene.succeed("PATCH", lost?.path ?? "", { metadata: { annotations: { touched: randomUUID() } } }, mergePatch);
+    const countAgain = () => touch().then(() => scene.read(agent));
+    await expect.poll(countAgain).toMatchObject({ status: { ...counts, numberAvailable: 2 } });
+
+    // It counts each node's oldest pod, to the second. A surge pod of the same second could count as updated too early.
+    await expect.poll(() => Date.now()).toBeGreaterThanOrEqual(nextSecond);
 
     Object.assign(agent.spec.template.spec, { containers: [{ name: "agent", image: "example.org/agent:2" }] });
     return { ...scene, dead, agent };
