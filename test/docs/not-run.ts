@@ -13,6 +13,8 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
   [/^node \.\.\/\S+ setup\b/, "they wait for a terminal or a browser; test/onboarding/setup/ plays both"],
   [/^(\w+=\S+ )?(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],
+  [/^npm (login|init|pkg set|publish|trust|deprecate)\b/, "they create the package on npm, and need an account"],
+  [/^(GITHUB_TOKEN=\S+ )?npm run test:github\b/, "it needs real GitHub; test/journeys/test-github.test.ts runs it"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
   [/^npm (run|sbom|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
