@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { exampleValues } from "../../../scripts/docs/example-workflows.ts";
+import { judgeWorkflow } from "../../../scripts/judge-workflow.ts";
 import { renderWorkflow, type WorkflowValues } from "../../../src/onboarding/setup/workflows/render-workflow.ts";
 import { updateWorkflow } from "../../../src/onboarding/setup/workflows/update-workflow.ts";
 
@@ -73,4 +74,17 @@ describe("updateWorkflow()", () => {
 
     expect(parse(updated).on.schedule).toEqual(crons.map((cron) => ({ cron })));
   });
+});
+
+test("GitHub's language service accepts every kind of workflow", async () => {
+  const flags = fc.record({ hasEnvironments: fc.boolean(), usesOidc: fc.boolean(), canRestore: fc.boolean() });
+  const runners = fc.constantFrom("talos", "1.10", "true");
+
+  await fc.assert(
+    fc.asyncProperty(purposes, variants, flags, runners, async (purpose, values, more, runner) => {
+      const text = renderWorkflow(purpose, { ...values, ...more, runner });
+      expect(await judgeWorkflow(".github/workflows/talos.yaml", text)).toEqual([]);
+    }),
+    { numRuns: 40 },
+  );
 });
