@@ -21,7 +21,7 @@ export interface Repository {
   readonly objects: GitObjects;
   /** Branch name → commit. */
   readonly branches: Map<string, string>;
-  /** User id → role. */
+  /** The id of a user or team → role. */
   readonly roles: Map<number, Role>;
   /** Issues and pull requests by number. */
   readonly issues: Map<number, Issue>;

@@ -43,7 +43,7 @@ function removeSettings({ world, repository }: Scene): void {
 test("with approval: a command that waits for its reviewer; then alone", async () => {
   const scene = await start({ drift: drifted, speed: 40 });
   const { world, repository, cluster } = scene;
-  world.addUser("bob");
+  world.setRole(repository, "bob", "read");
   const { root, environment, write, merge, setup } = await cloneForSetup(scene);
   await write(".talos/config", cluster.talosconfig);
   const args =

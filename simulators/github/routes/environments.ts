@@ -47,23 +47,27 @@ function listBranches(call: Call): Answer {
   return { list: policies, wrap: (page) => ({ total_count: policies.length, branch_policies: page }) };
 }
 
-/** A private repository gets the environment even if its plan lacks the rules. */
+/**
+ * A private repository gets the environment even if its plan lacks the rules.
+ * A reviewer without access is dropped in silence: https://github.com/eclipse-csi/otterdog/issues/556
+ */
 function writeEnvironment(call: Call): Answer {
   const {
     state,
     body,
     parameters: { name = "" },
   } = call;
-  const { environments, isPrivate, plan } = repositoryOf(call);
+  const { environments, isPrivate, plan, roles } = repositoryOf(call);
   const environment = environments.get(name) ?? openEnvironment(state.nextId(), name);
   environments.set(name, environment);
   const lacksRule = plan === "free" || (plan === "team" && ("reviewers" in body || "prevent_self_review" in body));
   if (isPrivate && lacksRule) throw new Refusal(422, "Failed to create the environment protection rule.");
   const ids = Array.isArray(body["reviewers"]) ? body["reviewers"].map(({ id }) => id) : [];
+  const withAccess = ids.filter((id) => (roles.get(id) ?? "none") !== "none");
   const policy = Object(body["deployment_branch_policy"]);
   environments.set(name, {
     ...environment,
-    reviewers: [...state.users.values(), ...state.teams.values()].filter(({ id }) => ids.includes(id)),
+    reviewers: [...state.users.values(), ...state.teams.values()].filter(({ id }) => withAccess.includes(id)),
     preventsSelfReview: body["prevent_self_review"] === true,
     branches: policy.custom_branch_policies ? "custom" : policy.protected_branches ? "protected" : "all",
   });

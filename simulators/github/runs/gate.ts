@@ -111,14 +111,15 @@ export function reviewGate(site: RunSite, review: Review): void {
   takeReview(site, gate, review);
 }
 
-/** An admin skips the review. @throws Error if the user isn't an admin, bypassing is disabled, or no job waits */
-export function bypassGate(site: RunSite, review: Omit<Review, "state">): void {
+/** An admin skips the review, so GitHub lists none. @throws Error if the user isn't an admin, bypassing is disabled, or no job waits */
+export function bypassGate(site: RunSite, review: Pick<Review, "environment" | "user">): void {
   const gate = gateOf(site.run, review.environment);
   if (gate === undefined) throw new Error("There are no pending deployment requests to bypass");
   const isAdmin = site.repository.roles.get(review.user.id) === "admin";
   if (!isAdmin || !gate.environment.adminsMayBypass) throw new Error(`${review.user.login} may not bypass the rules`);
   gate.isWaitOver = true;
-  takeReview(site, gate, { ...review, state: "approved" });
+  gate.isReviewed = true;
+  settle(site, gate);
 }
 
 function takeReview(site: RunSite, gate: Gate, review: Review): void {

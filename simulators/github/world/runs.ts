@@ -19,7 +19,7 @@ export interface RunActions {
     comment?: string,
   ): void;
   /** An admin starts the waiting jobs without a review. */
-  bypass(run: WorkflowRun, environment: Environment | string, person: User | string, comment?: string): void;
+  bypass(run: WorkflowRun, environment: Environment | string, person: User | string): void;
   /** Starts the next attempt. */
   rerun(run: WorkflowRun, person: User | string): void;
   /** Jobs that haven't started are cancelled immediately. */
@@ -46,8 +46,8 @@ export function runActions(state: State): RunActions {
     review(run, environment, user, decision, comment = "") {
       reviewGate(siteOf(run), { state: decision, user: person(user), environment: nameOf(environment), comment });
     },
-    bypass(run, environment, user, comment = "") {
-      bypassGate(siteOf(run), { user: person(user), environment: nameOf(environment), comment });
+    bypass(run, environment, user) {
+      bypassGate(siteOf(run), { user: person(user), environment: nameOf(environment) });
     },
     rerun: (run, user) => rerun(siteOf(run), person(user)),
     cancelRun: (run) => cancelRun(siteOf(run)),

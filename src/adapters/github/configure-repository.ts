@@ -9,12 +9,16 @@ export interface Protection {
   readonly preventsSelfReview: boolean;
 }
 
-/** Creates or updates the environment. Only branches added with `allowBranch` can use it. */
+/**
+ * Creates or updates the environment. Only branches added with `allowBranch` can use it.
+ *
+ * @returns the ids of the reviewers that it has now. GitHub drops those without access to the repository, with no error.
+ */
 export async function protectEnvironment(
   github: GitHub,
   { name, reviewers, preventsSelfReview }: Protection,
   options: GitHubCallOptions,
-) {
+): Promise<readonly number[]> {
   const { rest, repo } = await openApi(github, options);
   // Plans without reviewers refuse these fields even if they are empty.
   const review = reviewers.length > 0 ? { reviewers: [...reviewers], prevent_self_review: preventsSelfReview } : {};
@@ -24,18 +28,23 @@ export async function protectEnvironment(
     ...review,
     deployment_branch_policy: { protected_branches: false, custom_branch_policies: true },
   });
-  await awaitApi(call, `protect the environment ${name}`, "administration: write");
+
+  const { data } = await awaitApi(call, `protect the environment ${name}`, "administration: write");
+  const kept = (data.protection_rules ?? []).flatMap((rule) => ("reviewers" in rule && rule.reviewers) || []);
+  return kept.flatMap(({ reviewer }) => reviewer?.id ?? []);
 }
 
 /** Lets a branch use the environment. */
 export async function allowBranch(github: GitHub, environment: string, name: string, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.repos.createDeploymentBranchPolicy({
-    ...repo,
-    environment_name: environment,
-    name,
-    type: "branch",
-  });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() =>
+    rest.repos.createDeploymentBranchPolicy({
+      ...repo,
+      environment_name: environment,
+      name,
+      type: "branch",
+    }),
+  );
   await awaitApi(call, `allow ${name} to use ${environment}`, "administration: write");
 }
 
@@ -78,17 +87,18 @@ export async function writeSecret(github: GitHub, { name, value, environment }: 
   const {
     rest: { actions },
     repo,
+    onceFound,
   } = await openApi(github, options);
   const what = `store the secret ${name}`;
   const scope = environment === undefined ? undefined : { ...repo, environment_name: environment };
 
-  const reading = scope ? actions.getEnvironmentPublicKey(scope) : actions.getRepoPublicKey(repo);
+  const reading = scope ? onceFound(() => actions.getEnvironmentPublicKey(scope)) : actions.getRepoPublicKey(repo);
   const { key, key_id } = (await awaitApi(reading, what, "secrets: write")).data;
   const encrypted_value = sealSecret(value, Buffer.from(key, "base64")).toString("base64");
 
   const secret = { ...repo, secret_name: name, key_id, encrypted_value };
   const writing = scope
-    ? actions.createOrUpdateEnvironmentSecret({ ...scope, ...secret })
+    ? onceFound(() => actions.createOrUpdateEnvironmentSecret({ ...scope, ...secret }))
     : actions.createOrUpdateRepoSecret(secret);
   await awaitApi(writing, what, "secrets: write");
 }

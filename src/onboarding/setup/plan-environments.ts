@@ -84,16 +84,18 @@ async function planReviewers(call: CommandCall, remote: RemoteState, name: strin
   const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
   const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";
 
-  return {
-    details: [`Reviewers: ${names.join(", ")}. ${rule}`],
-    apply: () =>
-      protectEnvironment(remote.github, { name, reviewers, preventsSelfReview }, call).catch((error: unknown) => {
-        const needsEnterprise =
-          !remote.branch.isPublic && error instanceof UserError && failureStatus(error.cause) === 422;
-        if (needsEnterprise) throw reviewersUnavailable(name);
-        throw error;
-      }),
+  const apply = async () => {
+    const protection = { name, reviewers, preventsSelfReview };
+    const kept = await protectEnvironment(remote.github, protection, call).catch((error: unknown) => {
+      const needsEnterprise =
+        !remote.branch.isPublic && error instanceof UserError && failureStatus(error.cause) === 422;
+      throw needsEnterprise ? reviewersUnavailable(name) : error;
+    });
+
+    const dropped = names.filter((_, index) => !kept.some((id) => id === reviewers[index]?.id));
+    if (dropped.length > 0) throw reviewersDropped(name, dropped.join(", "));
   };
+  return { details: [`Reviewers: ${names.join(", ")}. ${rule}`], apply };
 }
 
 async function findReviewer(call: CommandCall, { github }: RemoteState, name: string) {
@@ -116,4 +118,14 @@ function reviewersUnavailable(name: string): UserError {
     code: "approval_unavailable",
     hint: "Use --mode solo. Or approve by comment: pass --bot with your App ID (docs/guides/bot.md), and no --reviewers.",
   });
+}
+
+function reviewersDropped(name: string, reviewers: string): UserError {
+  return new UserError(
+    `Cannot add ${reviewers} to the reviewers of ${name}: a reviewer needs access to the repository`,
+    {
+      code: "input_invalid",
+      hint: `Give ${reviewers} access, and add them under Settings, Environments, ${name}. Then run setup again.`,
+    },
+  );
 }

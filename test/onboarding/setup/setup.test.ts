@@ -309,6 +309,16 @@ describe("talos-chatops setup", () => {
     expect(writes().map(({ path }) => path)).toEqual(["/repos/acme/lab/environments/talos-main"]);
   });
 
+  test("stops before secrets and workflows if GitHub drops a reviewer without access", async () => {
+    const { setup, world, writes } = await start();
+    world.addUser("mallory");
+    await expect(setup("--mode approval --reviewers alice,mallory --yes")).rejects.toMatchObject({
+      code: "input_invalid",
+      hint: expect.stringContaining("Give mallory access"),
+    });
+    expect(writes().at(-1)?.path).toBe("/repos/acme/lab/environments/talos-main");
+  });
+
   test("names the scope that the token lacks, and does the rest in the next run", async () => {
     const { setup, token } = await start();
     const GITHUB_TOKEN = token({ ...adminPermissions, workflows: "read" });

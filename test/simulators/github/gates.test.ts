@@ -67,14 +67,14 @@ describe("an environment's reviewers", () => {
     expect(run.reviews).toEqual([]);
   });
 
-  it("can be bypassed by an admin, unless the environment forbids it", async () => {
+  it("can be bypassed by an admin without a review, unless the environment forbids it", async () => {
     const scene = await start(({ world }) => ({ reviewers: [world.addUser("bob")] }));
     const run = await scene.dispatch();
     expect(() => scene.world.bypass(run, "talos-main", "mallory")).toThrow();
     scene.world.setRole(scene.repository, "root", "admin");
-    scene.world.bypass(run, "talos-main", "root", "emergency");
+    scene.world.bypass(run, "talos-main", "root");
     await scene.runner.settled();
-    expect([run.conclusion, run.reviews.map(({ user }) => user.login)]).toEqual(["success", ["root"]]);
+    expect([run.conclusion, run.reviews]).toEqual(["success", []]);
     const strict = await start(({ world }) => ({ reviewers: [world.addUser("bob")], adminsMayBypass: false }));
     const held = await strict.dispatch();
     strict.world.setRole(strict.repository, "root", "admin");
