@@ -1,6 +1,6 @@
 /** The close phase runs on a hosted runner. A rejected job never starts, so this removes its call for approval. */
 
-import { readDeploymentReviews } from "../adapters/github/environment.ts";
+import { awaitDeploymentReviews } from "../adapters/github/environment.ts";
 import { commandTitle } from "../report/operation/command-status.ts";
 import { bold } from "../report/text/escape-markdown.ts";
 import { footerLine } from "../report/text/markdown.ts";
@@ -17,7 +17,7 @@ export async function closeRejected(task: Task, { inputs, publisher, repository 
   const { github, run, signal } = repository;
   const operation = parseOperation(inputs.operation);
   const { command, cluster, environment } = operation;
-  const reviews = await readDeploymentReviews(github, { runId: Number(run.id), environment }, { signal });
+  const reviews = await awaitDeploymentReviews(github, { runId: Number(run.id), environment }, { signal });
   const rejection = reviews?.find(({ state }) => state === "rejected");
   if (rejection === undefined) return;
 

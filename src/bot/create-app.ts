@@ -11,6 +11,8 @@ export interface AppOptions {
   readonly log: BotLog;
   /** Aborts the API calls of all handlers. */
   readonly signal: AbortSignal;
+  /** How long a second lasts. Tests shorten it. */
+  readonly secondMs?: number;
 }
 
 /** Creates the bot's Probot app, for `probot.load`. It ignores events that belong to no repository. */
@@ -25,12 +27,15 @@ export function createApp(handlers: HandlerTable, options: AppOptions): Applicat
   };
 }
 
-function repositoryOf(context: Context, { appId, serverUrl, log, signal }: AppOptions): BotRepository | undefined {
+function repositoryOf(
+  context: Context,
+  { appId, serverUrl, log, signal, secondMs }: AppOptions,
+): BotRepository | undefined {
   const scope = readScope(context.payload);
   if (scope === undefined) return undefined;
 
   const { owner, repo } = scope;
   const { octokit } = context;
-  const github = { octokit: async () => octokit, at: { owner, repo } };
+  const github = { octokit: async () => octokit, at: { owner, repo }, secondMs };
   return { github, url: `${serverUrl}/${owner}/${repo}`, appId, log: logFor(context, log), signal };
 }

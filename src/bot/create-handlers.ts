@@ -44,7 +44,7 @@ export function createHandlers(settingsPath: string, metrics: RequestMetrics, cl
 
   const onLabel: BotHandler = async ({ payload }, repo) => {
     const label = readLabelPayload(payload);
-    const event = label.kind === "label" && (await fromLabel(repo, label, clock));
+    const event = label.kind === "label" && (await fromLabel(repo, label));
     if (event) await handleCommands(repo, event);
   };
 

@@ -113,7 +113,7 @@ async function startWorkers(options: BotOptions, runtime: Runtime, metrics: Metr
   const stopped = new AbortController();
   const probot = await createProbot(options, { log, metrics, secondMs });
   const { appId, serverUrl } = options;
-  await probot.load(createApp(handlers, { appId, serverUrl, log, signal: stopped.signal }));
+  await probot.load(createApp(handlers, { appId, serverUrl, log, secondMs, signal: stopped.signal }));
 
   // Probot's types trust the payload. The handlers parse it themselves.
   const receive = ({ id, name, payload }: Delivery) =>

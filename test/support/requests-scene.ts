@@ -67,6 +67,7 @@ export function dyingAfter(github: GitHub, calls: number): GitHub {
   let hooked = false;
   return {
     at: github.at,
+    secondMs: github.secondMs,
     octokit: async () => {
       // This connection uses the adapter's own client.
       const client = (await github.octokit()) as RepositoryClient;

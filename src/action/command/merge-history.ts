@@ -1,7 +1,8 @@
 /** Connects the on-merge journey to GitHub. */
 
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
-import { listPushers, readBranchHead, readDefaultBranch } from "../../adapters/github/commits.ts";
+import { awaitDefaultBranch, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listMerges } from "../../adapters/github/merges.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
@@ -27,7 +28,7 @@ import { verifyRun } from "./verify-command.ts";
  * @throws UserError `rerun_refused`, `ref_refused`, or for invalid settings
  */
 export async function readBranch({ github, run, settingsAt, signal }: JobRepository) {
-  const branch = await readDefaultBranch(github, { signal });
+  const branch = await awaitDefaultBranch(github, run.sha, { signal });
   verifyRun(run, branch);
   return { ...branch, settings: await settingsAt(branch.sha) };
 }
@@ -114,7 +115,8 @@ async function* readMerges(sha: string, cluster: Cluster, repository: JobReposit
   const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
 
   for await (const merge of listMerges(github, { sha, paths, warn: log.warn }, { signal })) {
-    const { headSha, headRef, merged } = await readPullRequest(github, merge.number, { signal });
+    const read = () => readPullRequest(github, merge.number, { signal });
+    const { headSha, headRef, merged } = await awaitVisible(github, read, (pull) => !pull.open, { signal });
     if (merged) yield { ...merge, headSha, headRef, by: merged.by, isAutomatic: merged.isAutomatic };
   }
 }

@@ -1,6 +1,6 @@
 /** Verifies that a command was approved, by a review of the environment or by a comment. */
 
-import { readDeploymentReviews, readEnvironment } from "../../adapters/github/environment.ts";
+import { awaitDeploymentReviews, readEnvironment } from "../../adapters/github/environment.ts";
 import { listApprovals } from "../../adapters/github/request-store.ts";
 import type { ApprovalRecord } from "../../chatops/approval-record.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
@@ -85,7 +85,9 @@ async function readUnlessRejected({ event, repository: { github, signal } }: Com
   if (event.request === undefined) return undefined;
 
   const { stored, appId } = event.request;
-  const [first] = await listApprovals(github, { sha: stored.sha, appId, request: stored.id }, { signal });
+  // The bot records an approval before it binds the run, so a list that shows the run has the approval.
+  const query = { sha: stored.sha, appId, request: stored.id, known: [stored] };
+  const [first] = await listApprovals(github, query, { signal });
   if (first?.record.decision === "rejected") throw approvalMissing(`${first.record.person.login} has rejected it`);
   return first?.record;
 }
@@ -108,7 +110,7 @@ async function verifyApprovalComment(approval: ApprovalRecord, request: RequestR
  */
 async function requireReview(environment: string, risk: Risk, { event, repository }: CommandContext) {
   const { github, run, signal } = repository;
-  const reviews = await readDeploymentReviews(github, { runId: Number(run.id), environment }, { signal });
+  const reviews = await awaitDeploymentReviews(github, { runId: Number(run.id), environment }, { signal });
   if (reviews === undefined) throw environmentUnreadable(environment);
 
   const approvers = reviews.filter(({ state }) => state === "approved");

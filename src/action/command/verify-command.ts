@@ -1,6 +1,6 @@
 /** What must be true of the run, the commit and the comment before a cluster changes. */
 
-import { readComment } from "../../adapters/github/comments.ts";
+import { awaitComment } from "../../adapters/github/comments.ts";
 import type { DefaultBranch } from "../../adapters/github/commits.ts";
 import { readLastPush } from "../../adapters/github/commits.ts";
 import type { Command } from "../../chatops/command.ts";
@@ -62,7 +62,7 @@ export async function refuseLaterPush({ event, repository, target }: CommandCont
 
   const { github, signal } = repository;
   const [comment, push] = await Promise.all([
-    readComment(github, event.comment.id, { signal }),
+    awaitComment(github, event.comment.id, { signal }),
     readLastPush(github, headRef, { signal }),
   ]);
   if (comment === undefined) throw commentDeleted();
@@ -100,7 +100,7 @@ export async function readCommentLines(
   { author, pullRequest }: Pick<CommandEvent, "author" | "pullRequest">,
   { github, signal }: JobRepository,
 ): Promise<readonly string[]> {
-  const comment = await readComment(github, id, { signal });
+  const comment = await awaitComment(github, id, { signal });
   const refuse = (problem: string) => commentChanged(`${author.login}'s comment ${problem}`);
   if (comment === undefined) throw refuse("was deleted");
   if (comment.edited) throw refuse("was edited");

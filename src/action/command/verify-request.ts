@@ -102,7 +102,7 @@ async function requireActive({ stored, appId }: VerifiedRequest, { github, signa
   if (stored.status === "completed") throw expiredRequest("it has already finished");
   if (clock.now() >= Date.parse(expiresAt)) throw expiredRequest(`it expired at ${expiresAt}`);
 
-  const requests = await listRequests(github, { sha: stored.sha, appId }, { signal });
+  const requests = await listRequests(github, { sha: stored.sha, appId, known: [stored] }, { signal });
   const first = requests.find(({ key }) => key === stored.key);
   if (first?.id !== stored.id) throw unknownRequest("it is a duplicate", "See the first request for the outcome.");
 }

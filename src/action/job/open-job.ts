@@ -68,5 +68,11 @@ function redactCredentials({ token, teamToken, talosconfig = "" }: Inputs, log: 
 
 function readCurrentRun({ context, environment }: Runner): CurrentRun {
   const workflow = /\/\.github\/workflows\/([^/@]+)@/.exec(environment["GITHUB_WORKFLOW_REF"] ?? "")?.[1];
-  return { id: String(context.runId), attempt: String(context.runAttempt), ref: context.ref, workflow };
+  return {
+    id: String(context.runId),
+    attempt: String(context.runAttempt),
+    ref: context.ref,
+    sha: context.sha,
+    workflow,
+  };
 }

@@ -25,6 +25,8 @@ export interface CurrentRun {
   readonly id: string;
   readonly attempt: string;
   readonly ref: string;
+  /** The head of `ref` when the run was created. */
+  readonly sha: string;
   /** The file name of the workflow. */
   readonly workflow: string | undefined;
 }

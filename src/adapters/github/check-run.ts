@@ -54,7 +54,7 @@ export async function finishCheckRun(
   result: CheckResult,
   options: GitHubCallOptions,
 ) {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   const { conclusion, title, summary, text } = result;
 
   const remaining = result.annotations.map(toApi);
@@ -62,7 +62,7 @@ export async function finishCheckRun(
     const annotations = remaining.splice(0, annotationsPerRequest);
     const output = { title, summary, text, annotations };
     const end = remaining.length === 0 && { conclusion, status: "completed" as const };
-    const call = rest.checks.update({ ...repo, check_run_id: id, ...end, output });
+    const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...end, output }));
     await awaitApi(call, "finish the check run", "checks: write");
   } while (remaining.length > 0);
 }

@@ -1,3 +1,4 @@
+import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 import { commentMarker } from "./own-comments.ts";
@@ -36,6 +37,16 @@ export async function readComment(
   return { id, body, author, createdAt, edited: updated_at !== createdAt, number: Number(issue_url.split("/").at(-1)) };
 }
 
+/**
+ * Reads a comment that an event or a record has named. GitHub may not show a new comment yet.
+ *
+ * @returns undefined if the comment was deleted
+ */
+export function awaitComment(github: GitHub, id: number, options: GitHubCallOptions) {
+  const read = () => readComment(github, id, options);
+  return awaitVisible(github, read, (comment) => comment !== undefined, options);
+}
+
 export interface RecentComment extends Omit<ReadComment, "number"> {
   readonly author: ReadComment["author"] & { readonly isBot: boolean };
   /** The App that posted it, for itself or for the author. */
@@ -48,8 +59,10 @@ export async function listRecentComments(
   { number, since }: { readonly number: number; readonly since: string },
   options: GitHubCallOptions,
 ): Promise<readonly RecentComment[]> {
-  const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate(rest.issues.listComments, { ...repo, issue_number: number, since, per_page: 100 });
+  const { rest, repo, paginate, onceFound } = await openApi(github, options);
+  const call = onceFound(() =>
+    paginate(rest.issues.listComments, { ...repo, issue_number: number, since, per_page: 100 }),
+  );
   return (await awaitApi(call, "read the comments", "pull-requests: read"))
     .map(({ id, body = "", user, performed_via_github_app: app, created_at, updated_at }) => ({
       id,
@@ -129,13 +142,15 @@ export async function editBotComment(
   edit: (body: string) => string,
   options: GitHubCallOptions,
 ): Promise<void> {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   const marker = commentMarker(place.key, 1);
   const comments = await listRecentComments(github, place, options);
   const found = comments.find(({ author, body }) => author.isBot && body.startsWith(marker));
   if (found === undefined) return;
 
-  const call = rest.issues.updateComment({ ...repo, comment_id: found.id, body: `${marker}\n${edit(found.body)}` });
+  const call = onceFound(() =>
+    rest.issues.updateComment({ ...repo, comment_id: found.id, body: `${marker}\n${edit(found.body)}` }),
+  );
   await awaitApi(call, "update the comment", "pull-requests: write");
 }
 
@@ -147,7 +162,7 @@ export async function reactToComment(
   { commentId, content }: { readonly commentId: number; readonly content: Reaction },
   options: GitHubCallOptions,
 ): Promise<void> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.reactions.createForIssueComment({ ...repo, comment_id: commentId, content });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() => rest.reactions.createForIssueComment({ ...repo, comment_id: commentId, content }));
   await awaitApi(call, "react to the comment", "pull-requests: write");
 }

@@ -1,3 +1,4 @@
+import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
@@ -13,6 +14,15 @@ export async function readDefaultBranch(github: GitHub, options: GitHubCallOptio
   const { data } = await awaitApi(rest.repos.get(repo), "find the default branch", "contents: read");
   const name = data.default_branch;
   return { name, sha: await readBranchHead(github, name, options), isPublic: !data.private };
+}
+
+/** Reads the default branch once it has this commit. Just after a push, GitHub may still name the head before it. */
+export async function awaitDefaultBranch(github: GitHub, commit: string, options: GitHubCallOptions) {
+  const read = async () => {
+    const branch = await readDefaultBranch(github, options);
+    return { branch, hasCommit: await isAncestor(github, { commit, of: branch.sha }, options) };
+  };
+  return (await awaitVisible(github, read, ({ hasCommit }) => hasCommit, options)).branch;
 }
 
 /** Returns the SHA of the branch's latest commit. */
@@ -64,8 +74,10 @@ export async function compareCommits(
 }
 
 async function readComparison(github: GitHub, { base, head }: Commits, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.repos.compareCommitsWithBasehead({ ...repo, basehead: `${base}...${head}`, per_page: 1 });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() =>
+    rest.repos.compareCommitsWithBasehead({ ...repo, basehead: `${base}...${head}`, per_page: 1 }),
+  );
   const response = await awaitApi(call.catch(ignoreStatus(404)), "find the merge base", "contents: read");
   if (response === undefined) return { mergeBase: base };
 
@@ -95,8 +107,8 @@ export async function isAncestor(
  * Includes the old paths of renamed files. GitHub lists at most 3,000 files.
  */
 export async function listChangedFiles(github: GitHub, number: number, options: GitHubCallOptions): Promise<string[]> {
-  const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate(rest.pulls.listFiles, { ...repo, pull_number: number, per_page: 100 });
+  const { rest, repo, paginate, onceFound } = await openApi(github, options);
+  const call = onceFound(() => paginate(rest.pulls.listFiles, { ...repo, pull_number: number, per_page: 100 }));
   const files = await awaitApi(call, "list the changed files", "pull-requests: read");
   return files.flatMap(({ filename, previous_filename: previous }) => (previous ? [filename, previous] : [filename]));
 }

@@ -58,16 +58,18 @@ export async function setDeploymentStatus(
   status: DeploymentStatus,
   options: GitHubCallOptions,
 ) {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.repos.createDeploymentStatus({
-    ...repo,
-    deployment_id: id,
-    state: status.state,
-    description: status.description.slice(0, maxDescription),
-    log_url: status.logUrl,
-    environment_url: status.environmentUrl,
-    // Earlier deployments stay valid: they may be for other nodes.
-    auto_inactive: false,
-  });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() =>
+    rest.repos.createDeploymentStatus({
+      ...repo,
+      deployment_id: id,
+      state: status.state,
+      description: status.description.slice(0, maxDescription),
+      log_url: status.logUrl,
+      environment_url: status.environmentUrl,
+      // Earlier deployments stay valid: they may be for other nodes.
+      auto_inactive: false,
+    }),
+  );
   await awaitApi(call, "update the deployment", "deployments: write");
 }

@@ -1,4 +1,5 @@
 import type { DeploymentReview } from "../../chatops/request-snapshot.ts";
+import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, type Lookup, lookUp } from "./github-error.ts";
 
@@ -102,6 +103,16 @@ export async function readDeploymentReviews(
     .flatMap(({ state, user: { login, id } }) =>
       state === "approved" || state === "rejected" ? { state, login, id } : [],
     );
+}
+
+/** Like `readDeploymentReviews`, for a job that starts after a review. GitHub may not list that review yet. */
+export function awaitDeploymentReviews(
+  github: GitHub,
+  deployment: { readonly runId: number; readonly environment: string },
+  options: GitHubCallOptions,
+) {
+  const read = () => readDeploymentReviews(github, deployment, options);
+  return awaitVisible(github, read, (reviews = []) => reviews.length > 0, options);
 }
 
 /**

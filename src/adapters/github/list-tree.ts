@@ -86,9 +86,9 @@ function listOnce(github: GitHub, sha: string, options: GitHubCallOptions): Prom
 }
 
 async function list(github: GitHub, sha: string, options: GitHubCallOptions): Promise<Listing> {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   const read = async (recursive: "1" | undefined) => {
-    const call = rest.git.getTree({ ...repo, tree_sha: sha, recursive });
+    const call = onceFound(() => rest.git.getTree({ ...repo, tree_sha: sha, recursive }));
     return (await awaitApi(call, `list the files of ${sha.slice(0, 12)}`, "contents: read")).data;
   };
 

@@ -61,9 +61,22 @@ async function* listMergesOf(
   }
 }
 
+type LinkedPull = Awaited<ReturnType<typeof readMergedPull>>;
+
+/** By commit. A merge is final, but a later read can be older than the one that showed it. */
+const mergedPulls = new WeakMap<GitHub, Map<string, LinkedPull>>();
+
 async function findMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha });
+  const known = mergedPulls.get(github) ?? new Map<string, LinkedPull>();
+  mergedPulls.set(github, known);
+
+  known.set(sha, known.get(sha) ?? (await readMergedPull(github, sha, options)));
+  return known.get(sha);
+}
+
+async function readMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() => rest.repos.listPullRequestsAssociatedWithCommit({ ...repo, commit_sha: sha }));
   const { data } = await awaitApi(call, "find the commit's pull request", "pull-requests: read");
 
   // In a fork, a commit can belong to a pull request of the parent.
@@ -99,9 +112,9 @@ export async function awaitMergeLink(
 }
 
 async function* listCommits(github: GitHub, sha: string, path: string, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   for (let page = 1; ; page++) {
-    const call = rest.repos.listCommits({ ...repo, sha, path: path === "." ? undefined : path, page });
+    const call = onceFound(() => rest.repos.listCommits({ ...repo, sha, path: path === "." ? undefined : path, page }));
     const { data, headers } = await awaitApi(call, "list the default branch's commits", "contents: read");
     yield* data;
     if (!headers.link?.includes('rel="next"')) return;

@@ -18,14 +18,16 @@ export function commentMarker(key: string, part: number): string {
 
 /** Lists our comments with this key, oldest first. */
 export async function listOwnComments(github: GitHub, { number, key }: CommentTarget, options: GitHubCallOptions) {
-  const { rest, repo, paginate } = await openApi(github, options);
+  const { rest, repo, paginate, onceFound } = await openApi(github, options);
   const identity = await readIdentity(github, options);
 
-  const call = paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
-    data.flatMap(({ id, body = "", html_url: url, user }): OwnComment[] => {
-      const part = markedPart(body, key);
-      return part !== undefined && isAuthor(identity, user) ? [{ id, body, url, part }] : [];
-    }),
+  const call = onceFound(() =>
+    paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
+      data.flatMap(({ id, body = "", html_url: url, user }): OwnComment[] => {
+        const part = markedPart(body, key);
+        return part !== undefined && isAuthor(identity, user) ? [{ id, body, url, part }] : [];
+      }),
+    ),
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
 }
@@ -40,7 +42,8 @@ function markerStart(key: string): string {
   return `<!-- talos-chatops ${encodeURIComponent(key)} `;
 }
 
-function markedPart(body: string, key: string): number | undefined {
+/** Returns which part of the comment with this key a text is, if any. */
+export function markedPart(body: string, key: string): number | undefined {
   const start = markerStart(key);
   if (!body.startsWith(start)) return undefined;
   const part = /^([1-9]\d{0,3}) -->/.exec(body.slice(start.length))?.[1];

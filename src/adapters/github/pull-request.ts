@@ -23,8 +23,8 @@ export async function readPullRequest(
   number: number,
   options: GitHubCallOptions,
 ): Promise<PullRequest> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.pulls.get({ ...repo, pull_number: number });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() => rest.pulls.get({ ...repo, pull_number: number }));
   const { data } = await awaitApi(call, `read pull request ${number}`, "pull-requests: read");
 
   const { state, head, base, merged_at: at, merged_by: by } = data;
@@ -96,7 +96,9 @@ export async function removeLabel(
   { number, label }: { readonly number: number; readonly label: string },
   options: GitHubCallOptions,
 ): Promise<void> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.issues.removeLabel({ ...repo, issue_number: number, name: label }).catch(ignoreStatus(404));
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() => rest.issues.removeLabel({ ...repo, issue_number: number, name: label })).catch(
+    ignoreStatus(404),
+  );
   await awaitApi(call, "remove the label", "pull-requests: write");
 }

@@ -15,6 +15,7 @@ import {
   requestKey,
   requestName,
 } from "../../chatops/request-record.ts";
+import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
 
@@ -31,9 +32,13 @@ export interface ShownRequest {
 interface AppCommit {
   readonly sha: string;
   readonly appId: number;
+  /** Check runs as they were just read or written. The list waits until it is as new, so that it has all older writes. */
+  readonly known?: readonly KnownCheck[];
 }
 
-type Check = Awaited<ReturnType<typeof listChecks>>[number];
+type KnownCheck = Pick<BotRequest, "id"> & Partial<Pick<BotRequest, "runId" | "status">>;
+
+type Check = Awaited<ReturnType<typeof readChecks>>[number];
 
 /**
  * Records a request as a queued check run.
@@ -68,8 +73,8 @@ export async function readRequest(
   id: number,
   options: GitHubCallOptions,
 ): Promise<BotRequest | undefined> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.checks.get({ ...repo, check_run_id: id }).catch(ignoreStatus(404));
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() => rest.checks.get({ ...repo, check_run_id: id })).catch(ignoreStatus(404));
   const response = await awaitApi(call, "read the request", "checks: read");
   return response && toRequest(response.data);
 }
@@ -90,9 +95,9 @@ export async function bindRun(
   runUrl: string,
   options: GitHubCallOptions,
 ): Promise<BotRequest> {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   const start = status === "queued" && { status: "in_progress" as const };
-  const call = rest.checks.update({ ...repo, check_run_id: id, details_url: runUrl, ...start });
+  const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, details_url: runUrl, ...start }));
 
   const { data } = await awaitApi(call, "bind the run to the request", "checks: write");
   return toRequest(data) ?? unexpectedResponse();
@@ -104,16 +109,17 @@ export async function showRequest(
   request: Pick<BotRequest, "id" | "record" | "status">,
   { status, conclusion = "neutral", title, summary }: ShownRequest,
   options: GitHubCallOptions,
-): Promise<void> {
-  const { rest, repo } = await openApi(github, options);
+): Promise<BotRequest> {
+  const { rest, repo, onceFound } = await openApi(github, options);
   // Sending any other status could reopen a request that another process has just completed.
   const isCompleting = status === "completed" && request.status !== "completed";
   const end = isCompleting ? { status, conclusion } : {};
   // GitHub replaces the whole output, so the record is sent again.
   const output = { title, summary, text: formatRecord(request.record) };
 
-  const call = rest.checks.update({ ...repo, check_run_id: request.id, ...end, output });
-  await awaitApi(call, "update the request", "checks: write");
+  const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: request.id, ...end, output }));
+  const { data } = await awaitApi(call, "update the request", "checks: write");
+  return toRequest(data) ?? unexpectedResponse();
 }
 
 /** Records an approval or rejection as a completed check run. */
@@ -152,7 +158,19 @@ export async function listApprovals(
     .filter(({ record }) => query.request === undefined || record.request === query.request);
 }
 
-async function listChecks(github: GitHub, { sha, appId }: AppCommit, options: GitHubCallOptions) {
+function listChecks(github: GitHub, commit: AppCommit, options: GitHubCallOptions) {
+  const { known = [] } = commit;
+  const isCurrent = (checks: readonly Check[]) => known.every((one) => checks.some((check) => isAsNew(check, one)));
+  return awaitVisible(github, () => readChecks(github, commit, options), isCurrent, options);
+}
+
+/** A request gets ever newer runs, and never reopens. */
+function isAsNew(check: Check, { id, runId = 0, status }: KnownCheck): boolean {
+  if (check.id !== id) return false;
+  return check.status === "completed" || (status !== "completed" && (runIdOf(check.details_url) ?? 0) >= runId);
+}
+
+async function readChecks(github: GitHub, { sha, appId }: AppCommit, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   // The default filter hides the older of two check runs with the same name.
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, app_id: appId, filter: "all", per_page: 100 });

@@ -45,12 +45,12 @@ export async function proposeFiles(
   proposal: ProposedFiles,
   options: GitHubCallOptions,
 ) {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
 
   if (base.pullRequest !== undefined) {
     await awaitApi(
-      rest.git.updateRef({ ...repo, ref: `heads/${base.name}`, sha }),
+      onceFound(() => rest.git.updateRef({ ...repo, ref: `heads/${base.name}`, sha })),
       "push the commit",
       "workflows: write",
     );
@@ -60,7 +60,7 @@ export async function proposeFiles(
   // The branch of an earlier pull request may still exist.
   const head = `${branchPrefix(proposal.command)}${sha.slice(0, 7)}`;
   await awaitApi(
-    rest.git.createRef({ ...repo, ref: `refs/heads/${head}`, sha }),
+    onceFound(() => rest.git.createRef({ ...repo, ref: `refs/heads/${head}`, sha })),
     "push the commit",
     "workflows: write",
   );
@@ -75,8 +75,8 @@ async function commitFiles(
   { title, files }: ProposedFiles,
   options: GitHubCallOptions,
 ) {
-  const { rest, repo } = await openApi(github, options);
-  const { data: base } = await rest.git.getCommit({ ...repo, commit_sha: parent });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const { data: base } = await onceFound(() => rest.git.getCommit({ ...repo, commit_sha: parent }));
   const { data: tree } = await rest.git.createTree({
     ...repo,
     base_tree: base.tree.sha,

@@ -1,8 +1,9 @@
 /** Keeps one comment on a pull request up to date. A long comment has several parts. */
 
+import { awaitVisible } from "./await-visible.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus, mayHaveHappened } from "./github-error.ts";
-import { type CommentTarget, commentMarker, listOwnComments, type OwnComment } from "./own-comments.ts";
+import { type CommentTarget, commentMarker, listOwnComments, markedPart, type OwnComment } from "./own-comments.ts";
 
 export interface StickyComment extends CommentTarget {
   /** Markdown. Each part must fit into one comment. */
@@ -32,9 +33,10 @@ export async function publishStickyComment(
 
   const before = await listOwnComments(github, comment, options);
   const missing = bodies.filter((_, index) => !before.some(({ part }) => part === index + 1));
-  for (const body of missing) await createOnce(github, comment, body, options);
+  const created: OwnComment[] = [];
+  for (const body of missing) created.push(await createOnce(github, comment, body, options));
 
-  const current = missing.length === 0 ? before : await listOwnComments(github, comment, options);
+  const current = missing.length === 0 ? before : await listWith(github, comment, created, options);
   const kept = bodies.map((_, index) => current.find(({ part }) => part === index + 1));
   const surplus = current.filter((posted) => !kept.includes(posted));
   const stale = kept.flatMap((posted, index) => {
@@ -71,27 +73,48 @@ async function createOnce(
   target: CommentTarget,
   body: string,
   options: GitHubCallOptions,
-): Promise<void> {
-  const { rest, repo, request } = await openApi(github, options);
-  const create = (retries: number) =>
-    rest.issues.createComment({ ...repo, issue_number: target.number, body, request: { ...request, retries } });
+): Promise<OwnComment> {
+  const { rest, repo, request, onceFound } = await openApi(github, options);
+  const create = async (retries: number) => {
+    const comment = { ...repo, issue_number: target.number, body, request: { ...request, retries } };
+    const { data } = await onceFound(() => rest.issues.createComment(comment));
+    return { id: data.id, url: data.html_url, body, part: markedPart(body, target.key) ?? 1 };
+  };
 
   const call = create(0).catch(async (error: unknown) => {
     if (!mayHaveHappened(error)) throw error;
     const current = await listOwnComments(github, target, options);
-    if (!current.some((posted) => sameText(posted.body, body))) await create(2);
+    return current.find((posted) => sameText(posted.body, body)) ?? create(2);
   });
-  await awaitApi(call, "post the comment", "pull-requests: write");
+  return awaitApi(call, "post the comment", "pull-requests: write");
+}
+
+/**
+ * Lists our comments, with those that were just created.
+ *
+ * It waits until GitHub lists the new comments, because only then does the list have every older duplicate.
+ */
+async function listWith(
+  github: GitHub,
+  target: CommentTarget,
+  created: readonly OwnComment[],
+  options: GitHubCallOptions,
+): Promise<readonly OwnComment[]> {
+  const unlisted = (list: readonly OwnComment[]) => created.filter(({ id }) => !list.some((own) => own.id === id));
+  const read = () => listOwnComments(github, target, options);
+
+  const listed = await awaitVisible(github, read, (list) => unlisted(list).length === 0, options);
+  return [...listed, ...unlisted(listed)];
 }
 
 async function update(github: GitHub, id: number, body: string, options: GitHubCallOptions) {
-  const { rest, repo } = await openApi(github, options);
-  return rest.issues.updateComment({ ...repo, comment_id: id, body });
+  const { rest, repo, onceFound } = await openApi(github, options);
+  return onceFound(() => rest.issues.updateComment({ ...repo, comment_id: id, body }));
 }
 
 async function remove(github: GitHub, { id }: OwnComment, options: GitHubCallOptions): Promise<void> {
-  const { rest, repo } = await openApi(github, options);
-  const call = rest.issues.deleteComment({ ...repo, comment_id: id }).catch(ignoreStatus(404));
+  const { rest, repo, onceFound } = await openApi(github, options);
+  const call = onceFound(() => rest.issues.deleteComment({ ...repo, comment_id: id })).catch(ignoreStatus(404));
   await awaitApi(call, "remove a comment part", "pull-requests: write");
 }
 
@@ -118,6 +141,11 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
   const find = async (key: string, options: GitHubCallOptions) =>
     (await listOwnComments(github, { ...target, key }, options)).find(({ part }) => part === 1);
 
+  const compose = (edit: (found: string) => string) =>
+    `${commentMarker(target.key, 1)}\n${edit(known?.body.replace(/^.*\r?\n/, "") ?? "")}`;
+  const replace = ({ id }: OwnComment, body: string, options: GitHubCallOptions) =>
+    awaitApi(update(github, id, body, options).catch(ignoreStatus(404)), "update the comment", "pull-requests: write");
+
   return {
     get url() {
       return known?.url;
@@ -126,16 +154,16 @@ export function openLiveComment(github: GitHub, target: CommentTarget, formerKey
       if (formerKey !== undefined) known ??= await find(formerKey, options);
       known ??= await find(target.key, options);
 
-      const withoutMarker = known?.body.replace(/^.*\r?\n/, "") ?? "";
-      const body = `${commentMarker(target.key, 1)}\n${edit(withoutMarker)}`;
-      if (known !== undefined) {
-        const call = update(github, known.id, body, options).catch(ignoreStatus(404));
-        const updated = await awaitApi(call, "update the comment", "pull-requests: write");
-        if (updated) return;
-      }
+      const body = compose(edit);
+      if (known !== undefined && (await replace(known, body, options))) return;
 
-      await createOnce(github, target, body, options);
-      known = await find(target.key, options);
+      // The first list may have been too old to have the comment.
+      const created = await createOnce(github, target, body, options);
+      known = (await listWith(github, target, [created], options)).find(({ part }) => part === 1) ?? created;
+      if (known.id === created.id) return;
+
+      await replace(known, compose(edit), options);
+      await remove(github, created, options);
     },
   };
 }

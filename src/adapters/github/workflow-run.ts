@@ -42,9 +42,9 @@ export async function readRun(
 }
 
 async function readFirstAttempt(github: GitHub, id: number, options: GitHubCallOptions): Promise<WorkflowRun> {
-  const { rest, repo } = await openApi(github, options);
+  const { rest, repo, onceFound } = await openApi(github, options);
   const run = { ...repo, run_id: id };
-  const latest = await rest.actions.getWorkflowRun(run);
+  const latest = await onceFound(() => rest.actions.getWorkflowRun(run));
   const attempts = latest.data.run_attempt ?? 1;
   const { data } = attempts === 1 ? latest : await rest.actions.getWorkflowRunAttempt({ ...run, attempt_number: 1 });
 
@@ -133,9 +133,11 @@ async function readJobNotes(github: GitHub, job: number, options: GitHubCallOpti
 
 /** Cancels a workflow run, unless it has ended or was deleted. */
 export async function cancelRun(github: GitHub, id: number, options: GitHubCallOptions): Promise<void> {
-  const { rest, repoWithoutRetry } = await openApi(github, options);
+  const { rest, repoWithoutRetry, onceFound } = await openApi(github, options);
   // 409 means that the run has already ended. Octokit would retry it.
-  const call = rest.actions.cancelWorkflowRun({ ...repoWithoutRetry, run_id: id }).catch(ignoreStatus(404, 409));
+  const call = onceFound(() => rest.actions.cancelWorkflowRun({ ...repoWithoutRetry, run_id: id })).catch(
+    ignoreStatus(404, 409),
+  );
   await awaitApi(call, "cancel the workflow run", "actions: write");
 }
 

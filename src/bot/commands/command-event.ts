@@ -1,5 +1,6 @@
 /** Turns a comment or a label into one record, so that later code handles both the same way. */
 
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import type { RecentComment } from "../../adapters/github/comments.ts";
 import { findLabeling, type PullRequest, removeLabel } from "../../adapters/github/pull-request.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
@@ -8,7 +9,6 @@ import type { ParsedCommand } from "../../chatops/parsed-command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import { commentEdited, headMoved } from "../../chatops/refusals.ts";
 import type { RequestOrigin } from "../../chatops/request-record.ts";
-import type { Clock } from "../../operations/ports/clock.ts";
 import type { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";
 import { eventKey } from "../requests/find-requests.ts";
@@ -67,16 +67,12 @@ export function fromComment({
  *
  * Also removes the label, so that adding it again repeats the command.
  */
-export async function fromLabel(
-  repo: BotRepository,
-  added: NewLabel,
-  clock: Clock,
-): Promise<BotCommandEvent | undefined> {
+export async function fromLabel(repo: BotRepository, added: NewLabel): Promise<BotCommandEvent | undefined> {
   const { requester, headSha, label, number } = added;
   const parsed = parseLabel(label);
   if (parsed === undefined) return undefined;
 
-  const labeling = await awaitLabeling(repo, added, clock);
+  const labeling = await awaitLabeling(repo, added);
   if (labeling === undefined) {
     repo.log.warn("GitHub has no record of this label event", { code: "label_unknown" });
     return undefined;
@@ -95,16 +91,13 @@ export async function fromLabel(
 }
 
 /**
- * Looks up a label's event, in up to three attempts.
+ * Looks up a label's event. The issue's event list proves who added the label and when.
  *
- * The issue's event list proves who added the label and when. It can lag behind the webhook.
+ * The list can lag behind the webhook. It then has no such event, or only one from an earlier use of the label.
  */
-async function awaitLabeling(repo: BotRepository, { requester, requestedAt, label, number }: NewLabel, clock: Clock) {
+function awaitLabeling(repo: BotRepository, { requester, requestedAt, label, number }: NewLabel) {
   const find = () => findLabeling(repo.github, { number, label, by: requester.id, at: requestedAt }, repo);
-  for (const pauseMs of [1_000, 3_000]) {
-    const labeling = await find();
-    if (labeling !== undefined) return labeling;
-    await clock.sleep(pauseMs, repo.signal);
-  }
-  return find();
+  // The two times can fall on both sides of a whole second.
+  const earliest = Date.parse(requestedAt) - 1_000;
+  return awaitVisible(repo.github, find, (found) => found !== undefined && Date.parse(found.at) >= earliest, repo);
 }

@@ -69,7 +69,7 @@ export function createCommandHandler(
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
     metrics.acknowledged((clock.now() - Date.parse(event.requestedAt)) / 1000);
 
-    const activity = await readActivity(repo, context.pull, event.requestedAt);
+    const activity = await readActivity(repo, context.pull, event);
     await handle(repo, { ...context, event, activity, redactor: createRedactor() }, services);
   };
 }
@@ -147,10 +147,14 @@ async function startRequests(
   dispatcher: Dispatcher,
 ) {
   const { event, activity, defaultBranch: branch } = input;
-  const read = async () => ofEvent(await findRequests(repo, activity.shas), event.key);
-  const states = new Map<number, "new" | "existing">();
-  for (const { id } of ofEvent(activity.requests, event.key)) states.set(id, "existing");
-  for (const record of records) states.set((await createOnce(repo, record, read)).id, "new");
+  const known = [...ofEvent(activity.requests, event.key)];
+  const read = async () => ofEvent(await findRequests(repo, activity.shas, known), event.key);
+  const states = new Map<number, "new" | "existing">(known.map(({ id }) => [id, "existing"]));
+  for (const record of records) {
+    const created = await createOnce(repo, record, read);
+    known.push(created);
+    states.set(created.id, "new");
+  }
 
   const workflow = botOf(input)?.workflow;
   if (workflow === undefined || states.size === 0) return [];

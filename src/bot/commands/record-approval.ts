@@ -143,13 +143,14 @@ async function store(
   { request, digest }: WaitingRequest,
   decision: ApprovalRecord["decision"],
   { id: commentId, number, author, createdAt: at }: ApprovalComment,
-): Promise<ApprovalRecord | undefined> {
+): Promise<ApprovalRecord> {
   const person = { id: author.id, login: author.login };
   const record: ApprovalRecord = { version: 1, decision, request: request.id, digest, person, commentId, number, at };
   const sha = request.record.headSha;
-  await createApproval(repo.github, { sha, record }, repo);
+  const created = await createApproval(repo.github, { sha, record }, repo);
   repo.log.info("recorded a decision", { request: request.id, decision });
 
-  const [first] = await listApprovals(repo.github, { sha, appId: repo.appId, request: request.id }, repo);
-  return first?.record;
+  const query = { sha, appId: repo.appId, request: request.id, known: [created] };
+  const [first = created] = await listApprovals(repo.github, query, repo);
+  return first.record;
 }

@@ -1,5 +1,6 @@
 /** Decides from the pull request's recent activity whether an event is handled at all. */
 
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { listRecentComments, type RecentComment } from "../../adapters/github/comments.ts";
 import type { PullRequest } from "../../adapters/github/pull-request.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
@@ -30,11 +31,15 @@ const maxAgeMinutes = 15;
 export async function readActivity(
   repo: BotRepository,
   pull: PullRequest,
-  requestedAt: string,
+  { requestedAt, commentId }: Pick<BotCommandEvent, "requestedAt" | "commentId">,
 ): Promise<PullRequestActivity> {
   const since = new Date(windowStart(requestedAt)).toISOString().replace(".000Z", "Z");
+  const readComments = () => listRecentComments(repo.github, { number: pull.number, since }, repo);
+  const hasEvent = (comments: readonly RecentComment[]) =>
+    commentId === undefined || comments.some(({ id }) => id === commentId);
+
   const [comments, heads] = await Promise.all([
-    listRecentComments(repo.github, { number: pull.number, since }, repo),
+    awaitVisible(repo.github, readComments, hasEvent, repo),
     pushedHeads(repo, pull, requestedAt),
   ]);
 

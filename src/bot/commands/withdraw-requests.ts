@@ -1,5 +1,6 @@
 import { LruMap } from "toad-cache";
-import { readComment } from "../../adapters/github/comments.ts";
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
+import { type ReadComment, readComment } from "../../adapters/github/comments.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { cancelRun, isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
@@ -23,8 +24,8 @@ export function createEditHandler(
     const key = `${repo.url} ${commentId}`;
     if (withdrawn.get(key)) return;
 
-    const comment = await readComment(repo.github, commentId, repo);
-    if (comment !== undefined && !comment.edited) return;
+    const read = () => readComment(repo.github, commentId, repo);
+    if (!hasChanged(await awaitVisible(repo.github, read, hasChanged, repo))) return;
 
     const pull = await readPullRequest(repo.github, number, repo);
     const earlierHeads = await pushedHeads(repo, pull, createdAt);
@@ -35,6 +36,10 @@ export function createEditHandler(
     }
     withdrawn.set(key, true);
   };
+}
+
+function hasChanged(comment: ReadComment | undefined): boolean {
+  return comment === undefined || comment.edited;
 }
 
 async function withdraw(repo: BotRepository, request: BotRequest, dispatcher: Dispatcher): Promise<void> {

@@ -3,24 +3,29 @@
 import { type DispatchedRun, listRequestRuns } from "../../adapters/github/dispatch-workflow.ts";
 import { isLost } from "../../adapters/github/github-error.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
-import { bindRun, readRequest } from "../../adapters/github/request-store.ts";
 import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";
 import { dispatchRun, type WorkflowRef } from "./start-run.ts";
+import type { WrittenRequests } from "./written-requests.ts";
 
 /**
  * Dispatches and binds the run that executes an approved plan.
  *
  * @returns false if there is no such run yet
  */
-export async function bindApprovedRun(repo: BotRepository, request: BotRequest, run: WorkflowRun): Promise<boolean> {
+export async function bindApprovedRun(
+  repo: BotRepository,
+  request: BotRequest,
+  run: WorkflowRun,
+  requests: WrittenRequests,
+): Promise<boolean> {
   // A run that ended unbound did nothing: it timed out while the bot was down. A new one can replace it.
   const findNext = async () =>
     (await listLaterRuns(repo, request, run)).find((next) => next.startedBy === run.startedBy?.login && !next.isOver);
   const existing = await findNext();
-  if (existing !== undefined) return rebind(repo, request, existing);
+  if (existing !== undefined) return rebind(repo, request, existing, requests);
 
   let lostResponse: UserError | undefined;
   const dispatched = await dispatchRun(repo, request, refOf(run)).catch((error: unknown) => {
@@ -39,8 +44,8 @@ export async function bindApprovedRun(repo: BotRepository, request: BotRequest, 
   // Once GitHub lists the run, its own event leads back here.
   if (oldest === undefined) return false;
 
-  const isBound = await rebind(repo, request, oldest);
-  const isOurs = (await readRequest(repo.github, request.id, repo))?.runId === dispatched?.runId;
+  const isBound = await rebind(repo, request, oldest, requests);
+  const isOurs = (await requests.read(repo, request.id))?.runId === dispatched?.runId;
   if (dispatched !== undefined && !isOurs) await cancelRun(repo.github, dispatched.runId, repo);
   return isBound;
 }
@@ -56,10 +61,11 @@ export async function bindHandoverRun(
   request: BotRequest,
   run: WorkflowRun,
   nextRun: number | undefined,
+  requests: WrittenRequests,
 ): Promise<boolean> {
   const later = await listLaterRuns(repo, request, run);
   const next = later.find(({ runId, startedBy }) => startedBy === actionsLogin && runId === (nextRun ?? runId));
-  return next !== undefined && rebind(repo, request, next);
+  return next !== undefined && rebind(repo, request, next, requests);
 }
 
 async function listLaterRuns(repo: BotRepository, request: BotRequest, run: WorkflowRun) {
@@ -72,9 +78,14 @@ function refOf({ path, branch }: WorkflowRun): WorkflowRef {
 }
 
 /** Binds a request to its next run. Leaves the request alone if another process has changed it meanwhile. */
-async function rebind(repo: BotRepository, request: BotRequest, { url }: DispatchedRun): Promise<boolean> {
-  const current = await readRequest(repo.github, request.id, repo);
+async function rebind(
+  repo: BotRepository,
+  request: BotRequest,
+  { url }: DispatchedRun,
+  requests: WrittenRequests,
+): Promise<boolean> {
+  const current = await requests.read(repo, request.id);
   if (current === undefined || current.status === "completed") return false;
-  if (current.runId === request.runId) await bindRun(repo.github, current, url, repo);
+  if (current.runId === request.runId) await requests.bind(repo, current, url);
   return true;
 }

@@ -2,7 +2,7 @@
 import Bottleneck from "bottleneck";
 import { LruMap } from "toad-cache";
 import { isRefused } from "../../adapters/github/github-error.ts";
-import { type ShownRequest, showRequest } from "../../adapters/github/request-store.ts";
+import type { ShownRequest } from "../../adapters/github/request-store.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { type UnstartedReason, viewUnstarted } from "../../report/request/view-unstarted.ts";
@@ -10,6 +10,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";
 import { bindFirstRun, findStartedRun, startRun, type WorkflowRef } from "./start-run.ts";
+import { WrittenRequests } from "./written-requests.ts";
 
 /** The requests of one comment or label. */
 interface RequestGroup extends WorkflowRef {
@@ -30,6 +31,7 @@ interface OpenRequest {
 
 /** Starts the first run of each request, writes its check run, and remembers the open requests. */
 export class Dispatcher {
+  readonly requests = new WrittenRequests();
   readonly #open = new LruMap<OpenRequest>(1_000);
   readonly #writes = new Bottleneck.Group({ maxConcurrent: 1 });
   readonly #metrics: RequestMetrics;
@@ -72,7 +74,7 @@ export class Dispatcher {
         repo.log.warn("the dispatched run isn't listed yet", { request: request.id });
         return undefined;
       }
-      if (await bindFirstRun(repo, request.id, run)) this.#metrics.request("dispatched");
+      if (await bindFirstRun(repo, request, run, this.requests)) this.#metrics.request("dispatched");
     } catch (error) {
       if (!isRefused(error) || !(error instanceof UserError)) throw error;
       repo.log.failure("cannot start a run", error, { request: request.id });
@@ -98,7 +100,7 @@ export class Dispatcher {
    * Writes to one check run are queued, so that an older view can't overtake a newer one.
    */
   show(repo: BotRepository, request: BotRequest, view: ShownRequest): Promise<void> {
-    return this.#writes.key(String(request.id)).schedule(() => showRequest(repo.github, request, view, repo));
+    return this.#writes.key(String(request.id)).schedule(() => this.requests.show(repo, request, view));
   }
 
   /** Remembers a request for polling, and notes that it was just seen. */

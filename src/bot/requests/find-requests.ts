@@ -19,11 +19,23 @@ export function ofEvent(requests: readonly BotRequest[], key: string): readonly 
   return requests.filter(({ record }) => eventKey(record.origin) === key);
 }
 
-/** Lists the App's requests on these commits, oldest first. */
-export async function findRequests(repo: BotRepository, shas: readonly string[]): Promise<readonly BotRequest[]> {
+/**
+ * Lists the App's requests on these commits, oldest first.
+ *
+ * @param known requests that were just read or written. They are listed even if GitHub doesn't list them in time.
+ */
+export async function findRequests(
+  repo: BotRepository,
+  shas: readonly string[],
+  known: readonly BotRequest[] = [],
+): Promise<readonly BotRequest[]> {
   const { github, appId } = repo;
-  const found = await Promise.all([...new Set(shas)].map((sha) => listRequests(github, { sha, appId }, repo)));
-  return found.flat().toSorted((a, b) => a.id - b.id);
+  const list = (sha: string) =>
+    listRequests(github, { sha, appId, known: known.filter((one) => one.sha === sha) }, repo);
+  const listed = (await Promise.all([...new Set(shas)].map(list))).flat();
+
+  const unlisted = known.filter(({ id }) => !listed.some((request) => request.id === id));
+  return [...listed, ...unlisted].toSorted((a, b) => a.id - b.id);
 }
 
 /**

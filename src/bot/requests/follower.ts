@@ -3,8 +3,9 @@
  * lost, repeated and reordered events all lead to the same state.
  */
 
+import { LruMap } from "toad-cache";
+import { awaitVisible, maxLagMs } from "../../adapters/github/await-visible.ts";
 import { type Reaction, readComment } from "../../adapters/github/comments.ts";
-import { readRequest } from "../../adapters/github/request-store.ts";
 import { sameText } from "../../adapters/github/sticky-comment.ts";
 import { cancelRun, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
 import { type RequestProgress, requestProgress } from "../../chatops/request-progress.ts";
@@ -27,13 +28,11 @@ import { RunnerWatch } from "./runner-watch.ts";
 const maxRounds = 12;
 /** Another process may overwrite the view, and GitHub may normalize its text. */
 const maxRewrites = 3;
-/** GitHub can report that a job has ended shortly before it lists the job's notes. */
-const notePausesMs = [1_000, 3_000];
-const pollEveryMs = 30_000;
+/** A poll calls GitHub only for the requests that are due. */
+const pollEveryMs = 2_000;
 const quietMs = 15 * 60_000;
 
 interface Rounds {
-  readonly pauses: number;
   readonly lastView?: RequestView;
   readonly rewrites: number;
 }
@@ -41,6 +40,8 @@ interface Rounds {
 /** Keeps each request's check run up to date, and binds its next run after an approval or a handover. */
 export class Follower {
   readonly #turns = createCoalesced();
+  /** When GitHub is sure to show what the last event of a request has announced. */
+  readonly #visibleAt = new LruMap<number>(1_000);
   readonly #dispatcher: Dispatcher;
   readonly #metrics: RequestMetrics;
   readonly #clock: Clock;
@@ -56,10 +57,11 @@ export class Follower {
   /**
    * Brings one request up to date with GitHub.
    *
-   * Calls for one request take turns. Otherwise each of them would dispatch its next run.
+   * GitHub may not show the reason for this call yet, so `poll` reads the request once more a few seconds later.
    */
   follow(repo: BotRepository, id: number): Promise<void> {
-    return this.#turns.run(`${repo.url}#${id}`, () => this.#reconcile(repo, id));
+    this.#visibleAt.set(`${repo.url}#${id}`, this.#clock.now() + maxLagMs);
+    return this.#reconcileInTurn(repo, id);
   }
 
   /** Follows quiet requests until the signal aborts. GitHub can lose events, and sends none when a request expires. */
@@ -67,10 +69,11 @@ export class Follower {
     while (!signal.aborted) {
       await this.#clock.sleep(pollEveryMs, signal).catch(() => undefined);
       for (const { repo, id, seenAt } of this.#dispatcher.listOpen()) {
-        const isDue = this.#runners.becameOverdue(repo, id) || this.#clock.now() - seenAt >= quietMs;
+        const isQuiet = this.#clock.now() - seenAt >= quietMs;
+        const isDue = this.#runners.becameOverdue(repo, id) || this.#becameVisible(repo, id) || isQuiet;
         if (signal.aborted || !isDue) continue;
 
-        await this.follow(repo, id).catch((error: unknown) => {
+        await this.#reconcileInTurn(repo, id).catch((error: unknown) => {
           repo.log.failure("cannot check an open request", error, { request: id });
           this.#dispatcher.markOpen(repo, id);
         });
@@ -78,11 +81,25 @@ export class Follower {
     }
   }
 
+  /** Returns true once after a request's last event, when GitHub has had the time to show it. */
+  #becameVisible(repo: BotRepository, id: number): boolean {
+    const key = `${repo.url}#${id}`;
+    const visibleAt = this.#visibleAt.get(key);
+    if (visibleAt === undefined || this.#clock.now() < visibleAt) return false;
+    this.#visibleAt.delete(key);
+    return true;
+  }
+
+  /** Calls for one request take turns. Otherwise each of them would dispatch its next run. */
+  #reconcileInTurn(repo: BotRepository, id: number): Promise<void> {
+    return this.#turns.run(`${repo.url}#${id}`, () => this.#reconcile(repo, id));
+  }
+
   /** Reads and updates a request until nothing is left to change, at most `maxRounds` times. */
   async #reconcile(repo: BotRepository, id: number): Promise<void> {
-    let rounds: Rounds | "settled" = { pauses: 0, rewrites: 0 };
+    let rounds: Rounds | "settled" = { rewrites: 0 };
     for (let round = 0; round < maxRounds; round++) {
-      const request = await readRequest(repo.github, id, repo);
+      const request = await this.#dispatcher.requests.read(repo, id);
       if (request?.appId !== repo.appId) return this.#dispatcher.markClosed(repo, id);
       // A completed request never reopens. But if this call wrote to it, check that the right view won.
       if (request.status === "completed" && rounds.lastView === undefined) return this.#settle(repo, request);
@@ -93,19 +110,19 @@ export class Follower {
     repo.log.warn("a request didn't settle", { request: id });
   }
 
-  /** Takes one step: waits for a note, binds the next run, or writes the current view. */
+  /** Takes one step: binds the next run, or writes the current view. */
   async #update(repo: BotRepository, request: BotRequest, rounds: Rounds): Promise<Rounds | "settled"> {
-    const { snapshot, run } = await readSnapshot(repo, request, this.#clock.now());
+    const read = () => readSnapshot(repo, request, this.#clock.now());
+    const { snapshot, run } = await awaitVisible(
+      repo.github,
+      read,
+      (found) => isExplained(request, found.snapshot),
+      repo,
+    );
     const progress = requestProgress(request.record, snapshot);
     await this.#runners.update(repo, request, queuedJob(progress, snapshot));
 
-    const pauseMs = notePausesMs[rounds.pauses];
-    if (pauseMs !== undefined && lacksNote(progress, snapshot)) {
-      await this.#clock.sleep(pauseMs, repo.signal);
-      return { ...rounds, pauses: rounds.pauses + 1 };
-    }
-
-    if (run && (await bindNextRun(repo, request, run, progress))) return rounds;
+    if (run && (await this.#bindNextRun(repo, request, run, progress))) return rounds;
     const view = (await viewWithdrawal(repo, request, progress)) ?? viewRequest(request.record, snapshot);
     const rewrites = isSameView(rounds.lastView, view) ? rounds.rewrites + 1 : 0;
     if (isShown(request, view) || rewrites > maxRewrites) return "settled";
@@ -115,7 +132,14 @@ export class Follower {
     await this.#dispatcher.show(repo, request, view);
     if (progress.kind !== "ended") await reactTo(repo, request, view.reaction);
     else if (request.status !== "completed") this.#metrics.request(progress.outcome);
-    return { ...rounds, lastView: view, rewrites };
+    return { lastView: view, rewrites };
+  }
+
+  async #bindNextRun(repo: BotRepository, request: BotRequest, run: WorkflowRun, progress: RequestProgress) {
+    const { requests } = this.#dispatcher;
+    if (request.status === "completed") return false;
+    if (progress.kind === "approved") return bindApprovedRun(repo, request, run, requests);
+    return progress.kind === "handed-over" && bindHandoverRun(repo, request, run, progress.nextRun, requests);
   }
 
   /** Keeps an open request for polling, or adds the final reaction for a completed one. */
@@ -126,7 +150,7 @@ export class Follower {
     await this.#runners.update(repo, request, undefined);
     if (request.conclusion !== "success") return reactTo(repo, request, "-1");
 
-    const siblings = ofEvent(await findRequests(repo, [request.sha]), eventKey(request.record.origin));
+    const siblings = ofEvent(await findRequests(repo, [request.sha], [request]), eventKey(request.record.origin));
     if (allSucceeded(siblings)) await reactTo(repo, request, "+1");
   }
 }
@@ -135,16 +159,15 @@ function queuedJob(progress: RequestProgress, { run }: RequestSnapshot) {
   return progress.kind === "queued" && run?.kind === "found" ? run[progress.phase] : undefined;
 }
 
-/** Checks whether a request may look failed only because a successful job's note isn't listed yet. */
-function lacksNote(progress: RequestProgress, { run }: RequestSnapshot): boolean {
-  const hasWorked = run?.kind === "found" && [run.plan, run.operate].some((job) => job?.conclusion === "success");
-  return progress.kind === "ended" && progress.outcome === "failed" && progress.code === undefined && hasWorked;
-}
-
-async function bindNextRun(repo: BotRepository, request: BotRequest, run: WorkflowRun, progress: RequestProgress) {
-  if (request.status === "completed") return false;
-  if (progress.kind === "approved") return bindApprovedRun(repo, request, run);
-  return progress.kind === "handed-over" && bindHandoverRun(repo, request, run, progress.nextRun);
+/**
+ * Checks that a request doesn't look failed for no reason.
+ *
+ * GitHub can report that a run has ended before it lists the jobs, notes and reviews that say how.
+ */
+function isExplained({ record, status }: BotRequest, snapshot: RequestSnapshot): boolean {
+  const progress = requestProgress(record, snapshot);
+  if (status === "completed" || progress.kind !== "ended") return true;
+  return progress.outcome !== "failed" || progress.code !== undefined;
 }
 
 /**

@@ -12,9 +12,10 @@ import type { BotRepository } from "../github/repository.ts";
 /** Reads a request's run, jobs, notes, reviews and approval. `run` is missing if none is bound or it was deleted. */
 export async function readSnapshot(
   repo: BotRepository,
-  { runId, sha, appId, id }: BotRequest,
+  request: BotRequest,
   now: number,
 ): Promise<{ readonly snapshot: RequestSnapshot; readonly run?: WorkflowRun }> {
+  const { runId, sha, appId, id } = request;
   const empty = { now: new Date(now).toISOString(), run: undefined, notes: [], pending: [], reviews: [] };
   if (runId === undefined) return { snapshot: empty };
 
@@ -25,7 +26,9 @@ export async function readSnapshot(
 
   const details = await readDetails(repo, run, id);
   const isPlanned = details.notes.some(({ outcome }) => outcome === "planned");
-  const [first] = isPlanned ? await listApprovals(repo.github, { sha, appId, request: id }, repo) : [];
+  const [first] = isPlanned
+    ? await listApprovals(repo.github, { sha, appId, request: id, known: [request] }, repo)
+    : [];
   const plan = first ? undefined : await readPlan(repo, details.notes);
   return { snapshot: { ...empty, ...details, approval: first?.record, plan }, run };
 }

@@ -2,11 +2,11 @@
 
 import { type DispatchedRun, dispatchWorkflow, findRun } from "../../adapters/github/dispatch-workflow.ts";
 import { isLost } from "../../adapters/github/github-error.ts";
-import { bindRun, readRequest } from "../../adapters/github/request-store.ts";
 import { cancelRun } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { BotRepository } from "../github/repository.ts";
+import type { WrittenRequests } from "./written-requests.ts";
 
 export interface WorkflowRef {
   /** File name in `.github/workflows`. */
@@ -55,13 +55,19 @@ async function awaitRun(repo: BotRepository, request: BotRequest, ref: WorkflowR
  *
  * @returns false if another process was faster. This run is cancelled then.
  */
-export async function bindFirstRun(repo: BotRepository, id: number, { runId, url }: DispatchedRun): Promise<boolean> {
+export async function bindFirstRun(
+  repo: BotRepository,
+  request: BotRequest,
+  { runId, url }: DispatchedRun,
+  requests: WrittenRequests,
+): Promise<boolean> {
   const { github, log } = repo;
-  const before = await readRequest(github, id, repo);
-  const isFree = before !== undefined && before.runId === undefined && before.status !== "completed";
-  if (isFree) await bindRun(github, before, url, repo);
+  const { id } = request;
+  const before = (await requests.read(repo, id)) ?? request;
+  const isFree = before.runId === undefined && before.status !== "completed";
+  if (isFree) await requests.bind(repo, before, url);
 
-  const isBound = (await readRequest(github, id, repo))?.runId === runId;
+  const isBound = (await requests.read(repo, id))?.runId === runId;
   log.info(isBound ? "started a run" : "cancelling a duplicate run", { request: id, run: runId });
   if (!isBound) await cancelRun(github, runId, repo);
   return isBound;

@@ -108,7 +108,10 @@ describe("findRun()", () => {
 describe("removeLabel()", () => {
   it.each([200, 404])("ignores a %i", async (status) => {
     const { api, github } = startSingleCalls();
-    api.delete("/repos/acme/home-ops/issues/7/labels/talos%2Fdiff").reply(status, []);
+    api
+      .delete("/repos/acme/home-ops/issues/7/labels/talos%2Fdiff")
+      .times(status === 404 ? 5 : 1)
+      .reply(status, []);
     await removeLabel(github, { number: 7, label: "talos/diff" }, calm);
     expect(api.isDone()).toBe(true);
   });

@@ -61,7 +61,7 @@ describe("readRun()", () => {
 
   it("returns undefined for a deleted run", async () => {
     const { api, github } = startSingleCalls();
-    api.get(`${repository}/actions/runs/7`).reply(404);
+    api.get(`${repository}/actions/runs/7`).times(5).reply(404);
     expect(await readRun(github, 7, calm)).toBeUndefined();
   });
 
@@ -168,7 +168,10 @@ describe("readRunNotes()", () => {
 describe("cancelRun()", () => {
   it.each([202, 409, 404])("succeeds if GitHub answers %i", async (status) => {
     const { api, github } = startSingleCalls();
-    api.post(`${repository}/actions/runs/7/cancel`).reply(status, {});
+    api
+      .post(`${repository}/actions/runs/7/cancel`)
+      .times(status === 404 ? 5 : 1)
+      .reply(status, {});
     await expect(cancelRun(github, 7, calm)).resolves.toBeUndefined();
   });
 

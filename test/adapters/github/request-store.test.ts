@@ -119,7 +119,7 @@ describe("readRequest()", () => {
 
   it("is undefined where there is no such check run", async () => {
     const { api, github } = startSingleCalls();
-    api.get(`${runs}/4711`).reply(404, { message: "Not Found" });
+    api.get(`${runs}/4711`).times(5).reply(404, { message: "Not Found" });
     expect(await readRequest(github, 4711, calm)).toBeUndefined();
   });
 });

@@ -5,26 +5,32 @@ const minute = 60_000;
 
 describe("Follower.poll()", () => {
   it.each([
-    { name: "catches up on lost events", pauses: [16 * minute], plays: true, shown: "success" },
-    { name: "skips a recently seen request", pauses: [5 * minute], plays: true, shown: null },
-    { name: "ends an expired request", pauses: [31 * minute], plays: false, shown: "neutral" },
-  ])("$name", async ({ pauses, plays, shown }) => {
+    { name: "reads a request again soon after an event", steps: ["answer", 4_000], shown: "success" },
+    { name: "lets GitHub catch up first", steps: ["answer", 3_999], shown: null },
+    { name: "catches up on lost events", steps: [minute, "answer", 16 * minute], shown: "success" },
+    { name: "skips a recently seen request", steps: [minute, "answer", 5 * minute], shown: null },
+    { name: "ends an expired request", steps: [31 * minute], shown: "neutral" },
+  ] as const)("$name", async ({ steps, shown }) => {
     const scene = await startFollowScene();
     const { request, checkRun } = await scene.ask({ expiresAt: new Date(scene.now() + 30 * minute).toISOString() });
     const run = await scene.dispatch(request);
     const stop = new AbortController();
-    const left = [...pauses];
+    const left = [...steps];
+    const answer = () => {
+      const before = scene.now();
+      run.plan({ outcome: "answered" });
+      run.complete();
+      // Only the steps move the clock.
+      scene.pass(before - scene.now());
+    };
     const sleep = async (): Promise<void> => {
-      const pause = left.shift();
-      if (pause === undefined) stop.abort();
-      scene.pass(pause ?? 0);
+      const step = left.shift();
+      if (step === undefined) stop.abort();
+      else if (step === "answer") answer();
+      else scene.pass(step);
     };
     const { follow, follower } = scene.addReplica(sleep);
     await follow(request.id);
-    if (plays) {
-      run.plan({ outcome: "answered" });
-      run.complete();
-    }
     await follower.poll(stop.signal);
     expect(checkRun.shown.conclusion).toBe(shown);
   });
