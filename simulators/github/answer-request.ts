@@ -1,6 +1,7 @@
 /** Handles one request: authentication, routing and pagination. */
 import { hash } from "node:crypto";
 import { authenticate, type Caller } from "./authenticate.ts";
+import { copyState } from "./copy-state.ts";
 import { countRequest } from "./rate-limit.ts";
 import {
   type Answer,
@@ -36,15 +37,23 @@ export interface ServerContext {
   readonly webhooks: Webhooks;
 }
 
-/** Responds like GitHub. Invalid requests get an error response and never throw. */
-export function answerRequest(state: State, request: RawRequest, serving: ServerContext): RawAnswer {
+/**
+ * Responds like GitHub. Invalid requests get an error response and never throw.
+ *
+ * @param replica an earlier state. It answers a read, and refuses a write to something that it lacks.
+ */
+export function answerRequest(state: State, request: RawRequest, serving: ServerContext, replica?: State): RawAnswer {
   let limits: Readonly<Record<string, string>> = {};
   try {
     const url = new URL(request.path, "http://github.test");
     const caller = authenticate(state, request.token);
     if (caller.kind === "token" && url.pathname !== "/rate_limit") limits = count(state, caller.token);
-    const call = { state, query: url.searchParams, body: parseBody(request.body), ...serving };
-    const answer = present(dispatch(request.method, url.pathname, caller, call), url, serving.apiUrl);
+    const call = { query: url.searchParams, body: parseBody(request.body), ...serving };
+    const answerFrom = (seen: State) => dispatch(request.method, url.pathname, caller, { ...call, state: seen });
+
+    const isRead = request.method === "GET" || /^\s*(query\b|\{)/.test(String(call.body["query"]));
+    if (replica && !isRead) requireFound(() => answerFrom(copyState(replica)));
+    const answer = present(answerFrom((isRead && replica) || state), url, serving.apiUrl);
     if (request.method !== "GET") return { ...answer, headers: { ...limits, ...answer.headers } };
 
     const etag = `W/"${hash("sha1", JSON.stringify(answer.body ?? ""))}"`;
@@ -56,6 +65,15 @@ export function answerRequest(state: State, request: RawRequest, serving: Server
     const { status, message, headers, details } = error;
     const body = { message, ...details, documentation_url: "https://docs.github.com/rest", status: String(status) };
     return { status, headers: { ...limits, ...headers }, body };
+  }
+}
+
+/** Tries a write on a throw-away state. @throws Refusal 404 */
+function requireFound(write: () => Answer): void {
+  try {
+    write();
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.status === 404) throw error;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Faults that tests can inject into the GitHub API. */
+import type { State } from "./state.ts";
 
 export type Fault =
   /** A server error. */
@@ -8,6 +9,8 @@ export type Fault =
   /** The hourly limit: 403 with `x-ratelimit-remaining: 0`. */
   | { readonly kind: "primary-limit"; readonly resetInSeconds: number }
   | { readonly kind: "slow"; readonly delayMs: number }
+  /** A read sees this earlier state, from `copyState`. A write gets a 404 if that state lacks what it names. */
+  | { readonly kind: "stale"; readonly state: State }
   /** The connection closes before the request is executed. */
   | { readonly kind: "drop" }
   /** The request is executed, but its response is lost. */
@@ -38,6 +41,8 @@ export interface FaultyRequest {
 /** Rules match in the order they were added, until they are used up. */
 export class Faults {
   readonly #rules: { readonly rule: FaultRule; toPass: number; left: number }[] = [];
+  /** Chooses the fault for a request that matches no rule. */
+  otherwise: ((request: FaultyRequest) => Fault | undefined) | undefined;
 
   add(rule: FaultRule): void {
     this.#rules.push({ rule, toPass: rule.after ?? 0, left: rule.times ?? 1 });
@@ -54,7 +59,7 @@ export class Faults {
       entry.toPass -= 1;
       return entry.toPass < 0;
     });
-    if (hit === undefined) return undefined;
+    if (hit === undefined) return this.otherwise?.(request);
     hit.left -= 1;
     hit.rule.onHit?.(request);
     return hit.rule.fault;

@@ -55,7 +55,7 @@ export async function startGitHub(
     const actor = world.state.tokens.get(request.token)?.actor.login;
     const fault = faults.take({ method: request.method, path: request.path, actor });
     const answer = await answerWithFaults(request, fault, world.state.now(), (raw) => {
-      const given = answerRequest(world.state, raw, serving);
+      const given = answerRequest(world.state, raw, serving, fault?.kind === "stale" ? fault.state : undefined);
       const { method, path, body } = raw;
       for (const observe of exchangeObservers)
         observe({ method, path, request: body, status: given.status, answer: given.body });
@@ -116,6 +116,8 @@ async function answerWithFaults(
       return undefined;
     case "slow":
       await wait(fault.delayMs, undefined, { ref: false });
+      return answer(request);
+    case "stale":
       return answer(request);
     case "status":
       return { status: fault.status, headers: {}, body: { message: "Server Error" } };

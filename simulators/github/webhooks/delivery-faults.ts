@@ -26,6 +26,8 @@ export interface DeliveryFaultRule {
 /** Rules match in the order they were added, until they are used up. */
 export class DeliveryFaults {
   readonly #rules: { readonly rule: DeliveryFaultRule; left: number }[] = [];
+  /** Chooses the fault for a delivery that matches no rule. */
+  otherwise: (() => DeliveryFault | undefined) | undefined;
 
   add(rule: DeliveryFaultRule): void {
     this.#rules.push({ rule, left: rule.times ?? 1 });
@@ -36,7 +38,8 @@ export class DeliveryFaults {
     const hit = this.#rules.find(
       ({ rule, left }) => left > 0 && (rule.event ?? event) === event && (rule.action ?? action) === action,
     );
-    if (hit) hit.left -= 1;
-    return hit?.rule.fault;
+    if (hit === undefined) return this.otherwise?.();
+    hit.left -= 1;
+    return hit.rule.fault;
   }
 }

@@ -1,0 +1,124 @@
+/**
+ * The main journeys on a GitHub that lags. Each command runs once.
+ *
+ * `LAG_SEEDS="20 100"` runs each journey with 20 seeds, from seed 100 on.
+ */
+import { describe, expect, it } from "vitest";
+import { startLag } from "../../simulators/github/start-lag.ts";
+import type { Issue } from "../../simulators/github/state.ts";
+import { storeEnvironment } from "../support/action-scene.ts";
+import { atEnd } from "../support/at-end.ts";
+import { bundles } from "../support/bundles.ts";
+import { openPull } from "../support/drive-action.ts";
+import { startFirstDay } from "../support/first-day-scene.ts";
+import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
+import { startWhole, type WholeRequest, type WholeScene } from "../support/whole-scene.ts";
+
+const [count = 1, first = 1] = process.env["LAG_SEEDS"]?.split(" ").map(Number) ?? [];
+const seeds = Array.from({ length: count }, (_, index) => first + index);
+const maxLagMs = 1_500;
+
+type Scene = Pick<WholeScene, "world" | "server" | "cluster">;
+
+function lag({ world, server }: Scene, seed: number): void {
+  const stop = startLag(world.state, server, { seed, maxLagMs });
+  atEnd(async () => stop());
+}
+
+const rebooted = ({ cluster }: Scene) =>
+  cluster.writes().flatMap(({ method, node }) => (method.includes("Reboot") ? node : []));
+
+/** The first lines of comments that were posted more than once. */
+function repeatedComments({ comments }: Issue): readonly string[] {
+  const markers = comments.flatMap(({ body }) => /^<!-- talos-chatops .*/.exec(body) ?? []);
+  return markers.filter((marker, index) => markers.indexOf(marker) !== index);
+}
+
+/** Waits until the bot has ended all requests, and describes each with the outcomes of its runs. */
+async function outcomes(scene: WholeScene): Promise<readonly string[]> {
+  for (const request of scene.requests()) await scene.concluded(request);
+  await scene.settled();
+
+  const runs = (request: WholeRequest) => scene.runsOf(request).map(({ conclusion }) => conclusion);
+  return scene.requests().map((one) => `${one.record.command}: ${one.check.conclusion}, runs: ${runs(one)}`);
+}
+
+/** Comments a command, and returns its request once the plan is old enough for a person to have read it. */
+async function readPlan(scene: WholeScene, body: string) {
+  const request = await scene.requestOf(scene.say(body));
+  const findDigest = () => /\/talos approve (\w{32})/.exec(request.check.output.summary ?? "")?.[1];
+  await scene.until(() => findDigest() !== undefined);
+
+  const [digest, readAt] = [findDigest(), performance.now() + maxLagMs];
+  await scene.until(() => performance.now() > readAt);
+  return { ...request, digest };
+}
+
+describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
+  it("setup works, and then both diffs and a command without the bot", async () => {
+    const day = await startFirstDay({ hasOldNode: false });
+    lag(day, seed);
+    await day.setup("--mode approval --reviewers bob --backups none --yes", storeEnvironment);
+    day.merge();
+
+    const issue = openPull(day);
+    await day.check(issue);
+    await day.say(issue, "/talos reboot talos-m02");
+
+    const checks = [...day.repository.checkRuns.values()].filter(({ name }) => name.startsWith("talos plan"));
+    const failed = day.finished.filter(({ state }) => state !== "done");
+    expect(failed.flatMap(({ step }) => step?.annotations.map(({ message }) => message)).join("\n")).toBe("");
+    expect(checks.map(({ status }) => status)).toEqual(["completed", "completed"]);
+    expect(rebooted(day)).toEqual(["talos-m02"]);
+    expect(repeatedComments(issue)).toEqual([]);
+  });
+
+  it("the bot takes a label and a comment, and follows a review and a rejection", async () => {
+    const scene = await startWhole({ speed: 200 });
+    lag(scene, seed + 1_000_000);
+
+    scene.world.addLabel(scene.issue, "talos/reboot/talos-m02", "alice");
+    await scene.until(() => scene.requests().length > 0);
+    const rejected = await scene.requestOf(scene.say("/talos reboot talos-m03"));
+    scene.world.review(await scene.inReview(rejected), "talos-main", "bob", "rejected");
+    for (const labelled of scene.requests().slice(0, 1)) await scene.approve(labelled);
+
+    expect(await outcomes(scene)).toEqual([
+      "reboot talos-m02: success, runs: success",
+      "reboot talos-m03: neutral, runs: failure",
+    ]);
+    expect(rejected.check.output.summary).toContain("rejected by **bob**");
+    expect(rebooted(scene)).toEqual(["talos-m02"]);
+    expect(repeatedComments(scene.issue)).toEqual([]);
+  });
+
+  it("the bot takes an approval by comment, and answers a read-only command", async () => {
+    const scene = await startWhole({ speed: 200, settings: (text) => `${text}    approvals: { change: comment }\n` });
+    lag(scene, seed + 2_000_000);
+
+    const { digest } = await readPlan(scene, "/talos reboot talos-m02");
+    scene.say(`/talos approve ${digest}`, { author: "bob" });
+    await scene.requestOf(scene.say("/talos status"));
+
+    expect(await outcomes(scene)).toEqual([
+      "reboot talos-m02: success, runs: success,success",
+      "status: success, runs: success",
+    ]);
+    expect(rebooted(scene)).toEqual(["talos-m02"]);
+    expect(repeatedComments(scene.issue)).toEqual([]);
+  });
+
+  it("a merge starts its sync", async () => {
+    const settings = (text: string) => `${text}    onMerge: sync\n`;
+    const scene = await startWhole({ drift: beforeUpdate, speed: 200, settings });
+    const pull = await openRenovatePull(scene, bundles);
+    await pull.plan();
+    lag(scene, seed + 3_000_000);
+
+    const jobs = await pull.merge("squash");
+
+    expect(jobs.map(({ job, state }) => `${job} ${state}`)).toEqual(["plan done", "operate done"]);
+    expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(Array(3).fill("v1.11.5"));
+    expect(repeatedComments(pull.issue)).toEqual([]);
+  });
+});
