@@ -75,6 +75,7 @@ function readCurrentRun({ context, environment }: Runner): CurrentRun {
     id: String(context.runId),
     attempt: String(context.runAttempt),
     ref: context.ref,
+    sha: context.sha,
     workflow,
     workflowVersion: environment[versionVariable],
     // A full commit id looks like a secret, and would be redacted.
