@@ -1,71 +1,34 @@
-/** Starts a repository's workflows by their triggers, as GitHub does. It ignores the filters of a trigger but `workflows`. */
+/** Starts a repository's workflows by their triggers, as GitHub does. Of a trigger's filters, it knows only `workflows`. */
 import { parse } from "yaml";
 import { commonFields } from "../github/event-fields.ts";
 import { dispatchEvent, type EventPayload, workflowRunEvent } from "../github/event-payloads.ts";
 import { waitUntil } from "../github/runs/repository-changes.ts";
 import { startRun } from "../github/runs/run-lifecycle.ts";
-import type { Issue, User, WorkflowRun, WorldEvent } from "../github/state.ts";
+import type { Repository, User, WorkflowRun, WorldEvent } from "../github/state.ts";
 import { type RunnerOptions, runWorkflow } from "./run-workflow.ts";
 
-export interface WorkflowOptions
-  extends Pick<RunnerOptions, "world" | "repository" | "apiUrl" | "action" | "environment"> {
-  /** Takes over a dispatched run whose steps aren't the action. Returns false for all other runs. */
-  readonly takeOver?: (run: WorkflowRun) => boolean;
-}
+export type WorkflowOptions = Pick<RunnerOptions, "world" | "repository" | "apiUrl" | "action" | "environment">;
 
-/** @returns a function that cancels the running jobs, and rejects if a run has thrown */
+type Running = WorkflowOptions & { readonly signal: AbortSignal };
+
+/**
+ * Runs the workflows of each event from now on. A workflow with a script stays queued, because only the action can run.
+ *
+ * @returns a function that cancels the running jobs, and rejects if a run has thrown
+ */
 export function startWorkflows(options: WorkflowOptions): () => Promise<void> {
   const { world, repository, apiUrl } = options;
   const closing = new AbortController();
-  const work: Promise<unknown>[] = [];
-
-  const execute = (run: WorkflowRun, event: EventPayload) => {
-    const text = repository.objects.files(run.sha)[run.path]?.content.toString() ?? "";
-    const review = () =>
-      waitUntil(repository, () => run.jobs.every(({ status }) => status !== "waiting"), {
-        signal: new AbortController().signal,
-      });
-    const workflow = { path: run.path, text, secrets: repository.secrets };
-    // A pull request's own workflow runs on a hosted runner.
-    const environment = event.name === "pull_request" ? {} : options.environment;
-    return runWorkflow(workflow, event, {
-      ...options,
-      environment,
-      run,
-      review,
-      actor: run.actor,
-      signal: closing.signal,
-    });
-  };
-
-  const trigger = (event: EventPayload, { sender, issue, after }: Cause) => {
-    const sha = issue?.pull?.headSha ?? event.sha;
-    for (const path of findListeners(repository.objects.files(sha), event.name, after)) {
-      const run = startRun(world.state, repository, { path, event: event.name, actor: sender, ref: event.ref, sha });
-      const follow = () =>
-        issue && trigger(workflowRunEvent({ repository, apiUrl, sender }, issue), { sender, after: run.name });
-      work.push(execute(run, event).then(follow));
-    }
-  };
+  const running = { ...options, signal: closing.signal };
+  const work: Promise<void>[] = [];
 
   const listen = (happened: WorldEvent) => {
-    if (happened.repository !== repository || closing.signal.aborted) return;
+    if (happened.repository !== repository) return;
 
-    const { sender, action } = happened;
-    const payload: Record<string, unknown> = {
-      action,
-      ...happened.payload(apiUrl),
-      ...commonFields({ repository, apiUrl }, sender),
-    };
-    const run = happened.event === "workflow_run" && repository.runs.get(Object(payload["workflow_run"]).id);
-    if (run && action === "requested" && run.event === "workflow_dispatch" && !options.takeOver?.(run)) {
-      const event = dispatchEvent({ repository, apiUrl, sender }, run.inputs, run.path);
-      work.push(Promise.resolve().then(() => execute(run, event)));
-    }
-
-    const event = toTrigger(happened, payload, options);
-    const issue = event?.name === "pull_request" ? repository.issues.get(Number(payload["number"])) : undefined;
-    if (event) work.push(Promise.resolve().then(() => trigger(event, { sender, issue })));
+    const { action, sender } = happened;
+    const payload = { action, ...happened.payload(apiUrl), ...commonFields(options, sender) };
+    // The call that caused the event must end first.
+    work.push(Promise.resolve().then(() => handle(happened, payload, running)));
   };
 
   world.state.listeners.add(listen);
@@ -76,33 +39,71 @@ export function startWorkflows(options: WorkflowOptions): () => Promise<void> {
   };
 }
 
+async function handle(happened: WorldEvent, payload: EventPayload["payload"], running: Running): Promise<void> {
+  const { repository } = running;
+  const { event: name, action, sender } = happened;
+  const run = name === "workflow_run" && repository.runs.get(Object(payload["workflow_run"]).id);
+  if (run && action === "requested" && run.event === "workflow_dispatch") {
+    return execute(run, dispatchEvent({ ...running, sender }, run.inputs, run.path), running);
+  }
+
+  // Apart from a dispatch, a workflow's token starts no workflow.
+  if (sender.login === "github-actions[bot]") return;
+
+  const ref = `refs/heads/${repository.defaultBranch}`;
+  const sha = repository.branches.get(repository.defaultBranch) ?? "";
+  if ((name === "push" && payload["ref"] === ref) || (name === "issue_comment" && action === "created")) {
+    await trigger({ name, payload, ref, sha }, { sender, sha }, running);
+  } else if (name === "pull_request" && (action === "opened" || action === "synchronize")) {
+    await checkPullRequest(payload, sender, running);
+  }
+}
+
+/** Runs a pull request's own workflows, which get a hosted runner's environment, and then those that wait for them. */
+async function checkPullRequest(payload: EventPayload["payload"], sender: User, running: Running): Promise<void> {
+  const issue = running.repository.issues.get(Number(payload["number"]));
+  if (issue?.pull === undefined) return;
+
+  const event = { name: "pull_request", payload, ref: `refs/pull/${issue.number}/merge`, sha: "f".repeat(40) } as const;
+  for (const { name } of await trigger(event, { sender, sha: issue.pull.headSha }, { ...running, environment: {} })) {
+    const next = workflowRunEvent({ ...running, sender }, issue);
+    await trigger(next, { sender, sha: next.sha, after: name }, running);
+  }
+}
+
 interface Cause {
   readonly sender: User;
-  /** The pull request of a `pull_request` event. */
-  readonly issue?: Issue;
+  /** The commit with the workflows. */
+  readonly sha: string;
   /** For `workflow_run`: the name of the workflow that has ended. */
   readonly after?: string;
 }
 
-function toTrigger(
-  { event, action, sender }: WorldEvent,
-  payload: EventPayload["payload"],
-  { repository }: WorkflowOptions,
-): EventPayload | undefined {
-  // What a workflow's token does starts no workflow.
-  if (sender.login === "github-actions[bot]") return undefined;
+async function trigger(event: EventPayload, { sender, sha, after }: Cause, running: Running) {
+  const { world, repository } = running;
+  const paths = Object.keys(repository.objects.files(sha)).filter((path) => {
+    const filter = path.startsWith(".github/workflows/") && parse(readText(repository, sha, path)).on[event.name];
+    return filter && (after === undefined || filter.workflows.includes(after));
+  });
 
-  const ref = `refs/heads/${repository.defaultBranch}`;
-  const onDefaultBranch = { payload, ref, sha: repository.branches.get(repository.defaultBranch) ?? "" };
-  if (event === "push" && payload["ref"] === ref) return { name: event, ...onDefaultBranch };
-  if (event === "issue_comment" && action === "created") return { name: event, ...onDefaultBranch };
-  if (event !== "pull_request" || (action !== "opened" && action !== "synchronize")) return undefined;
-  return { name: event, payload, ref: `refs/pull/${payload["number"]}/merge`, sha: "f".repeat(40) };
+  const start = { event: event.name, actor: sender, ref: event.ref, sha };
+  const runs = paths.map((path) => startRun(world.state, repository, { ...start, path }));
+  await Promise.all(runs.map((run) => execute(run, event, running)));
+  return runs;
 }
 
-function findListeners(files: Readonly<Record<string, { readonly content: Buffer }>>, event: string, after?: string) {
-  return Object.entries(files).flatMap(([path, { content }]) => {
-    const trigger = path.startsWith(".github/workflows/") && parse(content.toString()).on[event];
-    return trigger && (after === undefined || trigger.workflows.includes(after)) ? [path] : [];
-  });
+async function execute(run: WorkflowRun, event: EventPayload, running: Running): Promise<void> {
+  const { repository } = running;
+  const text = readText(repository, run.sha, run.path);
+  if (/^[ -]+run:/m.test(text)) return;
+
+  // Closing cancels the run, which ends this wait too.
+  const isReviewed = () => run.jobs.every(({ status }) => status !== "waiting");
+  const review = () => waitUntil(repository, isReviewed, { signal: new AbortController().signal });
+  const workflow = { path: run.path, text, secrets: repository.secrets };
+  await runWorkflow(workflow, event, { ...running, run, review, actor: run.actor });
+}
+
+function readText({ objects }: Repository, sha: string, path: string): string {
+  return objects.files(sha)[path]?.content.toString() ?? "";
 }

@@ -3,7 +3,8 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, test } from "vitest";
 import { readShippedAction } from "../../playground/start-playground.ts";
-import type { Repository, WorkflowRun } from "../../simulators/github/state.ts";
+import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
+import type { Repository } from "../../simulators/github/state.ts";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { runnerVersion } from "../../simulators/runner/runner-pool.ts";
 import { startWorkflows } from "../../simulators/runner/start-workflows.ts";
@@ -13,7 +14,7 @@ import { startNodes } from "../github/lab.ts";
 import { steps } from "../github/steps.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
-import { startTestGitHub } from "../support/github.ts";
+import { calm, startTestGitHub } from "../support/github.ts";
 import { findSetupPage, registerInBrowser } from "../support/register-in-browser.ts";
 import { adminPermissions, textsOf } from "../support/setup-scene.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -67,15 +68,13 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   const artifacts = await startArtifactService(repository);
   const environment = { ...artifacts.environment, HOME: home };
 
-  const register = ({ path }: WorkflowRun) => {
-    const runner = { id: 1, name: "lab", labels: ["talos"], version: runnerVersion, isOnline: true, isBusy: false };
-    return path.endsWith("/lab.yaml") && repository.runners.push(runner) > 0;
-  };
   const action = await readShippedAction(bundles);
-  const stop = startWorkflows({ world, repository, action, environment, apiUrl: server.url, takeOver: register });
-  for (const run of repository.runs.values()) register(run);
-
+  const stop = startWorkflows({ world, repository, action, environment, apiUrl: server.url });
   atEnd(async () => void (await stop().finally(() => Promise.all([lab.stop(), artifacts.close()]))));
+
+  await waitUntil(repository, () => repository.runs.size > 0 && "RUNNER_TOKEN" in repository.secrets, calm);
+  const runner = { id: 1, name: "lab", labels: ["talos"], version: runnerVersion, isOnline: true, isBusy: false };
+  repository.runners.push(runner);
   return lab.cluster;
 }
 

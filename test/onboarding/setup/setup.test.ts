@@ -191,6 +191,15 @@ describe("talos-chatops setup", () => {
     expect(parse(merge()[chatops] ?? "").on.workflow_run.workflows).toEqual(["Mine"]);
   });
 
+  test("moves the pin of a step that is written on one line", async () => {
+    const own = (pin: string) =>
+      `on: push\njobs:\n  a:\n    steps:\n      - { uses: tools/talos-chatops@${pin}, with: { mode: plan } }\n`;
+    const { setup, merge, action } = await start({ ".github/workflows/own.yaml": own("v0") });
+
+    await setup("--mode diff --yes");
+    expect(merge()[".github/workflows/own.yaml"]).toBe(own(action.branches.get("main") ?? ""));
+  });
+
   test("names the release after the pin, so that Renovate proposes only releases", async () => {
     const { setup, merge, world, action } = await start();
     const commit = action.branches.get("main") ?? "";

@@ -64,6 +64,14 @@ describe("updateWorkflow()", () => {
     expect(updateWorkflow(older, desired)).toBe(edited);
   });
 
+  test("gives a new job the owner's runner group", () => {
+    const before = renderWorkflow("schedule", { ...base, hasBackups: false, syncs: undefined });
+    const edited = before.replace("runs-on: talos", "runs-on: { group: lab }");
+    const { snapshot, close } = parse(updateWorkflow(edited, renderWorkflow("schedule", base))).jobs;
+
+    expect([snapshot["runs-on"], close["runs-on"]]).toEqual([{ group: "lab" }, "ubuntu-24.04"]);
+  });
+
   test.each([
     { own: "17 1 * * 0", syncs: "daily", crons: ["43 2 * * *", "7 4 * * *", "17 1 * * 0"] },
     { own: "0 3 * * *", syncs: "daily", crons: ["17 5 * * *", "43 2 * * *", "0 3 * * *"] },

@@ -85,6 +85,7 @@ function findWorkflow({ workflows }: SetupState, purpose: Purpose): Workflow | u
 }
 
 function purposeOf({ triggers }: Workflow): Purpose {
+  if (triggers.includes("workflow_run")) return "commands";
   if (triggers.includes("pull_request")) return "diff";
   return triggers.includes("schedule") ? "schedule" : "commands";
 }
@@ -141,11 +142,14 @@ function moveJobs(text: string, from: string, to: string): string {
 
 /** Points every `uses:` of talos-chatops to the source. One that points there already keeps its comment. */
 function pin(text: string, action: ActionSource): string {
-  return text.replace(
-    /(?<=uses: )["']?([\w-]+)\/talos-chatops@([\w./-]+)["']?( +#.*)?/g,
-    (old, owner, commit, comment) =>
-      owner === action.owner && commit === action.commit && comment ? old : formatPin(action),
-  );
+  const pinned = `${action.owner}/talos-chatops@${action.commit}`;
+  const uses = /(?<=uses: )["']?([\w-]+\/talos-chatops@[\w./-]+)["']?( +#.*)?(?=(.*))/g;
+
+  return text.replace(uses, (old, source, comment, rest) => {
+    if (source === pinned && comment) return old;
+    // A comment would swallow the rest of a step that is written on one line.
+    return rest.trim() === "" ? formatPin(action) : pinned;
+  });
 }
 
 /** Renovate skips a commit without a comment that names its tag or branch: https://docs.renovatebot.com/modules/manager/github-actions/ */

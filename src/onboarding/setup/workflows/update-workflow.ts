@@ -5,7 +5,17 @@
  * Everything else belongs to the owner. `setup` adds it if it is missing, and otherwise leaves it alone.
  */
 import { isDeepStrictEqual } from "node:util";
-import { isMap, isScalar, isSeq, type Pair, parse, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
+import {
+  isCollection,
+  isMap,
+  isScalar,
+  isSeq,
+  type Pair,
+  parse,
+  parseDocument,
+  type YAMLMap,
+  type YAMLSeq,
+} from "yaml";
 import { versionVariable } from "../../../shared/workflow-version.ts";
 import { isOurs } from "../../doctor/read-workflow.ts";
 import { syncCrons, taskCrons } from "./render-workflow.ts";
@@ -32,10 +42,28 @@ const optionalJobs = /^jobs\.(snapshot|plan|operate|close)$/;
  */
 export function updateWorkflow(existing: string, rendered: string): string {
   const [document, { contents: desired }] = [parseDocument(existing), parseDocument(rendered)];
-  if (isMap(document.contents) && isMap(desired)) mergeMap(document.contents, desired, "");
+  if (!isMap(document.contents) || !isMap(desired)) throw new TypeError("a workflow must be a mapping");
+
+  inheritRunner(document.contents, desired);
+  mergeMap(document.contents, desired, "");
 
   const updated = document.toString({ lineWidth: 0, flowCollectionPadding: false });
   return isDeepStrictEqual(parse(updated), parse(existing)) ? existing : updated;
+}
+
+/** The templates know only one label. If the owner uses a group or several labels, a new job needs those too. */
+function inheritRunner(existing: YAMLMap, desired: YAMLMap): void {
+  const runner = listNodeJobs(existing)[0]?.job.get("runs-on");
+  if (!isCollection(runner)) return;
+
+  const newJobs = listNodeJobs(desired).filter(({ key }) => !existing.hasIn(["jobs", String(key)]));
+  for (const { job } of newJobs) job.set("runs-on", runner.clone());
+}
+
+function listNodeJobs(workflow: YAMLMap) {
+  const jobs = workflow.get("jobs");
+  const all = isMap(jobs) ? jobs.items.flatMap(({ key, value }) => (isMap(value) ? [{ key, job: value }] : [])) : [];
+  return all.filter(({ job }) => findOurStep(job.get("steps"))?.hasIn(["with", "talosconfig"]));
 }
 
 function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string): void {
