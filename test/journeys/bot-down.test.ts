@@ -39,10 +39,10 @@ describe("the bot", () => {
     fleet.server.webhooks.faults.add({ event: "issue_comment", fault: { kind: "drop" } });
     const ending = await waitForOutcome(fleet, fleet.say("/talos reboot talos-m01"));
     expect(ending).toEqual(executedOnce(ending));
-    fleet.balancer.choose = () => [];
+    await Promise.all(fleet.bots.map((bot) => fleet.end(bot, "stop")));
     const late = fleet.say("/talos reboot talos-m02");
     await pass(fleet, 20);
-    fleet.balancer.choose = () => fleet.bots.map(({ url }) => url);
+    await fleet.start();
     expect(await answerTo(fleet, late)).toContain("request_expired");
     expect(outcomeOf(fleet, late)).toMatchObject({ state: "none", reactions: ["-1", "eyes"] });
   });

@@ -1,12 +1,13 @@
-/** Reads deploy/compose/compose.yaml as Docker Compose would, for tests that run its commands without Docker. */
+/** Reads deploy/compose as Docker Compose would, for tests that run its commands without Docker. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { readAppFile } from "../../src/adapters/workspace/app-file.ts";
 
-export const composeFile = "deploy/compose/compose.yaml";
+const folder = "deploy/compose";
+const servicesOf = (name: string) => parse(readFileSync(resolve(folder, name), "utf8")).services;
 
-export const { services } = parse(readFileSync(composeFile, "utf8"));
+export const services = { ...servicesOf("compose.yaml"), ...servicesOf("runner.yaml") };
 
 /**
  * Returns a service's command, with this machine's paths for those of its volumes, and its variables.
@@ -17,7 +18,7 @@ export async function readService(name: "bot" | "runner", output: string) {
   const { command, env_file, volumes } = services[name];
   const keys = /^ {2}TALOS_CHATOPS_KEYS=(\S+) docker compose /m.exec(output)?.[1];
   const [source, target] = volumes[0].split(":");
-  const onHost = (word: string) => word.replace(target, resolve(composeFile, "..", source));
+  const onHost = (word: string) => word.replace(target, resolve(folder, source));
 
   const words: readonly string[] = command.map(onHost);
   return { words, environment: await readAppFile(env_file.replace(/\$\{TALOS_CHATOPS_KEYS:-\.\}/, keys)) };

@@ -35,10 +35,9 @@ export async function planStart(
   });
   const steps = [...(bot?.steps ?? []), ...runner.steps, ...(await planLabel(runner.path, label))];
 
-  const file = join(packageRoot, "deploy/compose/compose.yaml");
-  const up = `TALOS_CHATOPS_KEYS=${quote(dirname(runner.path))} docker compose -f ${quote(file)} up -d`;
-  if (bot === undefined) return { steps, start: { title: "Start the runner", command: `${up} runner` } };
-  return { steps, start: { title: "Start the bot and the runner", command: up } };
+  const file = join(packageRoot, "deploy/compose", bot ? "compose.yaml" : "runner.yaml");
+  const command = `TALOS_CHATOPS_KEYS=${quote(dirname(runner.path))} docker compose -f ${quote(file)} up -d`;
+  return { steps, start: { title: bot ? "Start the bot and the runner" : "Start the runner", command } };
 }
 
 /** `setup` never rewrites a file that holds a key, so a new label is left to you. */

@@ -108,7 +108,7 @@ describe("talos-chatops setup --compose", () => {
     expect(apps()[0]?.permissions).toEqual({ administration: "write", metadata: "read" });
     const saved = await readAppFile(appFileOf(environment, "acme/lab", "runner"));
     expect(saved).toMatchObject({ REPOSITORY: "acme/lab", LABEL: "nas" });
-    expect(text).toMatch(/ docker compose -f \S+ up -d runner\n$/);
+    expect(text).toMatch(/ docker compose -f \S+\/runner.yaml up -d\n$/);
     expect(text).not.toContain("Start a runner with");
     expect(await setup("--compose --runner other --dry-run")).toContain("Give the runner the label other");
   });
