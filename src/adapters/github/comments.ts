@@ -156,13 +156,15 @@ export async function editBotComment(
 
 export type Reaction = "eyes" | "rocket" | "+1" | "-1" | "confused";
 
-/** Adds a reaction to a comment. */
+/** Adds a reaction, unless GitHub doesn't find the comment. Nothing depends on a reaction, so it doesn't wait. */
 export async function reactToComment(
   github: GitHub,
   { commentId, content }: { readonly commentId: number; readonly content: Reaction },
   options: GitHubCallOptions,
 ): Promise<void> {
-  const { rest, repo, onceFound } = await openApi(github, options);
-  const call = onceFound(() => rest.reactions.createForIssueComment({ ...repo, comment_id: commentId, content }));
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.reactions
+    .createForIssueComment({ ...repo, comment_id: commentId, content })
+    .catch(ignoreStatus(404));
   await awaitApi(call, "react to the comment", "pull-requests: write");
 }
