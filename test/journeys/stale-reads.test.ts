@@ -133,6 +133,14 @@ describe("a stale answer", () => {
     expect(scene.repository.checkRuns.get(check.id)?.status).toBe("completed");
   });
 
+  it("doesn't make the bot take a new comment for a forged one", async () => {
+    const scene = await start();
+    staleFromNow(scene, { path: /\/issues\/\d+\/comments/ });
+
+    await scene.say("/talos status");
+    expect(runsOfLast(scene)).toBe("queued and bound");
+  });
+
   it("doesn't leave a comment twice", async () => {
     const scene = await start();
     const { target } = scene;
