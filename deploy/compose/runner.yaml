@@ -17,7 +17,8 @@ services:
     read_only: true
     working_dir: /runner
     tmpfs:
-      - /runner:exec,mode=1777
+      # The ids of the image's user `runner`. Before version 1.1.8, runc ignores `mode` here.
+      - /runner:exec,uid=1001,gid=1001,mode=755
       - /tmp:exec,mode=1777
     cap_drop: [ALL]
     cap_add: [KILL, SETGID, SETUID]

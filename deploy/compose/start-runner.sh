@@ -26,16 +26,18 @@ call() {
   printf 'Authorization: Bearer %s' "$token" | curl -fsS -m 60 -H @- "$@" "$GITHUB_API_URL$path" | jq -er ".$field"
 }
 
+# The runner writes next to its programs, so it needs a copy of them. Only the large `externals` is a link.
+as_runner=(setpriv --reuid=runner --regid=runner --clear-groups env -u APP_ID -u PRIVATE_KEY -u GITHUB_API_URL "HOME=$PWD")
+"${as_runner[@]}" cp -R "$1"/bin "$1"/*.sh "$1"/*.template .
+"${as_runner[@]}" ln -s "$1"/externals .
+
 app_token=$(sign_in)
 installation=$(call "$app_token" "/repos/$REPOSITORY/installation" id)
 token=$(call "$app_token" "/app/installations/$installation/access_tokens" token -X POST)
+url=$(call "$token" "/repos/$REPOSITORY" html_url)
+registration=$(call "$token" "/repos/$REPOSITORY/actions/runners/registration-token" token -X POST)
 
-runner=$(jq -n --arg name "talos-$(date +%s)-$RANDOM" --arg tag "$LABEL" '{name: $name, runner_group_id: 1, labels: [$tag]}')
-config=$(call "$token" "/repos/$REPOSITORY/actions/runners/generate-jitconfig" encoded_jit_config -d "$runner")
-
-# The runner writes next to its programs, so it needs a copy of them. Only the large `externals` is a link.
-unset APP_ID PRIVATE_KEY GITHUB_API_URL REPOSITORY LABEL
-export ACTIONS_RUNNER_INPUT_JITCONFIG=$config HOME=$PWD
-# shellcheck disable=SC2016
-exec setpriv --reuid=runner --regid=runner --clear-groups \
-  bash -ec 'cp -R "$0"/bin "$0"/*.sh "$0"/*.template .; ln -s "$0"/externals .; exec ./run.sh' "$1"
+# Not a just-in-time config, because that turns off the runner's updates, and GitHub refuses an outdated runner after 30 days.
+ACTIONS_RUNNER_INPUT_TOKEN=$registration "${as_runner[@]}" ./config.sh --unattended --ephemeral --replace \
+  --url "$url" --name "talos-$HOSTNAME" --no-default-labels --labels "$LABEL"
+exec "${as_runner[@]}" ./run.sh

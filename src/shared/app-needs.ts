@@ -56,6 +56,11 @@ export const webhookPath = "/api/github/webhooks";
  */
 export const unreachableWebhook = "https://talos-chatops.invalid/";
 
+/** Tells whether a webhook URL is one that nobody receives. */
+export function isUnreachable(url = ""): boolean {
+  return URL.parse(url)?.hostname.endsWith(".invalid") === true;
+}
+
 /** An App that `setup` can register. */
 export interface AppKind {
   readonly role: "bot" | "runner";

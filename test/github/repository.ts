@@ -11,7 +11,13 @@ export async function createRepository(trial: Trial, files: Files): Promise<void
   const isOwn = repo.owner.toLowerCase() === login.toLowerCase();
   const { data } = await (isOwn
     ? api.repos.createForAuthenticatedUser(settings)
-    : api.repos.createInOrg({ ...settings, org: repo.owner }));
+    : api.repos.createInOrg({ ...settings, org: repo.owner })
+  ).catch((error) => {
+    // Without an answer, nothing proves that a repository of that name is ours.
+    if (!error.response || error.status >= 500)
+      trial.say(`Left for you: delete ${trial.name}, if GitHub has created it.`);
+    throw error;
+  });
   trial.made.repositoryId = data.id;
 
   const branch = { ...repo, ref: `heads/${data.default_branch}` };

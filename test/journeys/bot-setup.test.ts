@@ -52,6 +52,8 @@ test("one setup and one start lead to an approved upgrade, and a restart repeats
 
   // The new process fetches the first command again. It answers the second one after that, in the same lane.
   await stop();
+  world.push(repository, issue.pull?.headRef ?? "", { "README.md": "The request is on the commit before this one." });
+  world.mergePullRequest(issue, "alice");
   const before = { runs: repository.runs.size, comments: issue.comments.length };
   const { id } = world.comment(issue, { author: "alice", body: "/talos whoami" });
   await server.webhooks.settled();

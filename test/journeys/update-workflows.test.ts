@@ -31,7 +31,7 @@ test("an outdated workflow starts nothing, and setup updates it without losing t
 
   expect(await day.say(issue, "/talos upgrade talos-m02")).not.toContainEqual(expect.stringContaining("operate"));
   const [, hinted = ""] =
-    /`npx github:tools\/talos-chatops#\w+ setup (.*?)`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];
+    /`npx \S+ github:tools\/talos-chatops#\w+ setup (.*?)`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];
   expect(hinted).toMatch(/^--action tools\/talos-chatops@\w+$/);
   expect(calls(day)).toBe(callsBefore);
 

@@ -15,7 +15,9 @@ export function requireCurrentWorkflow({
   if (found === undefined || Number(found) === workflowVersion) return;
 
   const age = Number(found) > workflowVersion ? "an older" : "a newer";
-  const command = action ? `npx github:${action.replace("@", "#")} setup --action ${action}` : "talos-chatops setup";
+  const command = action
+    ? `npx --allow-git=all github:${action.replace("@", "#")} setup --action ${action}`
+    : "talos-chatops setup";
   throw new UserError(`Nothing was started: this version of talos-chatops needs ${age} version of ${workflow}`, {
     code: "workflow_outdated",
     hint: `Run \`${command}\` in a clone of this repository, and merge its pull request. It keeps your runners, paths and secrets.`,

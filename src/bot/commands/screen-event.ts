@@ -44,7 +44,9 @@ export async function readActivity(
   ]);
 
   const shas = [pull.headSha, ...heads];
-  return { comments, pushedSince: heads.length > 0, shas, requests: await findRequests(repo, shas) };
+  // After a merge, the branch can be deleted or used again without changing the pull request.
+  const pushedSince = heads.length > 0 && !pull.merged;
+  return { comments, pushedSince, shas, requests: await findRequests(repo, shas) };
 }
 
 /**

@@ -64,16 +64,20 @@ const commandEvents = new Set(["issue_comment.created", "pull_request.labeled"])
 /** An older command is refused anyway. */
 const freshMs = 15 * 60_000;
 
+/** Tells whether a command in the delivery could still run. */
+export function isFresh({ at }: MissedDelivery, now: number): boolean {
+  return now - at <= freshMs;
+}
+
 /**
  * Sorts deliveries by urgency: fresh ones before old ones, then possible commands first, then the newest first.
  *
  * So a new command doesn't wait behind a backlog, whether from a restart or from a stranger's comments.
  */
 export function byUrgency(missed: readonly MissedDelivery[], now: number): readonly MissedDelivery[] {
-  const rank = ({ event, action, at }: MissedDelivery) => {
-    const isFresh = now - at <= freshMs;
-    const mayBeCommand = commandEvents.has(`${event}.${action}`);
-    return (isFresh ? 0 : 2) + (mayBeCommand ? 0 : 1);
+  const rank = (delivery: MissedDelivery) => {
+    const mayBeCommand = commandEvents.has(`${delivery.event}.${delivery.action}`);
+    return (isFresh(delivery, now) ? 0 : 2) + (mayBeCommand ? 0 : 1);
   };
   return missed.toSorted((a, b) => rank(a) - rank(b) || b.at - a.at);
 }

@@ -11,12 +11,20 @@ import {
   readWebhookUrl,
 } from "../../adapters/github/webhook-deliveries.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
-import { unreachableWebhook } from "../../shared/app-needs.ts";
+import { isUnreachable } from "../../shared/app-needs.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
 import { type DeliveryFilter, laneOf } from "./delivery.ts";
 import type { DeliveryJournal, DeliveryQueue } from "./delivery-queue.ts";
-import { byUrgency, type Fetches, findMissed, isDue, type MissedDelivery, maxFetches } from "./missed-deliveries.ts";
+import {
+  byUrgency,
+  type Fetches,
+  findMissed,
+  isDue,
+  isFresh,
+  type MissedDelivery,
+  maxFetches,
+} from "./missed-deliveries.ts";
 
 export interface SweepOptions {
   /** A client with the App's own token. */
@@ -32,13 +40,15 @@ export interface SweepOptions {
 interface Pace {
   readonly source: "polling" | "webhooks";
   readonly everyMs: number;
-  /** How many deliveries one sweep fetches. */
-  readonly batch: number;
+  /** How many deliveries each sweep may fetch. What it doesn't use is saved for a flood. */
+  readonly allowance: number;
 }
 
 /** GitHub documents no rate limit for an App's own token. Even in a flood, this stays below 5,000 calls an hour. */
-const polling: Pace = { source: "polling", everyMs: 5_000, batch: 4 };
-const webhooks: Pace = { source: "webhooks", everyMs: 3 * 60_000, batch: 100 };
+const polling: Pace = { source: "polling", everyMs: 5_000, allowance: 3 };
+const webhooks: Pace = { source: "webhooks", everyMs: 3 * 60_000, allowance: 100 };
+const maxSaved = 1_600;
+const maxBatch = 100;
 
 /** GitHub keeps deliveries for three days. */
 const keptMs = 3 * 86_400_000;
@@ -60,6 +70,7 @@ export async function sweepDeliveries(options: SweepOptions, signal: AbortSignal
     listedAt: undefined,
     recentSince: Number.POSITIVE_INFINITY,
     fetches: new Map(),
+    saved: maxSaved,
   };
 
   while (!signal.aborted) {
@@ -86,6 +97,8 @@ interface SweepMemory {
   recentSince: number;
   /** By GUID. */
   readonly fetches: Map<string, Fetches>;
+  /** The fetches that earlier sweeps didn't use. */
+  saved: number;
 }
 
 /** Lists the new attempts, and queues the most urgent of the missed deliveries. */
@@ -109,13 +122,24 @@ async function sweep(options: SweepOptions, memory: SweepMemory, signal: AbortSi
   noteGivenUp(missed, memory, options);
 
   const due = missed.filter(({ guid }) => isDue(memory.fetches.get(guid), now));
-  const batch = byUrgency(due, now).slice(0, memory.pace?.batch);
+  const batch = takeBatch(due, memory, now);
   for (const delivery of batch.toReversed()) await fetchDelivery(app, delivery, memory, options, signal);
+}
+
+/** Takes the most urgent deliveries. Only fresh ones may use the saved fetches, so that a restart doesn't use them up. */
+function takeBatch(due: readonly MissedDelivery[], memory: SweepMemory, now: number): readonly MissedDelivery[] {
+  const { allowance } = memory.pace ?? polling;
+  const fresh = due.filter((delivery) => isFresh(delivery, now)).length;
+  const size = Math.max(allowance, Math.min(fresh, allowance + memory.saved, maxBatch));
+
+  const batch = byUrgency(due, now).slice(0, size);
+  memory.saved = Math.min(memory.saved + allowance - batch.length, maxSaved);
+  return batch;
 }
 
 /** Reads from the App's webhook URL whether deliveries can reach the bot. */
 async function choosePace(app: AppClient, memory: SweepMemory, { log }: SweepOptions, signal: AbortSignal) {
-  const pace = (await readWebhookUrl(app, { signal })) === unreachableWebhook ? polling : webhooks;
+  const pace = isUnreachable(await readWebhookUrl(app, { signal })) ? polling : webhooks;
   if (pace !== memory.pace) log.info("receiving events", { source: pace.source });
   memory.pace = pace;
 }

@@ -44,6 +44,6 @@ export async function findRequests(
  * A request stays on the commit where it was created, so after a push the earlier heads have to be searched too.
  */
 export async function pushedHeads(repo: BotRepository, pull: PullRequest, since: string): Promise<readonly string[]> {
-  // The App can't read the activity of a fork. After a merge, the head no longer moves.
-  return pull.fork || pull.merged ? [] : readHeadsSince(repo.github, { branch: pull.headRef, since }, repo);
+  // The App can't read the activity of a fork.
+  return pull.fork ? [] : readHeadsSince(repo.github, { branch: pull.headRef, since }, repo);
 }

@@ -79,6 +79,9 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPla
     `\nRepository  ${describeRepository(state)}\nMode        ${mode}\nAction      ${action.owner}/talos-chatops@${action.commit}\n`,
   );
   if (mode !== "diff") await showRisks(call, state);
+  if (settings.clusters.some(({ approvals }) => approvals.change === "comment")) {
+    call.output.say("note: Nobody can approve their own command by comment. If you work alone, use --mode solo.");
+  }
   return { steps, start: apps?.start };
 }
 
@@ -134,8 +137,12 @@ async function checkSetup(
   // Opened again, because there may now be an App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
-  // The plan has already said who is an admin, and a bot that isn't started yet accepts no delivery.
-  const findings = examined.filter(({ code }) => code !== "pushers_are_admins" && !code.startsWith("deliveries_"));
+  // The plan has already said who is an admin, and the last lines say how to start the bot and the runner.
+  const isSaid = (code: string) =>
+    code === "pushers_are_admins" ||
+    code.startsWith("deliveries_") ||
+    (code === "runner_missing" && call.options.flag("compose"));
+  const findings = examined.filter(({ code }) => !isSaid(code));
 
   const heading = proposed ? "doctor, after the merge" : "doctor";
   if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);

@@ -7,7 +7,7 @@ import {
   readWebhook,
 } from "../../adapters/github/app-state.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
-import { unreachableWebhook } from "../../shared/app-needs.ts";
+import { isUnreachable } from "../../shared/app-needs.ts";
 import { checkApp, checkDeliveries, checkInstallation, checkWebhook } from "./check-app.ts";
 import { type Finding, findingsOf, tryCheck } from "./finding.ts";
 import type { GitHubClients } from "./open-github.ts";
@@ -59,7 +59,7 @@ export async function examineApp(
         readWebhook(github, { signal }),
         readDeliveries(github, { signal, since: new Date(now.getTime() - dayMs) }),
       ]);
-      if (webhook.url === unreachableWebhook) return [...checkApp(state, settingsApp), fetchesEvents];
+      if (isUnreachable(webhook.url)) return [...checkApp(state, settingsApp), fetchesEvents];
       return [...checkApp(state, settingsApp), ...checkWebhook(webhook, state), ...checkDeliveries(deliveries, state)];
     });
     return [...installationFindings, ...appFindings];

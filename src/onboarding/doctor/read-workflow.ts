@@ -19,6 +19,8 @@ export interface Workflow {
   readonly runName: string;
   /** Actions and reusable workflows. */
   readonly uses: readonly string[];
+  /** The names of the jobs that use talos-chatops, each with its inputs `phase` and `mode`. */
+  readonly tasks: ReadonlyMap<string, string>;
   /** The runner labels of each job that uses talos-chatops. */
   readonly labels: readonly (readonly string[])[];
   /** The last label of the first job that gets the talosconfig. */
@@ -48,7 +50,8 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
   if (document.errors.length > 0) return undefined;
 
   const root = toMap(safely(() => document.toJS({ maxAliasCount: 50 })));
-  const jobs = Object.values(toMap(root["jobs"])).map(toMap);
+  const named = Object.entries(toMap(root["jobs"])).map(([name, job]) => ({ name, job: toMap(job) }));
+  const jobs = named.map(({ job }) => job);
   if (jobs.length === 0) return undefined;
 
   const on = root["on"];
@@ -66,12 +69,13 @@ export function readWorkflow(path: string, text: string): Workflow | undefined {
     dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
     runName: textOf(root["run-name"]),
     uses: jobs.flatMap(usesOf),
+    tasks: new Map(named.flatMap(({ name, job }) => (ours.includes(job) ? [[name, taskOf(job)] as const] : []))),
     labels: ours.map(labelsOf).filter(({ length }) => length > 0),
     nodeRunner: nodeJobs.map((job) => labelsOf(job).at(-1)).find(Boolean),
     environments: [...new Set(ours.flatMap(environmentOf))],
     secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
     setsPermissions: "permissions" in root,
-    shortJobs: Object.entries(toMap(root["jobs"])).flatMap(([name, job]) => (endsEarly(toMap(job)) ? [name] : [])),
+    shortJobs: named.filter(({ job }) => endsEarly(job)).map(({ name }) => name),
   };
 }
 
@@ -96,6 +100,11 @@ function usesOf(job: Fields): readonly string[] {
 
 function inputsOf(job: Fields): Fields {
   return toMap(stepsOf(job).find(({ uses }) => isOurs(textOf(uses)))?.["with"]);
+}
+
+function taskOf(job: Fields): string {
+  const { phase = "plan", mode = "auto" } = inputsOf(job);
+  return `${phase} ${mode}`;
 }
 
 export const defaultRunner = "talos";

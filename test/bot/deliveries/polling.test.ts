@@ -90,11 +90,18 @@ describe("sweepDeliveries() without a public address", () => {
     expect(Object.values(queued).flat()).toHaveLength(301);
   });
 
-  it("takes a command at once after a flood of comments, and stays below GitHub's usual rate limit", async () => {
-    const flood = many(1_500, (index) => ({ at: index / 5 }));
-    const { queued, calls } = await sweepFor(450, [{ guid: "a", at: 301 }, ...flood]);
-    expect(queued["a"]).toEqual([305]);
-    expect(calls).toBeLessThan(5_000 / 8);
+  it("takes a command and a run's event at once in the middle of a flood of comments", async () => {
+    const own = [
+      { guid: "a", at: 101 },
+      { guid: "run", at: 201, event: "workflow_run" },
+    ];
+    const { queued } = await sweepFor(450, [...own, ...many(1_500, (index) => ({ at: index / 5 }))]);
+    expect(queued).toMatchObject({ a: [105], run: [205] });
+  });
+
+  it("stays below GitHub's usual rate limit in a flood that doesn't end", async () => {
+    const flood = many(5_400, (index) => ({ at: index / 1.5 }));
+    expect((await sweepFor(3_600, flood)).calls).toBeLessThan(5_000);
   });
 
   it("retries a delivery whose handler fails, and then gives up", async () => {

@@ -200,6 +200,19 @@ describe("talos-chatops setup", () => {
     expect(merge()[".github/workflows/own.yaml"]).toBe(own(action.branches.get("main") ?? ""));
   });
 
+  test("refuses to add a job beside a renamed one", async () => {
+    const renamed = readFileSync("examples/workflows/chatops.yaml", "utf8").replace("  operate:", "  change:");
+    const { setup, writes } = await start({ [chatops]: renamed });
+
+    await expect(setup("--yes")).rejects.toThrow("its job change does the work of the job operate");
+    expect(writes()).toEqual([]);
+  });
+
+  test("tells the owner of a private repository that a comment needs a second person", async () => {
+    const { setup } = await start({}, { isPrivate: true });
+    expect(await setup("--mode approval --bot 7 --yes --dry-run")).toContain("If you work alone, use --mode solo");
+  });
+
   test("names the release after the pin, so that Renovate proposes only releases", async () => {
     const { setup, merge, world, action } = await start();
     const commit = action.branches.get("main") ?? "";
@@ -222,11 +235,14 @@ describe("talos-chatops setup", () => {
     const { setup, merge, world, repository } = await start();
     await setup("--mode solo --yes");
     world.push(repository, "main", { [chatops]: merge()[chatops]?.replace("|| 'talos' }}", "|| 'big' }}") ?? "" });
+    const list = "runs-on:\n      group: talos\n      labels:\n        - talos";
+    world.push(repository, "main", { [schedule]: merge()[schedule]?.replace("runs-on: talos", list) ?? "" });
 
     await setup("--runner nas --yes");
     const { plan, operate } = parse(merge()[chatops] ?? "").jobs;
     expect([plan["runs-on"], operate["runs-on"]]).toEqual(["nas", expect.stringContaining("'big'")]);
-    expect(merge()[schedule]).not.toContain("runs-on: talos");
+    const { drift, snapshot } = parse(merge()[schedule] ?? "").jobs;
+    expect([drift["runs-on"], snapshot["runs-on"]]).toEqual([{ group: "talos", labels: ["nas"] }, "nas"]);
   });
 
   test("says that it ignores a local edit of the settings", async () => {

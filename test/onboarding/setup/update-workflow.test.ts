@@ -7,6 +7,7 @@ import { renderWorkflow, type WorkflowValues } from "../../../src/onboarding/set
 import { updateWorkflow } from "../../../src/onboarding/setup/workflows/update-workflow.ts";
 
 const base: WorkflowValues = { ...exampleValues, secrets: ["TALOSCONFIG"], usesOidc: false, canRestore: false };
+const update = (existing: string, rendered: string) => updateWorkflow(existing, rendered).text;
 const purposes = fc.constantFrom("diff", "commands", "schedule");
 const variants = fc
   .record({
@@ -14,7 +15,6 @@ const variants = fc
     hasReviewers: fc.boolean(),
     hasBackups: fc.boolean(),
     syncs: fc.constantFrom(undefined, "daily", "hourly", "half-hourly"),
-    branch: fc.constantFrom("main", "trunk"),
   })
   .map((values): WorkflowValues => ({ ...base, ...values }));
 
@@ -23,10 +23,10 @@ describe("updateWorkflow()", () => {
     fc.assert(
       fc.property(purposes, variants, variants, (purpose, before, after) => {
         const desired = renderWorkflow(purpose, after);
-        const updated = updateWorkflow(renderWorkflow(purpose, before), desired);
+        const updated = update(renderWorkflow(purpose, before), desired);
 
         expect(parse(updated)).toEqual(parse(desired));
-        expect(updateWorkflow(updated, desired)).toBe(updated);
+        expect(update(updated, desired)).toBe(updated);
       }),
       { numRuns: 40 },
     );
@@ -34,7 +34,7 @@ describe("updateWorkflow()", () => {
 
   test("adds a new secret and its permission", () => {
     const desired = renderWorkflow("commands", exampleValues);
-    expect(updateWorkflow(renderWorkflow("commands", base), desired)).toBe(desired);
+    expect(update(renderWorkflow("commands", base), desired)).toBe(desired);
   });
 
   test.each([
@@ -50,24 +50,39 @@ describe("updateWorkflow()", () => {
     { name: "a permission", from: "checks: write", to: "checks: write\n      packages: read" },
     { name: "a step", from: "    steps:\n", to: "    steps:\n      # Install it.\n      - run: brew install sops\n" },
     { name: "a job", from: "jobs:\n", to: "jobs:\n  snapshot:\n    steps:\n      - run: echo\n\n" },
+    { name: "a job to wait for", from: "needs: plan\n", to: "needs: [plan, freeze]\n" },
+    { name: "a branch", from: '["main"]', to: '["main", "next"]' },
+    { name: "an anchor", from: /uses: (.*)([\s\S]*?)uses: .*([\s\S]*)/g, to: "uses: &action $1$2uses: *action$3" },
+    { name: "Windows line endings", from: "\n", to: "\r\n" },
     { name: "a comment", from: "    needs: plan\n", to: "    # Ask Ann first.\n    needs: plan\n" },
   ])("keeps $name, and repairs the wiring of an older version", ({ from, to }) => {
     const desired = renderWorkflow("commands", base);
     const edited = desired.replaceAll(from, to);
     const older = edited
       .replace(/(?<=VERSION: )\d+/, "0")
-      .replace(/.*plan-digest.*\n/, "")
+      .replace(/.*plan-digest.*\r?\n/, "")
       .replace("actions: write", "actions: read");
 
     expect(edited).not.toBe(desired);
-    expect(updateWorkflow(edited, desired)).toBe(edited);
-    expect(updateWorkflow(older, desired)).toBe(edited);
+    expect(update(edited, desired)).toBe(edited);
+    expect(update(older, desired)).toBe(edited);
+  });
+
+  test("keeps an edited condition until the version changes, and then names it", () => {
+    const desired = renderWorkflow("commands", base);
+    const edited = desired.replace("if: needs.admit.outputs.author == 'admitted'", "if: vars.WATCH");
+
+    expect(update(edited, desired)).toBe(edited);
+    expect(updateWorkflow(edited.replace(/(?<=VERSION: )\d+/, "0"), desired)).toEqual({
+      text: desired,
+      replaced: [{ path: "jobs.watch.if", was: '"vars.WATCH"' }],
+    });
   });
 
   test("gives a new job the owner's runner group", () => {
     const before = renderWorkflow("schedule", { ...base, hasBackups: false, syncs: undefined });
     const edited = before.replace("runs-on: talos", "runs-on: { group: lab }");
-    const { snapshot, close } = parse(updateWorkflow(edited, renderWorkflow("schedule", base))).jobs;
+    const { snapshot, close } = parse(update(edited, renderWorkflow("schedule", base))).jobs;
 
     expect([snapshot["runs-on"], close["runs-on"]]).toEqual([{ group: "lab" }, "ubuntu-24.04"]);
   });
@@ -78,7 +93,7 @@ describe("updateWorkflow()", () => {
     { own: "0 3 * * *", syncs: "hourly", crons: ["17 5 * * *", "43 2 * * *", "7 * * * *", "0 3 * * *"] },
   ] as const)("keeps the schedule $own, with a sync that is due $syncs", ({ own, syncs, crons }) => {
     const edited = renderWorkflow("schedule", base).replace("17 5 * * *", own);
-    const updated = updateWorkflow(edited, renderWorkflow("schedule", { ...base, syncs }));
+    const updated = update(edited, renderWorkflow("schedule", { ...base, syncs }));
 
     expect(parse(updated).on.schedule).toEqual(crons.map((cron) => ({ cron })));
   });

@@ -6,7 +6,7 @@ import { versionVariable, workflowVersion } from "../../../shared/workflow-versi
 import type { CommandCall } from "../../../terminal/command.ts";
 import { hasBackups, reviewedEnvironment } from "../../doctor/check-settings.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
-import type { Workflow } from "../../doctor/read-workflow.ts";
+import { readWorkflow, type Workflow } from "../../doctor/read-workflow.ts";
 import { currentRunner, type Mode } from "../choose.ts";
 import type { ActionSource } from "../find-action.ts";
 import { hasEnvironments, type SetupState } from "../setup-state.ts";
@@ -40,41 +40,40 @@ export async function planWorkflows(
   state: SetupState,
   choices: WorkflowChoices,
 ): Promise<ReadonlyMap<string, string | undefined>> {
+  const purposes: readonly Purpose[] = choices.mode === "diff" ? ["diff"] : ["diff", "commands", "schedule"];
+  const note = (text: string) => output.say(`note: ${logLine(text)}`);
   const desired = new Map<string, string | undefined>();
-  const purposes = neededPurposes(choices);
+
   for (const workflow of state.workflows) {
     const { path, text, version } = workflow;
-    refuseNewer(path, version);
-    if (version === undefined)
-      output.say(`note: setup updates only the pins in ${logLine(path)}, because it has no ${versionVariable}.`);
-
-    const stays = version === undefined || purposes.includes(purposeOf(workflow));
-    desired.set(path, stays ? pin(text, choices.action) : undefined);
+    if (version === undefined) {
+      note(`setup updates only the pins in ${path}, because it has no ${versionVariable}.`);
+      desired.set(path, pin(text, choices.action));
+    } else {
+      refuseNewer(path, version);
+      desired.set(path, purposes.includes(purposeOf(workflow)) ? update(workflow, state, choices, note) : undefined);
+    }
   }
 
   for (const purpose of purposes) {
     const existing = findWorkflow(state, purpose);
-    // A second workflow for the same purpose would answer everything twice.
-    if (existing && existing.version === undefined) continue;
-
     const path = choosePath(state, purpose, choices.settings);
-    if (path !== existing?.path) await requireFreeName(state, path);
+    // A second workflow for the same purpose would answer everything twice.
+    if (existing && (existing.path === path || existing.version === undefined)) continue;
+
+    await requireFreeName(state, path);
+    desired.set(path, existing ? desired.get(existing.path) : renderWorkflow(purpose, valuesOf(state, choices)));
     if (existing) desired.set(existing.path, undefined);
-    desired.set(path, writeWorkflow(purpose, state, choices));
   }
   return desired;
 }
 
-function refuseNewer(path: string, version: number | undefined): void {
-  if (version === undefined || version <= workflowVersion) return;
+function refuseNewer(path: string, version: number): void {
+  if (version <= workflowVersion) return;
   throw new UserError(`Cannot update ${path}: a newer talos-chatops wrote it`, {
     code: "workflow_outdated",
     hint: "Update your copy of talos-chatops, then run setup again.",
   });
-}
-
-function neededPurposes({ mode }: WorkflowChoices): readonly Purpose[] {
-  return mode === "diff" ? ["diff"] : ["diff", "commands", "schedule"];
 }
 
 /** Finds the workflow that `setup` maintains for the purpose, or else one of the owner's. */
@@ -84,8 +83,10 @@ function findWorkflow({ workflows }: SetupState, purpose: Purpose): Workflow | u
   return maintained.find(({ path }) => path === defaultPaths[purpose]) ?? maintained[0] ?? all[0];
 }
 
-function purposeOf({ triggers }: Workflow): Purpose {
-  if (triggers.includes("workflow_run")) return "commands";
+/** Tells the purpose by the first job of its template, or else by the triggers. */
+function purposeOf({ tasks, triggers }: Workflow): Purpose {
+  if (tasks.has("admit")) return "commands";
+  if (tasks.has("drift")) return "schedule";
   if (triggers.includes("pull_request")) return "diff";
   return triggers.includes("schedule") ? "schedule" : "commands";
 }
@@ -97,19 +98,34 @@ function choosePath(state: SetupState, purpose: Purpose, { bot }: Settings): str
 
 async function requireFreeName({ files }: SetupState, path: string): Promise<void> {
   if ((await files.read(path)) === undefined) return;
-  throw new UserError(`Cannot write ${path}: another workflow has that name`, {
+  throw new UserError(`Cannot write ${path}: it exists, but is invalid or doesn't use talos-chatops`, {
     code: "input_invalid",
-    hint: "Rename that file.",
+    hint: "Fix that file if setup wrote it. Otherwise, rename it.",
   });
 }
 
-function writeWorkflow(purpose: Purpose, state: SetupState, choices: WorkflowChoices): string {
+function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices, note: (text: string) => void): string {
+  const purpose = purposeOf(workflow);
   const rendered = renderWorkflow(purpose, valuesOf(state, choices));
-  const existing = findWorkflow(state, purpose)?.text;
-  if (existing === undefined) return rendered;
+  refuseRenamedJobs(workflow, rendered);
 
-  const moved = purpose === "diff" ? existing : moveJobs(existing, currentRunner(state), choices.runner);
-  return pin(updateWorkflow(moved, rendered), choices.action);
+  const moved = purpose === "diff" ? workflow.text : moveJobs(workflow.text, currentRunner(state), choices.runner);
+  const { text, replaced } = updateWorkflow(moved, rendered);
+  for (const { path, was } of replaced) note(`setup replaces ${path} in ${workflow.path}. It was ${was}.`);
+  return pin(text, choices.action);
+}
+
+/** If the template's job were added beside a renamed one, both would do the same work. */
+function refuseRenamedJobs({ path, tasks }: Workflow, rendered: string): void {
+  for (const [name, task] of readWorkflow(path, rendered)?.tasks ?? []) {
+    const [renamed] = [...tasks].find(([, own]) => own === task) ?? [];
+    if (renamed === undefined || tasks.has(name)) continue;
+
+    throw new UserError(`Cannot update ${path}: its job ${renamed} does the work of the job ${name}`, {
+      code: "input_invalid",
+      hint: `Name that job ${name} again. To maintain the file yourself, remove ${versionVariable} from it.`,
+    });
+  }
 }
 
 function valuesOf(state: SetupState, { settings, action, runner, secrets, paths }: WorkflowChoices): WorkflowValues {
@@ -135,15 +151,15 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
 
 /** Replaces one label in every `runs-on`. Jobs that the owner has put on another runner stay there. */
 function moveJobs(text: string, from: string, to: string): string {
-  return text.replace(/(?<=runs-on:).*/g, (labels) =>
-    labels.replace(/[\w.-]+/g, (word) => (word === from ? to : word)),
-  );
+  const runsOn = /^( +)runs-on:.*(?:\r?\n\1[ -].*)*/gm;
+  const label = /(?<![\w.-]|group: )[\w.-]+/g;
+  return text.replace(runsOn, (lines) => lines.replace(label, (word) => (word === from ? to : word)));
 }
 
 /** Points every `uses:` of talos-chatops to the source. One that points there already keeps its comment. */
 function pin(text: string, action: ActionSource): string {
   const pinned = `${action.owner}/talos-chatops@${action.commit}`;
-  const uses = /(?<=uses: )["']?([\w-]+\/talos-chatops@[\w./-]+)["']?( +#.*)?(?=(.*))/g;
+  const uses = /(?<=uses: (?:&\S+ )?)["']?([\w-]+\/talos-chatops@[\w./-]+)["']?( +#.*)?(?=(.*))/g;
 
   return text.replace(uses, (old, source, comment, rest) => {
     if (source === pinned && comment) return old;

@@ -1,13 +1,15 @@
 /**
  * Brings a workflow up to date without losing its owner's edits.
  *
- * The wiring belongs to `setup`: triggers, conditions, permissions and what one job passes to the next.
- * Everything else belongs to the owner. `setup` adds it if it is missing, and otherwise leaves it alone.
+ * `setup` adds what is missing, and leaves the rest alone. Only for another version, or when the bot comes or goes,
+ * does it also write the wiring again: conditions, permissions, and what one job passes to the next.
  */
 import { isDeepStrictEqual } from "node:util";
 import {
+  type Document,
   isCollection,
   isMap,
+  isNode,
   isScalar,
   isSeq,
   type Pair,
@@ -20,39 +22,59 @@ import { versionVariable } from "../../../shared/workflow-version.ts";
 import { isOurs } from "../../doctor/read-workflow.ts";
 import { syncCrons, taskCrons } from "./render-workflow.ts";
 
+export interface UpdatedWorkflow {
+  /** The existing text itself if it needs no change. */
+  readonly text: string;
+  /** The wiring that had another value, which may have been the owner's. */
+  readonly replaced: readonly { readonly path: string; readonly was: string }[];
+}
+
+interface Merge {
+  readonly document: Document;
+  readonly rewires: boolean;
+  readonly replaced: UpdatedWorkflow["replaced"][number][];
+}
+
 /** The paths of the wiring. Of a job's steps, only the one with our action counts. */
 const wiring = [
   /^run-name$/,
-  new RegExp(`^env\\.${versionVariable}$`),
-  /^on\.(issue_comment|workflow_run|push\.branches)$/,
-  /^on\.workflow_dispatch\.inputs\.(request-id|mode)$/,
-  /^jobs\.[^.]+\.(needs|if|name|strategy|concurrency)$/,
-  /^jobs\.[^.]+\.permissions\.(pull-requests|checks|issues|deployments|actions)$/,
-  /^jobs\.[^.]+\.outputs\.(author|operations)$/,
+  /^on\.(issue_comment|workflow_run)\.types$/,
+  /^jobs\.[^.]+\.(if|name|strategy|concurrency|permissions\.[^.]+|outputs\.[^.]+)$/,
   /^jobs\.[^.]+\.steps\.with\.(mode|phase|operation|plan-digest)$/,
 ];
 
-/** The jobs that `setup` writes only for some settings, and so also removes. */
+/** What follows only from the settings and the version. */
+const derived = new RegExp(`^(env\\.${versionVariable}|on\\.workflow_dispatch\\.inputs\\.mode)$`);
+
+/** What `setup` writes only for some settings, and so also removes. */
+const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.request-id)$/;
 const optionalJobs = /^jobs\.(snapshot|plan|operate|close)$/;
 
-/**
- * Merges a newly rendered workflow into the one in the repository. Comments and the order of keys stay.
- *
- * @returns the existing text itself if it needs no change
- */
-export function updateWorkflow(existing: string, rendered: string): string {
-  const [document, { contents: desired }] = [parseDocument(existing), parseDocument(rendered)];
-  if (!isMap(document.contents) || !isMap(desired)) throw new TypeError("a workflow must be a mapping");
+/** A trigger without these gets none: its owner wants everything, or uses `paths-ignore`, which excludes `paths`. */
+const filters = /^on\.\w+\.(paths|branches|workflows)$/;
 
-  inheritRunner(document.contents, desired);
-  mergeMap(document.contents, desired, "");
+/** Merges a newly rendered workflow into the one in the repository. Comments and the order of keys stay. */
+export function updateWorkflow(existing: string, rendered: string): UpdatedWorkflow {
+  const [document, template] = [parseDocument(existing), parseDocument(rendered)];
+  const [{ contents: own }, { contents: desired }] = [document, template];
+  if (!isMap(own) || !isMap(desired)) throw new TypeError("a workflow must be a mapping");
+
+  const merge: Merge = { document, rewires: kindOf(own) !== kindOf(desired), replaced: [] };
+  inheritRunner(document, template);
+  mergeMap(own, desired, "", merge);
 
   const updated = document.toString({ lineWidth: 0, flowCollectionPadding: false });
-  return isDeepStrictEqual(parse(updated), parse(existing)) ? existing : updated;
+  if (isDeepStrictEqual(parse(updated), parse(existing))) return { text: existing, replaced: [] };
+  return { text: existing.includes("\r\n") ? updated.replace(/\r?\n/g, "\r\n") : updated, replaced: merge.replaced };
+}
+
+function kindOf(workflow: YAMLMap): string {
+  const hasBot = workflow.hasIn(["on", "workflow_dispatch", "inputs", "request-id"]);
+  return `${workflow.getIn(["env", versionVariable])} ${hasBot}`;
 }
 
 /** The templates know only one label. If the owner uses a group or several labels, a new job needs those too. */
-function inheritRunner(existing: YAMLMap, desired: YAMLMap): void {
+function inheritRunner(existing: Document, desired: Document): void {
   const runner = listNodeJobs(existing)[0]?.job.get("runs-on");
   if (!isCollection(runner)) return;
 
@@ -60,61 +82,80 @@ function inheritRunner(existing: YAMLMap, desired: YAMLMap): void {
   for (const { job } of newJobs) job.set("runs-on", runner.clone());
 }
 
-function listNodeJobs(workflow: YAMLMap) {
-  const jobs = workflow.get("jobs");
+function listNodeJobs(document: Document) {
+  const jobs = document.get("jobs");
   const all = isMap(jobs) ? jobs.items.flatMap(({ key, value }) => (isMap(value) ? [{ key, job: value }] : [])) : [];
-  return all.filter(({ job }) => findOurStep(job.get("steps"))?.hasIn(["with", "talosconfig"]));
+  const inputsOf = (job: YAMLMap) => Object(resolve(findOurStep(job.get("steps"), document), document)).with;
+  return all.filter(({ job }) => inputsOf(job)?.talosconfig);
 }
 
-function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string): void {
-  existing.items = existing.items.filter((pair) => desired.has(String(pair.key)) || !isWrittenBySetup(pair, prefix));
+function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Merge): void {
+  existing.items = existing.items.filter((pair) => desired.has(String(pair.key)) || !isOptional(pair, prefix, merge));
 
   // A new key goes after the one that precedes it in the template.
   let position = 0;
   for (const pair of desired.items) {
+    const path = prefix + String(pair.key);
     const index = existing.items.findIndex(({ key }) => String(key) === String(pair.key));
     const found = existing.items[index];
-    if (found) mergePair(found, pair, prefix + String(pair.key));
-    else if (!isFilter(prefix + String(pair.key))) existing.items.splice(position, 0, pair);
+    if (found) mergePair(found, pair.value, path, merge);
+    else if (!filters.test(path)) existing.items.splice(position, 0, pair);
 
     position = (found ? index : position) + 1;
   }
 }
 
-function mergePair(pair: Pair, { value: desired }: Pair, path: string): void {
+function isOptional({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
+  const path = prefix + String(key);
+  if (optionalKeys.test(path)) return rewires;
+  return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
+}
+
+function mergePair(pair: Pair, desired: unknown, path: string, merge: Merge): void {
   const existing = pair.value;
   const isEmpty = isScalar(existing) && existing.value === null;
+  const isWiring = wiring.some((pattern) => pattern.test(path));
 
-  if (isWiring(path) || isEmpty) pair.value = String(existing) === String(desired) ? existing : desired;
-  else if (isMap(existing) && isMap(desired)) mergeMap(existing, desired, `${path}.`);
-  else if (isSeq(existing) && isSeq(desired)) mergeList(existing, desired, path);
+  if (isEmpty || derived.test(path)) replace(pair, desired, merge);
+  else if (isWiring) rewire(pair, desired, path, merge);
+  else if (/^jobs\.[^.]+\.needs$/.test(path)) mergeNeeds(pair, desired, merge);
+  else if (isMap(existing) && isMap(desired)) mergeMap(existing, desired, `${path}.`, merge);
+  else if (isSeq(existing) && isSeq(desired)) mergeList(existing, desired, path, merge);
 }
 
-function mergeList(existing: YAMLSeq, desired: YAMLSeq, path: string): void {
-  if (isFilter(path)) existing.items = mergePaths(existing.items, desired.items);
+function rewire(pair: Pair, desired: unknown, path: string, merge: Merge): void {
+  const was = JSON.stringify(resolve(pair.value, merge.document));
+  if (merge.rewires && replace(pair, desired, merge)) merge.replaced.push({ path, was });
+}
+
+/** @returns whether the value was another one */
+function replace(pair: Pair, desired: unknown, { document }: Merge): boolean {
+  if (isDeepStrictEqual(resolve(pair.value, document), resolve(desired, document))) return false;
+
+  // Other places can refer to it.
+  if (isNode(desired) && isNode(pair.value) && "anchor" in pair.value)
+    Object.assign(desired, { anchor: pair.value.anchor });
+  pair.value = desired;
+  return true;
+}
+
+function mergeNeeds(pair: Pair, desired: unknown, { document }: Merge): void {
+  const own = [resolve(pair.value, document)].flat();
+  const missing = [resolve(desired, document)].flat().filter((job) => !own.includes(job));
+  if (missing.length > 0) pair.value = document.createNode([...missing, ...own], { flow: true });
+}
+
+function mergeList(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Merge): void {
+  if (filters.test(path)) existing.items = mergePatterns(existing.items, desired.items);
   else if (path === "on.schedule") existing.items = mergeSchedules(existing.items, desired.items);
-  else if (path.endsWith(".steps")) mergeSteps(existing, desired, path);
-}
-
-function isWrittenBySetup({ key, value }: Pair, prefix: string): boolean {
-  const path = prefix + String(key);
-  return isWiring(path) || (optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps")) !== undefined);
-}
-
-function isWiring(path: string): boolean {
-  return wiring.some((pattern) => pattern.test(path));
-}
-
-/** A trigger without `paths` gets none: its owner wants all files, or uses `paths-ignore`, which excludes `paths`. */
-function isFilter(path: string): boolean {
-  return /^on\.\w+\.paths$/.test(path);
+  else if (path.endsWith(".steps")) mergeSteps(existing, desired, path, merge);
 }
 
 /** New patterns go first, because an exclusion counts only after them. `**` is the placeholder of the example. */
-function mergePaths(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
-  const own = existing.filter((path) => String(path) !== "**");
+function mergePatterns(existing: readonly unknown[], desired: readonly unknown[]): unknown[] {
+  const own = existing.filter((pattern) => String(pattern) !== "**");
   const known = new Set(own.map(String));
-  return [...desired.filter((path) => !known.has(String(path))), ...own];
+  return [...desired.filter((pattern) => !known.has(String(pattern))), ...own];
 }
 
 /** Keeps the owner's schedules. One of them replaces the default time of its task, unless the task is due every hour. */
@@ -136,12 +177,17 @@ function taskOf(entry: unknown): string {
   return Object.entries(taskCrons).find(([, cron]) => minuteOf(cron) === minuteOf(cronOf(entry)))?.[0] ?? "sync";
 }
 
-function mergeSteps(existing: YAMLSeq, { items: [desired] }: YAMLSeq, path: string): void {
-  const step = findOurStep(existing);
-  if (step && isMap(desired)) mergeMap(step, desired, `${path}.`);
-  else existing.items.push(desired);
+function mergeSteps(existing: YAMLSeq, { items: [desired] }: YAMLSeq, path: string, merge: Merge): void {
+  const step = findOurStep(existing, merge.document);
+  if (step === undefined) existing.items.push(desired);
+  else if (isMap(step) && isMap(desired)) mergeMap(step, desired, `${path}.`, merge);
 }
 
-function findOurStep(steps: unknown): YAMLMap | undefined {
-  return isSeq(steps) ? steps.items.filter(isMap).find((step) => isOurs(String(step.get("uses")))) : undefined;
+function findOurStep(steps: unknown, document: Document): unknown {
+  return isSeq(steps) ? steps.items.find((step) => isOurs(String(Object(resolve(step, document)).uses))) : undefined;
+}
+
+/** Returns a node's value, with its aliases resolved. */
+function resolve(node: unknown, document: Document): unknown {
+  return isNode(node) ? node.toJS(document) : node;
 }
