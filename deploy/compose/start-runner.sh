@@ -28,8 +28,8 @@ call() {
 
 # The runner writes next to its programs, so it needs a copy of them. Only the large `externals` is a link.
 as_runner=(setpriv --reuid=runner --regid=runner --clear-groups env -u APP_ID -u PRIVATE_KEY -u GITHUB_API_URL "HOME=$PWD")
-"${as_runner[@]}" cp -R "$1"/bin "$1"/*.sh "$1"/*.template .
-"${as_runner[@]}" ln -s "$1"/externals .
+# shellcheck disable=SC2016
+"${as_runner[@]}" bash -ec 'cp -R "$0"/bin "$0"/*.sh "$0"/*.template .; ln -s "$0"/externals .' "$1"
 
 app_token=$(sign_in)
 installation=$(call "$app_token" "/repos/$REPOSITORY/installation" id)

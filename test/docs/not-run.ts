@@ -8,6 +8,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm exec -- node test\/real\//, "it needs the real programs, and opens a shell"],
   [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run (fuzz|explore|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
+  [/^LAG_SEEDS=/, "it takes an hour; test/journeys/lagging-github.test.ts runs one seed"],
   [/^npm run test:talos\b/, "it needs a throw-away cluster; test/journeys/talos-suite.test.ts runs it"],
   [/^npm run test:(coverage|mutations)$/, "they run the tests again, for minutes or hours"],
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
