@@ -21,6 +21,9 @@ interface Location {
 /** The live diff runs on the default branch and takes no file from the pull request's run. `admit` stops strangers. */
 const liveDiff = "talos-chatops.yaml on: dangerous-triggers: workflow_run is almost always used insecurely";
 
+/** GitHub Free has no environments for private repositories. `setup` and the workflow's first lines warn of that. */
+const withoutEnvironment = expect.stringContaining(": secrets-outside-env: ");
+
 /** Lists each finding as `<file> <keys>: <rule>: <text>`. A file that zizmor can't read is an error. */
 async function audit(...paths: readonly string[]): Promise<readonly string[]> {
   const flags = ["--offline", "--no-config", "--strict-collection", "--no-exit-codes", "--format=json"];
@@ -46,7 +49,7 @@ test("our workflows and the action have only the intended finding", async () => 
 
 test.each([
   { flags: "--mode diff", plan: "team", findings: [] },
-  { flags: "--mode solo --on-merge sync", plan: "free", findings: [liveDiff] },
+  { flags: "--mode solo --on-merge sync", plan: "free", findings: [liveDiff, ...Array(16).fill(withoutEnvironment)] },
   { flags: "--mode approval --bot APP", plan: "team", findings: [liveDiff] },
 ])("the workflows of setup $flags have only the intended findings", async ({ flags, plan, findings }) => {
   const day = await startFirstDay({ isPrivate: true, plan });
