@@ -15,7 +15,7 @@ export interface BotRepository {
   readonly appId: number;
   /** Adds the delivery and the repository to each line. */
   readonly log: BotLog;
-  /** Aborts at shutdown. The next process has unfinished work redelivered. */
+  /** Aborts at shutdown. The next process fetches the unfinished deliveries again. */
   readonly signal: AbortSignal;
 }
 

@@ -64,7 +64,7 @@ export class Dispatcher {
   /**
    * Starts or finds a request's run, and binds it.
    *
-   * @returns the error if GitHub refuses for good. A temporary error is thrown, so that the event is redelivered.
+   * @returns the error if GitHub refuses for good. A temporary error is thrown, so that the event is fetched again.
    */
   async #start(repo: BotRepository, request: BotRequest, group: RequestGroup): Promise<UserError | undefined> {
     const existing = group.stateOf(request) === "existing" ? await findStartedRun(repo, request, group) : undefined;
