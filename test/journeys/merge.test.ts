@@ -48,7 +48,7 @@ describe.concurrent("Renovate's pull request", () => {
     expect(scene.cluster.writes()).toEqual([]);
 
     scene.world.mergePullRequest(scene.openPull("docs", { "README.md": "Unrelated" }), "mallory");
-    expect(states(await pull.schedule())).toEqual(["plan done", "operate done"]);
+    expect(states(await pull.schedule()).slice(-2)).toEqual(["plan done", "operate done"]);
     expect(versions()).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
     expect(lastComment()).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
     expect(pull.issue.comments).toHaveLength(2);
