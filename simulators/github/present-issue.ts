@@ -101,7 +101,7 @@ export function presentIssueEvent(place: RepositoryContext, { id, event, actor, 
 export function presentLabel(place: RepositoryContext, label: Label | undefined) {
   const { id = 0, name = "", color = "ededed" } = label ?? {};
   const url = `${repositoryUrl(place)}/labels/${encodeURIComponent(name)}`;
-  return { id, node_id: nodeId("Label", id), url, name, description: null, color, default: false };
+  return { id, node_id: nodeId("Label", id), url, name, description: "", color, default: false };
 }
 
 export function issueWebUrl(place: RepositoryContext, issue: Issue): string {
