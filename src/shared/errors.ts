@@ -140,6 +140,11 @@ export interface Note {
   readonly location?: SourceLocation;
 }
 
+/** For `catch`: turns the error for a missing file into undefined, and throws any other. */
+export function ignoreMissing(error: unknown): undefined {
+  if (systemErrorCode(error) !== "ENOENT") throw error;
+}
+
 /** Returns the code that Node or OpenSSL gave an error, such as `ENOENT`. Empty if it has none. */
 export function systemErrorCode(error: unknown): string {
   return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";

@@ -4,7 +4,7 @@ import { type FileHandle, mkdir, open, rename, unlink } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { KeptSnapshot, SnapshotRequest } from "../../operations/ports/snapshot-store.ts";
-import { systemErrorCode, UserError } from "../../shared/errors.ts";
+import { ignoreMissing, UserError } from "../../shared/errors.ts";
 import { type EncryptStream, encryptAge } from "./encrypt-age.ts";
 import { diskError } from "./folder.ts";
 import { type FileFacts, signatureSuffix } from "./snapshot-signature.ts";
@@ -125,8 +125,4 @@ async function syncFolder(directory: string): Promise<void> {
 function invalid({ name }: SnapshotRequest, reason: string): UserError {
   const hint = "Take another snapshot. If this happens again, check the node's disk and memory.";
   return new UserError(`Cannot save the snapshot ${name}: ${reason}`, { code: "snapshot_invalid", hint });
-}
-
-function ignoreMissing(error: unknown): void {
-  if (systemErrorCode(error) !== "ENOENT") throw error;
 }

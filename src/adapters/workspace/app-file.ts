@@ -4,7 +4,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseEnv } from "node:util";
-import { systemErrorCode } from "../../shared/errors.ts";
+import { ignoreMissing } from "../../shared/errors.ts";
 import { writeFileAtomically } from "./write-file.ts";
 
 type Variables = Readonly<Record<string, string | undefined>>;
@@ -40,8 +40,4 @@ export function writeAppFile(path: string, variables: Variables): Promise<boolea
 
 function configFolder({ XDG_CONFIG_HOME, HOME }: Variables): string {
   return join(XDG_CONFIG_HOME || join(HOME || homedir(), ".config"), "talos-chatops");
-}
-
-function ignoreMissing(error: unknown): undefined {
-  if (systemErrorCode(error) !== "ENOENT") throw error;
 }

@@ -3,6 +3,7 @@
 import { UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { CliCommandSpec, CommandModule, OptionSpec } from "../../terminal/command.ts";
+import { shellQuote } from "../../terminal/shell-quote.ts";
 import { completeNodes } from "./complete-nodes.ts";
 
 export const shells = ["bash", "zsh", "fish"] as const;
@@ -136,7 +137,7 @@ function bashScript(commands: readonly CompletedCommand[]): string {
 }
 
 function zshScript(commands: readonly CompletedCommand[]): string {
-  const firsts = [...firstWords(commands)].map(([first, summary]) => `    ${quote(`${first}:${summary}`)}`);
+  const firsts = [...firstWords(commands)].map(([first, summary]) => `    ${shellQuote(`${first}:${summary}`)}`);
   const cases = commands
     .filter(({ name }) => !name.includes(" "))
     .map((command) => `    ${command.name}) _arguments ${zshArguments(command)} ;;`);
@@ -180,9 +181,9 @@ function zshScript(commands: readonly CompletedCommand[]): string {
 function zshArguments(command: CompletedCommand): string {
   const options = command.flags.map((flag) => {
     const text = flag.description.replace(/[[\]:\\]/g, (character) => `\\${character}`);
-    return quote(`${flag.name}[${text}]${zshValue(flag)}`);
+    return shellQuote(`${flag.name}[${text}]${zshValue(flag)}`);
   });
-  return [...options, quote(zshPositional(command))].join(" ");
+  return [...options, shellQuote(zshPositional(command))].join(" ");
 }
 
 function zshValue({ takesValue, choices }: CompletedFlag): string {
@@ -231,10 +232,6 @@ function fishCommand({ name, flags, words, takesNodes }: CompletedCommand): read
 function fishValue({ takesValue, choices }: CompletedFlag): string {
   if (!takesValue) return "";
   return choices.length > 0 ? ` -x -a ${fishQuote(choices.join(" "))}` : " -r";
-}
-
-function quote(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 function fishQuote(text: string): string {

@@ -54,12 +54,10 @@ export async function examineApp(
   const findings = async (settingsApp: number | undefined) => {
     if (installationFindings.some(({ code }) => code === "github_failed")) return installationFindings;
     const appFindings = await tryCheck("app", async () => {
-      const [state, webhook, deliveries] = await Promise.all([
-        readApp(github, { signal }),
-        readWebhook(github, { signal }),
-        readDeliveries(github, { signal, since: new Date(now.getTime() - dayMs) }),
-      ]);
+      const [state, webhook] = await Promise.all([readApp(github, { signal }), readWebhook(github, { signal })]);
       if (isUnreachable(webhook.url)) return [...checkApp(state, settingsApp), fetchesEvents];
+
+      const deliveries = await readDeliveries(github, { signal, since: new Date(now.getTime() - dayMs) });
       return [...checkApp(state, settingsApp), ...checkWebhook(webhook, state), ...checkDeliveries(deliveries, state)];
     });
     return [...installationFindings, ...appFindings];

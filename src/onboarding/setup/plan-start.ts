@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { readAppFile } from "../../adapters/workspace/app-file.ts";
 import { runnerApp } from "../../shared/app-needs.ts";
 import type { CommandCall } from "../../terminal/command.ts";
+import { shellQuote } from "../../terminal/shell-quote.ts";
 import { packageRoot } from "./find-action.ts";
 import { type AppPlan, planApp } from "./plan-app.ts";
 import type { SetupState } from "./setup-state.ts";
@@ -48,5 +49,5 @@ async function planLabel(path: string, label: string): Promise<readonly SetupSte
 }
 
 function quote(word: string): string {
-  return /^[\w./@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  return /^[\w./@+-]+$/.test(word) ? word : shellQuote(word);
 }

@@ -61,9 +61,12 @@ export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string
 function openTemplates(): Environment {
   const loader = new nunjucks.FileSystemLoader(join(packageRoot, "src/onboarding/setup/workflows/templates"));
   const tags = {
-    ...{ blockStart: "<%", blockEnd: "%>" },
-    ...{ variableStart: "<<", variableEnd: ">>" },
-    ...{ commentStart: "<#", commentEnd: "#>" },
+    blockStart: "<%",
+    blockEnd: "%>",
+    variableStart: "<<",
+    variableEnd: ">>",
+    commentStart: "<#",
+    commentEnd: "#>",
   };
 
   return new nunjucks.Environment(loader, { tags, autoescape: false, throwOnUndefined: true })
