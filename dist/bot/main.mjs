@@ -68,6 +68,9 @@ function isAboutFiles(error) {
 function formatLocation(location) {
   return [location.file, location.line, location.column].filter((part) => part !== void 0).join(":");
 }
+function ignoreMissing(error) {
+  if (systemErrorCode(error) !== "ENOENT") throw error;
+}
 function systemErrorCode(error) {
   return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
 }
@@ -62243,9 +62246,6 @@ async function readAppFile(path5) {
 }
 function configFolder({ XDG_CONFIG_HOME, HOME }) {
   return (0, import_node_path2.join)(XDG_CONFIG_HOME || (0, import_node_path2.join)(HOME || (0, import_node_os.homedir)(), ".config"), "talos-chatops");
-}
-function ignoreMissing(error) {
-  if (systemErrorCode(error) !== "ENOENT") throw error;
 }
 
 // src/bot/options/find-variables.ts
