@@ -98,6 +98,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   internal: ["The CLI has a bug.", "Open an issue. `--verbose` adds a stack trace, which can contain secrets."],
   interrupted: ["The job was killed during an operation.", "Run `continue`."],
+  job_failed: [
+    "A [Job before or after the operation](../guides/jobs.md#when-a-hook-fails) didn't pass.",
+    "Fix the cause in its log, then run `continue`.",
+  ],
   kubernetes_failed: ["A Kubernetes API call failed.", "Fix the cause in the message, then run `continue`."],
   kubernetes_unreachable: ["No Kubernetes API server answers.", "Check access to port 6443, and run `etcd status`."],
   label_refused: ["This command can't be given as a label.", "Use a comment."],

@@ -75,7 +75,8 @@ export function requireGate(cluster: GatedCluster, limit: WorkerLimit = { worker
   });
   kubernetes.log.onRequest((request) => {
     if (request.verb === "list" && request.resource === "nodes") watch.lookedAt(theNodes);
-    if (!changesCluster(request)) return;
+    // A Job changes nothing that a gate reads.
+    if (!changesCluster(request) || request.resource === "jobs.batch") return;
     // An eviction doesn't name its node. In a batch, it may belong to any of them.
     if (request.resource === "nodes") watch.change(inBatch(request.name));
     else watch.change(limit.workers > 1 && request.resource.startsWith("pods") ? "a drained node" : undefined);

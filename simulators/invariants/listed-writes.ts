@@ -6,6 +6,7 @@ export interface ShownPlan {
   readonly nodes: readonly ShownNode[];
   readonly stages?: readonly { readonly name: string; readonly unchanged: boolean }[] | undefined;
   readonly objects?: readonly (WrittenObject & { readonly action: string })[] | undefined;
+  readonly kubernetesJobs?: readonly { readonly namespace: string; readonly name: string }[] | undefined;
   readonly findings?: readonly { readonly code: string; readonly evidence: readonly string[] }[];
 }
 
@@ -76,10 +77,17 @@ function whyUnlisted(write: Write, plan: ShownPlan): string | undefined {
     return isDue ? undefined : "has no stage for it";
   }
   if ("node" in write) return whyNodeUnlisted(write, plan);
+  if (write.object.kind === "Job" && isListedJob(write.method, write.object, plan)) return undefined;
 
   const actions = write.method === "DeleteObject" ? ["delete"] : ["create", "change", "may-change", "overwrite"];
   const isListed = plan.objects?.some((one) => actions.includes(one.action) && isSame(one, write.object));
   return isListed ? undefined : "doesn't list that";
+}
+
+/** Each copy of a Job has a suffix. Before a hook starts, the copies that an earlier run has left are deleted. */
+function isListedJob(method: string, { namespace, name }: WrittenObject, { kubernetesJobs = [] }: ShownPlan): boolean {
+  if (method === "DeleteObject") return kubernetesJobs.length > 0;
+  return kubernetesJobs.some((job) => job.namespace === namespace && job.name === name.replace(/-\w+$/, ""));
 }
 
 /** A manifest can leave out the default namespace, or set one on a cluster-scoped object. */

@@ -83,10 +83,11 @@ function recordedPlan(kubernetes: SimulatedKubernetes, write: Write): ShownPlan 
   if (command.startsWith("bootstrap")) return undefined;
   if ("node" in write) return { command, nodes: nodes.map(({ name }) => ({ name, state: "planned" })) };
 
-  // The journal has only a hash of each object.
+  // The journal has only a hash of each object, and one of all Jobs.
   const { kind, name, namespace = "" } = write.object;
   const group = kubernetes.api.kinds.all().find((known) => known.kind === kind)?.group ?? "";
   const listed = { action: write.method === "DeleteObject" ? "delete" : "change", group, kind, name } as const;
   const objects = [listed, { ...listed, namespace }].filter((object) => isApproved(object, digestParts));
-  return { command, nodes: [], objects };
+  const kubernetesJobs = "jobs" in digestParts ? [{ namespace, name: name.replace(/-\w+$/, "") }] : [];
+  return { command, nodes: [], objects, kubernetesJobs };
 }

@@ -7,6 +7,7 @@ import { deleteObject } from "./api/delete-object.ts";
 import { applyObject } from "./api/patch-object.ts";
 import type { ClusterLife } from "./controllers/cluster-life.ts";
 import type { MachineView } from "./controllers/machine-view.ts";
+import type { Program } from "./controllers/programs.ts";
 import { setSpec } from "./controllers/write-objects.ts";
 import { nodeKind } from "./objects/built-in-kinds.ts";
 import { asObject, asText, type JsonObject } from "./objects/json.ts";
@@ -159,6 +160,11 @@ export class SimulatedKubernetes {
   /** Drops the history. Older continue tokens get 410. */
   compact(): void {
     this.#parts.api.store.compact();
+  }
+
+  /** Says what the pods with this image do. Any other image runs until it is stopped. */
+  setProgram(image: string, program: Program): void {
+    this.#parts.life.programs.set(image, program);
   }
 
   /** Makes a pod get stuck terminating. */

@@ -11,6 +11,7 @@ import type { MachineView } from "./controllers/machine-view.ts";
 import { versionOfImage } from "./controllers/read-components.ts";
 import { type KubernetesTiming, usualTiming } from "./controllers/timing.ts";
 import { createKindRegistry } from "./objects/kind-registry.ts";
+import type { KubeObject } from "./objects/kube-object.ts";
 import { ObjectStore } from "./objects/object-store.ts";
 import { seedCluster } from "./seed-cluster.ts";
 import { answerRequest, type ServingOptions } from "./server/answer-request.ts";
@@ -53,7 +54,12 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   const store = new ObjectStore();
   const api: ApiState = { store, kinds: createKindRegistry(store), clock };
   const machines = options.machines.map(({ machine }) => machine);
-  const shared = { faults: new ApiFaults(), log: new RequestLog(), readers: new Set<string>() };
+  const shared = {
+    faults: new ApiFaults(),
+    log: new RequestLog(),
+    readers: new Set<string>(),
+    logOf: (pod: KubeObject) => life.programs.logOf(pod),
+  };
   const servers = await placeServers(options, api, (machine) => ({
     ...shared,
     machines,
@@ -93,7 +99,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   });
 }
 
-type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "machines" | "version">;
+type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "logOf" | "machines" | "version">;
 
 async function placeServers(
   options: KubernetesOptions,

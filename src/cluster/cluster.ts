@@ -115,6 +115,7 @@ export interface Cluster {
   readonly factory: string;
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];
+  readonly jobs?: readonly JobSetting[];
   readonly approvals: Approvals;
   readonly onMerge: "plan" | "ask" | "sync";
   /** The names of the clusters that get a merge first. */
@@ -240,6 +241,15 @@ export interface HealthCheck {
   readonly description?: string;
 }
 
+/** A Kubernetes Job that operations run. */
+export interface JobSetting {
+  readonly file: string;
+  readonly when: "check" | "before" | "after";
+  readonly timeoutSeconds: number;
+  /** The file at the revision of the settings, so a pull request can't change it. Undefined if it is missing. */
+  readonly text: string | undefined;
+}
+
 export interface CheckSelector {
   readonly matchLabels?: Readonly<Record<string, string>>;
   readonly matchExpressions?: readonly {
@@ -266,7 +276,17 @@ export function usesSyncWorkflow({ onMerge, windows }: Pick<Cluster, "onMerge" |
  */
 export function syncFrequency(clusters: readonly Cluster[]): "daily" | "hourly" | "half-hourly" {
   if (clusters.some(({ windows, after }) => windows.length > 0 || after !== undefined)) return "half-hourly";
-  return clusters.some(({ onMerge, checks }) => onMerge !== "plan" && checks.length > 0) ? "hourly" : "daily";
+  return clusters.some((cluster) => cluster.onMerge !== "plan" && hasChecks(cluster)) ? "hourly" : "daily";
+}
+
+/** Lists the Jobs that are checks. */
+export function checkJobsOf({ jobs = [] }: Pick<Cluster, "jobs">): readonly JobSetting[] {
+  return jobs.filter(({ when }) => when === "check");
+}
+
+/** Checks whether the settings have a check of either kind: an expression or a Job. */
+export function hasChecks(cluster: Pick<Cluster, "checks" | "jobs">): boolean {
+  return cluster.checks.length > 0 || checkJobsOf(cluster).length > 0;
 }
 
 /** Lists the clusters that name this one under `after`. */

@@ -4,7 +4,7 @@ import { isPair, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../shared/errors.ts";
 import { checkOrder } from "./check-order.ts";
-import type { Cluster, ConfigSources, HealthCheck, NodeEntry, PatchLayer, Settings } from "./cluster.ts";
+import type { Cluster, ConfigSources, HealthCheck, JobSetting, NodeEntry, PatchLayer, Settings } from "./cluster.ts";
 import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { hasNodeList } from "./layouts.ts";
@@ -166,6 +166,7 @@ async function completeCluster(
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
+    jobs: raw.jobs && (await Promise.all(raw.jobs.map((job) => readJob(job, files, options)))),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
     after: typeof after === "string" ? [after] : after,
@@ -317,6 +318,15 @@ async function toChecks(
     }
     return check;
   });
+}
+
+/** The manifest is validated only where it is used, so that a broken one doesn't block every command. */
+async function readJob(
+  { file, when, timeout = "" }: NonNullable<RawCluster["jobs"]>[number],
+  files: RepositoryFiles,
+  { signal }: ReadSettingsOptions,
+): Promise<JobSetting> {
+  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, text: await files.read(file, { signal }) };
 }
 
 function describePosition(line: number | undefined, column: number | undefined): string {

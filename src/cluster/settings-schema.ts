@@ -186,6 +186,14 @@ export const checkSchema = z.strictObject({
   description: optional(z.string(), "The check's name in reports (default: kind and name)."),
 });
 
+const job = z.strictObject({
+  file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
+  when: z
+    .enum(["check", "before", "after"])
+    .check(described("Run it as a check, or before or after an operation that takes a node down.")),
+  timeout: optional(duration, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
+});
+
 const approvals = z.strictObject({
   change: optional(z.enum(["environment", "comment", "none"]), "For changes, such as upgrade (default: environment)."),
   destroy: optional(
@@ -381,6 +389,7 @@ const cluster = z.strictObject({
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
   secrets: optional(secrets, "How secret references are looked up."),
   checks: optional(z.array(checkSchema), "Additional health checks."),
+  jobs: optional(z.array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),

@@ -13,7 +13,7 @@ export interface ClusterReport {
   readonly kubernetes: KubernetesReport;
   readonly credential: CredentialReport;
   readonly lock?: LockReport;
-  /** How many checks ran. */
+  /** How many checks the settings have. 0 if the command runs none. */
   readonly checks: number;
   /** Errors first. */
   readonly findings: readonly GateFinding[];

@@ -1,7 +1,7 @@
 /** The inspect journey: reads a cluster and reports its health. It changes nothing. */
 
 import { selectNodes } from "../chatops/select-nodes.ts";
-import type { Cluster, Node } from "../cluster/cluster.ts";
+import { type Cluster, checkJobsOf, type Node } from "../cluster/cluster.ts";
 import { findOptionalWorkers } from "../cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { desireNodes } from "../config/desire-nodes.ts";
@@ -17,7 +17,7 @@ import { toDrainPolicy } from "../health/drained-pods.ts";
 import { describeMismatches } from "../health/effects/describe-mismatches.ts";
 import { unlessEtcdIsDown } from "../health/etcd-outage.ts";
 import { gateCluster } from "../health/gates/gate-cluster.ts";
-import { runChecks, skippedChecks } from "../health/gates/run-checks.ts";
+import { describeUnrunJob, runChecks, skippedChecks } from "../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../health/intent.ts";
 import type { ClusterObservation } from "../health/observation.ts";
 import { observeCluster, publicTokens } from "../health/observe-cluster.ts";
@@ -86,11 +86,12 @@ export async function inspectCluster(
     const mismatches = await describeMismatches(shown, evidenceNames, { ...access, kubernetes, redactor, signal });
 
     const absent = findAbsent(cluster, identified, observation, lock);
-    const findings = [...checked, ...gateCluster(observation, absent, toDrainPolicy(cluster.operations))];
+    const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
+    const findings = [...checked, ...unrun, ...gateCluster(observation, absent, toDrainPolicy(cluster.operations))];
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
-    const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length, invalid };
+    const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length + unrun.length, invalid };
     return redactor.data(describeCluster(observation, { ...options, mismatches, lock }));
   } finally {
     access.close();

@@ -3,7 +3,7 @@
 import { isWindowOpen } from "../cluster/windows.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import { errorsOf } from "../health/gate.ts";
-import { changedSince } from "../operations/engine/planning/compare-digests.ts";
+import { changedSince, jobsPart } from "../operations/engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import {
   awaitsNextRun,
@@ -208,7 +208,9 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
 
   // These parts differ for each commit. The desired state covers the secrets.
   const isPerCommit = (part: string) => part === "revision" || part.startsWith("secrets/");
-  if (!changedSince(journal, plan.digest).every(isPerCommit)) return "A node has changed or is unreachable";
+  const changed = changedSince(journal, plan.digest);
+  if (changed.includes(jobsPart)) return "The Kubernetes Jobs have changed";
+  if (!changed.every(isPerCommit)) return "A node has changed or is unreachable";
 
   if (approval.kind === "review" || (await context.history.mayRun(approval.requester, plan.command))) return undefined;
   return `${approval.requester.login} no longer has permission`;
@@ -240,7 +242,7 @@ async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncConte
 
   // After a revert, a sync without changes still removes the cordon and the journal of the earlier one.
   const hasLeftovers = journal !== undefined && isScheduled(journal) && (hasCordon(journal) || !isStopped(journal));
-  if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers) {
+  if (plan.nodes.every(({ unchanged }) => unchanged) && !hasLeftovers && !plan.kubernetesJobs?.length) {
     const absent = plan.findings.filter(isAbsence);
     return notify(absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent });
   }

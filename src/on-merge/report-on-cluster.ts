@@ -4,13 +4,14 @@
  *
  * The cluster holds the start of its soak, and an interruption removes it. So a lost record can only cause a delay.
  */
+import { checkJobsOf } from "../cluster/cluster.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import { errorsOf } from "../health/gate.ts";
 import { gateCluster } from "../health/gates/gate-cluster.ts";
 import { runChecks } from "../health/gates/run-checks.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import { type HandledMerges, isAfter, type Soak } from "../operations/state/merge-state.ts";
-import { isScheduled, isStopped, type OperationRecord } from "../operations/state/operation-record.ts";
+import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../operations/state/operation-record.ts";
 import { UserError } from "../shared/errors.ts";
 import { keepUnreachable } from "./decide-sync.ts";
 import { findHold } from "./find-hold.ts";
@@ -86,6 +87,11 @@ async function examine(
   const failure = record?.state === "failed" && isScheduled(record) ? record.approval : undefined;
   if (merge && failure?.pullRequest === merge.number) return failed;
   if (record?.state === "failed" && [context.sha, merge?.sha].includes(record.revision)) return failed;
+
+  // Only an operation runs the check Jobs, so its journal has their last word.
+  const isUnchecked = checkJobsOf(context.cluster).length > 0 && record?.nodes.some(baselineOf);
+  if (isUnchecked) return { kind: "broken", reason: "has a change that its check Jobs haven't passed" };
+  if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
 
   const plan = await planSync(context);
   return examineNodes(plan, { failure, excused: findExcused(plan, handled) }, context);

@@ -16,7 +16,7 @@ import { openRevision } from "../plan/open-revision.ts";
 import { UserError } from "../shared/errors.ts";
 import { blockingErrors, executePlan, type OperationContext, openOperation } from "./engine/execute-plan.ts";
 import { invalidJournal } from "./engine/gates/gate-lock.ts";
-import { changedParts, changedSince, planChanged } from "./engine/planning/compare-digests.ts";
+import { changedParts, changedSince, planChanged, withCurrentJobs } from "./engine/planning/compare-digests.ts";
 import { type ExecutablePlan, replaceFindings } from "./engine/planning/executable-plan.ts";
 import type {
   ApprovedPlan,
@@ -201,7 +201,7 @@ async function reopen(
 
   const { id, startedAt } = record;
   // A handover inherits the latest approval.
-  const previous = { ...record, digest: approval?.digest ?? record.digest };
+  const previous = { ...withCurrentJobs(record, plan.prepared.digest), digest: approval?.digest ?? record.digest };
   const context = openOperation({ id, spec, plan, ports, options, startedAt, previous });
   return { context, refusal: refusal ?? (approval && planChanged(changedParts(approval, digest))) };
 }
@@ -227,7 +227,7 @@ async function planRest(record: OperationRecord, request: ContinueRequest, ports
   });
   const digest = extendDigest(plan.prepared.digest.parts, { journal: JSON.stringify(record) });
 
-  return { spec, plan, digest, refusal: compareWithFirst(plan, record) };
+  return { spec, plan, digest, refusal: compareWithFirst(plan, withCurrentJobs(record, plan.prepared.digest)) };
 }
 
 /** Says why the plan isn't the rest of the recorded one. A node that doesn't answer is unknown, and not changed. */

@@ -20,6 +20,7 @@ export const consentReasons = {
     "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
   "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
   "failing-checks": "The operation doesn't wait for your checks. A reboot can make the cause of a failing one worse.",
+  "no-hooks": "Your Jobs before and after the operation don't run. Nothing prepares the cluster, or undoes that.",
   "lose-fallback":
     "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
   "manifest-delete": "Kubernetes objects that no bootstrap manifest has any more are deleted, with all that they hold.",

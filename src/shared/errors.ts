@@ -33,6 +33,7 @@ export type ErrorCode =
   | "helmfile_failed"
   | "helmfile_invalid"
   | "input_invalid"
+  | "job_failed"
   | "kubernetes_failed"
   | "kubernetes_unreachable"
   | "layout_unknown"

@@ -1,16 +1,17 @@
 /** Renders and validates the nodes of a cluster offline, for `validate`, `init` and `setup`. */
 
 import { selectNodes } from "../chatops/select-nodes.ts";
-import type { Cluster } from "../cluster/cluster.ts";
+import type { Cluster, JobSetting } from "../cluster/cluster.ts";
 import { discoverNodes } from "../cluster/discover-nodes.ts";
 import { hasNodeList } from "../cluster/layouts.ts";
 import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import { identifyNodes } from "../config/identify-nodes.ts";
 import { templateNotes } from "../config/open-render-context.ts";
+import { parseJob } from "../config/parse-job.ts";
 import { checkStores } from "../config/secrets/resolve-secrets.ts";
 import { warnOfBootDangers } from "../diff/dangers/find-dangers.ts";
 import { paint } from "../report/text/terminal.ts";
-import type { Note } from "../shared/errors.ts";
+import { type Note, UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 import { openContext, type Repository } from "./open-repository.ts";
 import { errorLines, errorObject, formatNote } from "./show-error.ts";
@@ -38,7 +39,11 @@ export async function checkCluster(
     onRendered: (node) => output.progress(`rendered ${node}`),
   });
 
-  const notes = [...templateNotes(cluster, context), ...(await strayFiles(cluster, repository))];
+  const notes = [
+    ...templateNotes(cluster, context),
+    ...(await strayFiles(cluster, repository)),
+    ...(cluster.jobs ?? []).flatMap(checkJob),
+  ];
   return { cluster: cluster.name, nodes: built.map((node) => withMoreNotes(node, cluster)), notes };
 }
 
@@ -58,6 +63,17 @@ function withMoreNotes(node: Desired, { secrets }: Cluster): Desired {
       notes: [...notes, ...checkStores(config, secrets), ...warnOfBootDangers(node.desired)],
     },
   };
+}
+
+function checkJob(job: JobSetting): readonly Note[] {
+  try {
+    parseJob(job);
+    return [];
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { message, hint, location } = error;
+    return [{ code: "job_invalid", severity: "error", message, hint, location }];
+  }
 }
 
 /** Finds node patches whose node isn't listed in the settings. */

@@ -84,6 +84,9 @@ async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<
     ...describe("snapshots", { s3, recipients }),
     ...describe("maintenanceAddresses", cluster.maintenanceAddresses ?? {}),
     ...[...scripts].map(([path, content]) => `${path}, which secrets.commands uses (${content})`),
+    ...(cluster.jobs ?? []).map(
+      ({ file, when, text = "" }) => `${file}, a Job with when: ${when} (SHA-256 ${sha256(text)})`,
+    ),
   ];
 }
 

@@ -9,6 +9,7 @@ import { collectGarbage, emptyNamespace } from "./collect-garbage.ts";
 import { countBudgets } from "./count-budgets.ts";
 import { Kubelet } from "./kubelet.ts";
 import type { MachineView } from "./machine-view.ts";
+import { Programs } from "./programs.ts";
 import { runWorkloads } from "./run-workloads.ts";
 import { schedulePods } from "./schedule-pods.ts";
 import type { PodStatus } from "./static-pods.ts";
@@ -44,6 +45,7 @@ const mostRounds = 500;
 export class ClusterLife {
   readonly kubelets: readonly Kubelet[];
   readonly heldPods = new Set<string>();
+  readonly programs = new Programs();
   readonly #options: ClusterLifeOptions;
   /** The last state reported to each machine since its kubelet started, by node name. */
   readonly #told = new Map<string, NodeState>();
@@ -65,7 +67,16 @@ export class ClusterLife {
     const { api, timing } = options;
     const onChange = () => this.wake();
     this.kubelets = options.machines.map(
-      (machine) => new Kubelet({ api, machine, timing, heldPods: this.heldPods, hasApi: options.canWrite, onChange }),
+      (machine) =>
+        new Kubelet({
+          api,
+          machine,
+          timing,
+          heldPods: this.heldPods,
+          programs: this.programs,
+          hasApi: options.canWrite,
+          onChange,
+        }),
     );
     for (const machine of options.machines) this.#cleanups.push(machine.onChange(() => this.wake()));
     this.#cleanups.push(api.store.onChange((change) => this.#noteChange(change)));

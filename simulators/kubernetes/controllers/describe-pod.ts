@@ -1,6 +1,6 @@
 /** The status of a pod that a kubelet runs. */
 import { type ApiState, nowText } from "../api/api-state.ts";
-import { asObject, asText, type Json, type JsonObject } from "../objects/json.ts";
+import { asList, asObject, asText, type Json, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { podSchema, viewAs } from "../objects/shapes.ts";
 import type { MachineView } from "./machine-view.ts";
@@ -10,9 +10,21 @@ export interface PodFacts {
   readonly machine: MachineView;
   readonly ready: boolean;
   readonly restarts: number;
+  /** Set once its containers have ended. */
+  readonly exitCode?: number | undefined;
 }
 
-export function podStatus(api: ApiState, object: KubeObject, { machine, ready, restarts }: PodFacts): JsonObject {
+export function podStatus(api: ApiState, object: KubeObject, facts: PodFacts): JsonObject {
+  const { exitCode } = facts;
+  if (exitCode === undefined) return liveStatus(api, object, facts);
+
+  const status = liveStatus(api, object, { ...facts, ready: false });
+  const state = { terminated: { exitCode, reason: exitCode === 0 ? "Completed" : "Error" } };
+  const containerStatuses = asList(status["containerStatuses"]).map((one) => ({ ...asObject(one), state }));
+  return { ...status, phase: exitCode === 0 ? "Succeeded" : "Failed", containerStatuses };
+}
+
+function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restarts }: PodFacts): JsonObject {
   const { spec, status } = viewAs(podSchema, object);
   const wasRunning = status.phase === "Running";
   const before = asObject(object["status"]);

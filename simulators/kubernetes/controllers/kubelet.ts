@@ -12,6 +12,7 @@ import { podStatus } from "./describe-pod.ts";
 import { uncordonSelf } from "./drain-self.ts";
 import { type MachineView, runsPods } from "./machine-view.ts";
 import { installsCni, isNewCluster } from "./pod-network.ts";
+import type { Programs } from "./programs.ts";
 import { readComponents, versionOfImage } from "./read-components.ts";
 import { StaticPods } from "./static-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
@@ -23,6 +24,7 @@ export interface KubeletOptions {
   readonly timing: KubernetesTiming;
   /** Pods (`namespace/name`) that are stuck terminating until their grace period is set to zero. */
   readonly heldPods: ReadonlySet<string>;
+  readonly programs: Programs;
   /** Whether any API server can read and write. */
   readonly hasApi: () => boolean;
   /** Called when `sync` has something to report. */
@@ -177,7 +179,8 @@ export class Kubelet {
       return;
     }
     const facts = { machine: this.machine, ready: local.state === "ready", restarts: local.restarts };
-    setStatus(api, podKind, object, podStatus(api, object, facts), "kubelet");
+    const exitCode = facts.ready ? this.#options.programs.run(object) : undefined;
+    setStatus(api, podKind, object, podStatus(api, object, { ...facts, exitCode }), "kubelet");
   }
 
   #start(object: KubeObject): LocalPod {

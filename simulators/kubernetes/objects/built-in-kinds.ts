@@ -61,7 +61,7 @@ export const quotaKind = describeKind({
   hasGeneration: false,
 });
 
-const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
+export const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
 
 export const deploymentKind = describeKind({
   ...apps,
@@ -82,6 +82,8 @@ export const statefulSetKind = describeKind({
 });
 
 export const daemonSetKind = describeKind({ ...apps, kind: "DaemonSet", plural: "daemonsets" });
+
+export const jobKind = describeKind({ group: "batch", version: "v1", kind: "Job", plural: "jobs" });
 
 export const budgetKind = describeKind({
   group: "policy",
@@ -145,7 +147,6 @@ const others: readonly KindDescription[] = [
     kind: "PersistentVolumeClaim",
     plural: "persistentvolumeclaims",
   },
-  { group: "batch", version: "v1", kind: "Job", plural: "jobs" },
   { group: "batch", version: "v1", kind: "CronJob", plural: "cronjobs" },
   { ...rbac, kind: "Role", plural: "roles" },
   { ...rbac, kind: "RoleBinding", plural: "rolebindings" },
@@ -179,6 +180,7 @@ export const builtInKinds: readonly ResourceKind[] = [
   replicaSetKind,
   statefulSetKind,
   daemonSetKind,
+  jobKind,
   budgetKind,
   leaseKind,
   definitionKind,

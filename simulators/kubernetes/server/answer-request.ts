@@ -2,9 +2,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
-import type { ApiState } from "../api/api-state.ts";
+import { type ApiState, getObject } from "../api/api-state.ts";
 import type { MachineView } from "../controllers/machine-view.ts";
 import { asObject, asText } from "../objects/json.ts";
+import type { KubeObject } from "../objects/kube-object.ts";
 import {
   type Failure,
   internal,
@@ -26,6 +27,7 @@ import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 export interface ServingOptions {
   readonly api: ApiState;
   readonly machines: readonly MachineView[];
+  readonly logOf: (pod: KubeObject) => readonly string[];
   /** The clock for connections. The cluster's clock may run faster. */
   readonly networkClock: Clock;
   readonly faults: ApiFaults;
@@ -187,6 +189,11 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
 
 function prepareReply({ options, request, url, content }: Exchange, asked: ResourceRequest): Reply {
   if (isKubeletProxy(asked.subresource)) return { code: 200, send: proxyKubelet(options, asked) };
+  if (asked.subresource === "log") {
+    const lines = options.logOf(getObject(options.api, asked.kind, asked));
+    const tail = lines.slice(-Number(url.searchParams.get("tailLines") ?? lines.length));
+    return { code: 200, send: (response) => sendText(response, 200, tail.map((line) => `${line}\n`).join("")) };
+  }
 
   const userAgent = request.headers["user-agent"] ?? "";
   const { code, body } = answerResource(options.api, asked, url.searchParams, content, userAgent);

@@ -92,5 +92,6 @@ const describeResource = ({ plural, singular, namespaced, kind }: ResourceKind):
 function describeSubresource({ plural, namespaced, kind }: ResourceKind, name: string): JsonObject {
   const common = { name: `${plural}/${name}`, singularName: "", namespaced };
   if (name === "eviction") return { ...common, group: "policy", version: "v1", kind: "Eviction", verbs: ["create"] };
+  if (name === "log") return { ...common, kind, verbs: ["get"] };
   return { ...common, kind, verbs: ["get", "patch", "update"] };
 }

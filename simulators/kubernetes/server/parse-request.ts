@@ -64,12 +64,15 @@ function isServed(kind: ResourceKind, { namespace, name, subresource }: Resource
 export const isKubeletProxy = (subresource: string): boolean => ["proxy/healthz", "proxy/pods"].includes(subresource);
 
 export function subresources(kind: ResourceKind): readonly string[] {
-  return [...(kind.hasStatus ? ["status"] : []), ...(kind.plural === "pods" && kind.group === "" ? ["eviction"] : [])];
+  return [
+    ...(kind.hasStatus ? ["status"] : []),
+    ...(kind.plural === "pods" && kind.group === "" ? ["eviction", "log"] : []),
+  ];
 }
 
 function verbOf(method: string, { name, subresource }: ResourcePath, query: URLSearchParams): Verb | undefined {
   if (subresource === "eviction") return method === "POST" ? "create" : undefined;
-  if (isKubeletProxy(subresource)) return method === "GET" ? "get" : undefined;
+  if (isKubeletProxy(subresource) || subresource === "log") return method === "GET" ? "get" : undefined;
   if (name === "") return collectionVerb(method, query);
   switch (method) {
     case "GET":

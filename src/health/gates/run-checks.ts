@@ -1,6 +1,6 @@
 import pMap from "p-map";
 import type { CheckEvaluation } from "../../cluster/check-expression.ts";
-import type { CheckSelector, HealthCheck } from "../../cluster/cluster.ts";
+import type { CheckSelector, HealthCheck, JobSetting } from "../../cluster/cluster.ts";
 import { durationSeconds } from "../../cluster/operation-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { GateCode, GateFinding } from "../gate.ts";
@@ -161,4 +161,10 @@ function titleOf({ description, kind, name, namespace }: HealthCheck): string {
 export function skippedChecks(checks: readonly unknown[]): readonly GateFinding[] {
   const message = "Cannot run the checks while etcd is down";
   return checks.length === 0 ? [] : [{ code: "check_error", severity: "error", message, evidence: [] }];
+}
+
+/** Reports a check Job for a command that only reads. A check that didn't run hasn't passed. */
+export function describeUnrunJob({ file }: JobSetting): GateFinding {
+  const message = `The check Job ${file} wasn't run, because only an operation creates Jobs`;
+  return { code: "check_not_run", severity: "warning", message, evidence: [] };
 }

@@ -104,6 +104,7 @@ const coveredField =
   /^(talos|kubernetes|talosctl|healthChecks|drain\.enabled|policy\.(rebootMode|debug|placement|priorityClassName|waitForVolumeDetach))$/;
 
 const counterparts = new Map([
+  ["hooks", "jobs"],
   ["maintenance", "windows"],
   ["policy.timeout", "operations.rebootTimeout"],
   ["policy.nodrain", "operations.drain"],

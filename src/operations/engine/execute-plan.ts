@@ -25,6 +25,7 @@ import {
   timeLimitCode,
   wasCordoned,
 } from "../state/operation-record.ts";
+import { runAfterJobs } from "../steps/run-hooks.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -172,6 +173,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     waysBack: new Map(),
     maxWaitSeconds: (ports.jobSeconds ?? Number.POSITIVE_INFINITY) / 2,
     pulled: new Set(),
+    jobs: plan.jobs ?? [],
+    passedJobs: new Set(),
     clock,
     runnerNode: plan.runnerNode,
     runnerPod: runner.pod,
@@ -234,6 +237,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
     verifiedKinds: previous?.verifiedKinds,
     undone: plan.undone?.length ? plan.undone : undefined,
+    owesAfterJobs: plan.owesAfterJobs || undefined,
     oldConfigs: previous ? previous.oldConfigs : listOldConfigs(plan, found),
     digest: previous?.digest ?? digest.value,
     digestParts: shortParts(previous?.digestParts ?? digest.parts),
@@ -283,6 +287,10 @@ async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan
 }
 
 async function changeCluster(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
+  return runAfterJobs(await changeNodes(plan, execution), execution);
+}
+
+async function changeNodes(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
   try {
     await execution.journal.open(execution);
     return await plan.changeNodes(execution);

@@ -1,6 +1,6 @@
 /** Decides whether the job that runs an operation has time for more work. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster, JobSetting } from "../../cluster/cluster.ts";
 import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 import type { Execution, NextWork } from "../execution/execution.ts";
 import type { NodeProgress, Reason, StepName } from "../state/operation.ts";
@@ -39,11 +39,14 @@ export function reasonToChangeJobs(
 const fixedSeconds = 900;
 
 /** Adds up the timeouts of one batch and its revert. A job starts no batch with less time left. */
-export function reserveSeconds({ operations, checks }: Cluster, disrupts: boolean): number {
+export function reserveSeconds({ operations, checks, jobs = [] }: Cluster, disrupts: boolean): number {
   const { drainSeconds, installSeconds, rebootSeconds, restartSeconds, stabilizationSeconds } = operations;
   // The wait before the work has ended already. Only the one after it is left.
-  const checkSeconds = Math.max(0, ...checks.map(timeoutSeconds));
-  const shared = fixedSeconds + checkSeconds + 2 * stabilizationSeconds;
+  const secondsOf = (time: JobSetting["when"]) =>
+    jobs.filter(({ when }) => when === time).map((job) => job.timeoutSeconds);
+  const checkSeconds = Math.max(0, ...checks.map(timeoutSeconds), ...secondsOf("check"));
+  const afterSeconds = secondsOf("after").reduce((sum, seconds) => sum + seconds, 0);
+  const shared = fixedSeconds + checkSeconds + afterSeconds + 2 * stabilizationSeconds;
   if (!disrupts) return shared + Math.max(rebootSeconds, restartStages * restartSeconds);
 
   const snapshotPullAndInstall = 3 * installSeconds;

@@ -1,6 +1,7 @@
 /** What the steps of a running operation share, and the ways in which it can end. */
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
+import type { KubernetesJob } from "../../config/parse-job.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -38,6 +39,10 @@ export interface Execution extends Timing {
   readonly maxWaitSeconds: number;
   /** The images that this process has pulled ahead, each with its node. */
   readonly pulled: Set<string>;
+  /** The Kubernetes Jobs that the plan lists. */
+  readonly jobs: readonly KubernetesJob[];
+  /** Those with `when: before` that have passed in this process. */
+  readonly passedJobs: Set<KubernetesJob>;
   /** The runner's node. */
   readonly runnerNode: string | undefined;
   readonly runnerPod: PodName | undefined;

@@ -10,7 +10,7 @@ import type { NodeRecord, OperationRecord, Round } from "../state/operation-reco
 import { retry, retryKubernetes } from "./poll.ts";
 
 export interface Journal {
-  /** Stores the initial record. */
+  /** Stores the record as it is. */
   open(abortable: Abortable): Promise<void>;
   /**
    * For an operation that started without a Kubernetes API. Does nothing if it has the lock.
@@ -40,6 +40,8 @@ export interface Journal {
   settle(nodes: readonly string[], knownFailures: readonly string[]): void;
   /** Notes a verified node that has rebooted by itself. */
   noteRestart(node: string, bootTime: number | undefined): void;
+  /** Notes whether the Jobs with `when: after` are due. As long as they are, `close` keeps the record. */
+  oweAfterJobs(isDue: boolean): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(abortable: Abortable): Promise<void>;
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
@@ -237,6 +239,9 @@ export function openJournal(
       note(name, { restarted: true });
       record = { ...record, firstRestartAt: record.firstRestartAt ?? bootTime };
     },
+    oweAfterJobs: (isDue) => {
+      record = { ...record, owesAfterJobs: isDue || undefined };
+    },
     hold,
     write: async (node, change, abortable) => {
       await hold(abortable);
@@ -250,7 +255,7 @@ export function openJournal(
       if (state === "paused") record = { ...record, pausedFor: reasonCode };
       if (state === "paused" || state === "handed-over") record = { ...record, pausedAt: clock.now() };
 
-      const last = keepsRecord ? { keep: record } : { durations };
+      const last = keepsRecord || record.owesAfterJobs ? { keep: record } : { durations };
       await releaseWith(last);
       // A release gives up silently if the lock expires while it waits for the API.
       if (held?.lost.aborted) await releaseWith(last);

@@ -1,6 +1,7 @@
 /** The port that writes to Kubernetes. Search for `kubernetesControl` to find its callers. */
 import type { CordonMark, KubernetesPod } from "../../health/observation.ts";
 import type { Abortable, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
+import type { JobControl } from "./job-control.ts";
 
 export type Eviction =
   | { readonly kind: "evicted" }
@@ -35,7 +36,7 @@ export interface ManifestControl extends ObjectProbe {
 }
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
-export interface KubernetesControl extends ManifestControl {
+export interface KubernetesControl extends ManifestControl, JobControl {
   /** An admin's kubeconfig. Its server is the cluster's endpoint if that answers, and else a control plane node. */
   kubeconfig(abortable: Abortable): Promise<AdminKubeconfig>;
   /** Cordons the node and adds our mark. An existing cordon without our mark isn't changed. */

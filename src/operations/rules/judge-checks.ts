@@ -2,7 +2,7 @@
 
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
-import type { FailedCheck, Wait } from "./rollout.ts";
+import type { Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
 import { signalOf } from "./signals.ts";
 
 /** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
@@ -10,6 +10,14 @@ export function canRunChecks({ members, seen }: Board<Glance>): boolean {
   const isAway = ({ name, work, isDrained }: Member) =>
     isDrained || (seen.running.has(name) && work?.intent.disrupts !== false);
   return seen.cluster.kubernetes.kind === "read" && ![...members.values()].some(isAway);
+}
+
+/** Checks whether the results of the check Jobs stop counting: the cluster is about to change, or can't be checked. */
+export function outdatesChecks(next: Decision, { work }: Rollout, { checks }: Situation): boolean {
+  if (checks === undefined || next.kind === "run-before-jobs") return true;
+
+  const hasNoWork = (node: string) => work.some(({ name, unchanged }) => name === node && unchanged);
+  return next.kind === "start" && next.actions.some(({ kind, node }) => kind !== "change" || !hasNoWork(node));
 }
 
 /** More failing objects than this count as worse each time, so that the journal stays small. */
@@ -70,7 +78,7 @@ function cannotRun({ plan, members }: Board): Wait {
 }
 
 /** Turns a failing check into a wait for its timeout. */
-export function toWait({ check, finding, seconds }: FailedCheck): Wait {
+export function toWait({ check, finding, seconds, log }: FailedCheck): Wait {
   const accept = "To go on without the checks, repeat the command with `--allow failing-checks`.";
   const advice = finding.hint ?? "If the check only needs more time, raise its `timeout`.";
   return {
@@ -79,6 +87,7 @@ export function toWait({ check, finding, seconds }: FailedCheck): Wait {
     subject: idOf(check),
     // The first line is the expression.
     evidence: finding.evidence[1],
+    log,
     hint: `${advice} ${accept}`,
     seconds,
   };

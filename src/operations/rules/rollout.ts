@@ -29,6 +29,8 @@ export interface Situation {
   readonly statuses: ReadonlyMap<string, TaskStatus | Reason>;
   /** The checks that fail. Undefined if the checks weren't run: see `canRunChecks`. */
   readonly checks: readonly FailedCheck[] | undefined;
+  /** The Jobs with `when: before` have yet to run. */
+  readonly awaitsBeforeJobs?: boolean;
   /** The nodes with an action that hasn't ended. */
   readonly running: ReadonlySet<string>;
   /** One of these actions has failed, and is still cleaning up. */
@@ -50,6 +52,8 @@ export interface Situation {
 export interface FailedCheck extends CheckFailure {
   /** How long it is waited for. */
   readonly seconds: number;
+  /** Of a Job. */
+  readonly log?: string;
 }
 
 export interface Failure extends Reason {
@@ -83,6 +87,8 @@ export interface Wait {
   readonly subject?: string;
   /** What was observed. It may differ each time. */
   readonly evidence?: string;
+  /** For `Reason.log`, if the wait ends in a pause. */
+  readonly log?: string;
   readonly hint?: string;
   /** How long it may last. */
   readonly seconds: number;
@@ -90,6 +96,7 @@ export interface Wait {
 
 export type Decision =
   | { readonly kind: "start"; readonly actions: readonly Action[] }
+  | { readonly kind: "run-before-jobs" }
   // Without waits, only the end of a running action can change the decision.
   | { readonly kind: "wait"; readonly waits: readonly Wait[] }
   // The checks have passed with the change of these nodes.

@@ -83,7 +83,7 @@ const table = {
     limit: "restartTimeout",
   },
   check_false: {
-    seen: "A check is false",
+    seen: "A check is false, or its Job fails",
     meaning: "not-yet",
     limit: "timeout",
     consent: "failing-checks",
@@ -131,11 +131,11 @@ const table = {
     refusesStart: true,
   },
   check_unreadable: {
-    seen: "A check can't be evaluated",
+    seen: "A check can't be evaluated, or its Job has no result yet",
     meaning: "unknown",
     limit: "timeout",
     consent: "failing-checks",
-    codes: ["check_error"],
+    codes: ["check_error", "check_not_run"],
   },
   no_answer: {
     seen: "A node, etcd or the Kubernetes API doesn't answer",

@@ -18,7 +18,8 @@ type Readiness =
   | Exclude<Verdict, { readonly kind: "go" }>
   | { readonly kind: "go"; readonly status: TaskStatus }
   | { readonly kind: "hold"; readonly reason: Reason }
-  | { readonly kind: "hand-over" };
+  | { readonly kind: "hand-over" }
+  | { readonly kind: "run-before-jobs" };
 
 /** Decides for the next nodes. If one of them is refused, none starts. */
 export function startNext(
@@ -55,7 +56,8 @@ function holdBack(
 ): Decision {
   if (readiness.kind === "wait") return waitOrPause(readiness.waits, board, now);
   if (readiness.kind === "hold") return pause(readiness.reason, board);
-  return { kind: "hand-over", node: name };
+  if (readiness.kind === "hand-over") return { kind: "hand-over", node: name };
+  return board.seen.running.size > 0 ? waitForActions : readiness;
 }
 
 /** Work that has begun is finished without a gate. New work waits for everything that could stand in its way. */
@@ -70,7 +72,8 @@ function judgeCandidate(candidate: Candidate, beside: readonly Candidate[], boar
 
   const verdict = hasBegun ? status : judgeStart(candidate, beside, board);
   if (verdict.kind !== "go") return verdict;
-  return candidate.takesRunnerDown ? { kind: "hand-over" } : status;
+  if (candidate.takesRunnerDown) return { kind: "hand-over" };
+  return !hasBegun && needsBeforeJobs(candidate, board) ? { kind: "run-before-jobs" } : status;
 }
 
 function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: Board): Verdict {
@@ -93,6 +96,13 @@ function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: B
 /** A repair or an undo may be what cures the checks, and they can't run before a drained node is back. */
 function needsChecks({ name, priority }: Candidate, { journal }: Board): boolean {
   return priority !== "repair" && priority !== "drained" && !journal.undone?.includes(name);
+}
+
+/** The Jobs go before the first new change. A repair or an undo goes without them, because no pod may be able to run. */
+function needsBeforeJobs({ name, priority }: Candidate, { seen, journal }: Board): boolean {
+  const mayLackPods =
+    priority === "repair" || journal.undone?.includes(name) || seen.cluster.kubernetes.kind !== "read";
+  return seen.awaitsBeforeJobs === true && !mayLackPods;
 }
 
 /** Tells how far the node's work has come. A missing answer tells nothing, so it is waited for. */

@@ -19,7 +19,7 @@ export function waitOrPause(waits: readonly Wait[], board: Board, now: number): 
   const limit = hasLasted(overdue.message, overdue.seconds, board, now)
     ? `The limit for this wait is ${formatLimit(overdue.seconds)}`
     : `That keeps changing, and hasn't ended in ${formatLimit(maxLimits * overdue.seconds)}`;
-  return pause(tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), board);
+  return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, board);
 }
 
 /** Finds a wait that has reached its limit. No time is up while an action runs, because that is progress. */

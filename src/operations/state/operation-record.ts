@@ -35,6 +35,8 @@ export interface OperationRecord {
   readonly oldConfigs?: readonly string[];
   /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */
   readonly firstRestartAt?: number;
+  /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
+  readonly owesAfterJobs?: boolean;
   /** The code of the reason, while the state is `paused`. */
   readonly pausedFor?: string;
   /** Unix milliseconds, while the state is `paused` or `handed-over`. */

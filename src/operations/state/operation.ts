@@ -12,6 +12,8 @@ export type StepName =
   | "diff"
   | "drain"
   | "install"
+  | "job-after"
+  | "job-before"
   | "kubelet"
   | "leave-etcd"
   | "lock"

@@ -5,6 +5,7 @@ import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../operations/state/operation.ts";
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
+import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { type PlanJson, resultJson } from "../plan/result-json.ts";
@@ -42,6 +43,8 @@ export interface OperationResultJson extends OperationExtras {
   readonly stages?: readonly Safe<PlannedStage>[];
   /** For `sync` and `upgrade-k8s`: the objects of the bootstrap manifests that differ from the cluster. */
   readonly objects?: readonly Safe<ObjectChange>[];
+  /** The Jobs from the settings that the operation runs. */
+  readonly kubernetesJobs?: readonly Safe<PlannedJob>[];
   /** Steps that run once for the whole cluster. */
   readonly steps: readonly StepJson[];
   readonly findings: readonly Safe<GateFinding>[];
@@ -131,9 +134,31 @@ export function operationJson(
   };
 }
 
-function baseOf({ command, requester, risk, plan, stages, objects, batches, estimate }: OperationPlanView) {
+function baseOf({
+  command,
+  requester,
+  risk,
+  plan,
+  stages,
+  objects,
+  kubernetesJobs,
+  batches,
+  estimate,
+}: OperationPlanView) {
   const { cluster, revision, digest } = plan;
-  const facts = { cluster, revision, command, risk, requester, digest, objects, stages, batches, estimate };
+  const facts = {
+    cluster,
+    revision,
+    command,
+    risk,
+    requester,
+    digest,
+    objects,
+    kubernetesJobs,
+    stages,
+    batches,
+    estimate,
+  };
   return { version: 1, kind: "operation", ...facts, plan: resultJson(plan) } as const;
 }
 

@@ -7,6 +7,7 @@ import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import { isFinished, type OperationRecord } from "../../operations/state/operation-record.ts";
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
+import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
@@ -25,6 +26,7 @@ export interface OperationPlanView {
   readonly nodes: readonly Safe<PlannedNode>[];
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[];
+  readonly kubernetesJobs?: readonly Safe<PlannedJob>[];
   readonly batches?: Safe<PlannedBatches>;
   readonly estimate?: TimeEstimate;
   /** Set if it is expected to need several jobs. */
@@ -80,6 +82,7 @@ interface UnredactedPlan {
   readonly nodes: readonly (Omit<PlannedNode, "name" | "role"> & { readonly node: Node })[];
   readonly stages?: readonly PlannedStage[];
   readonly objects?: readonly ObjectChange[];
+  readonly kubernetesJobs?: readonly PlannedJob[];
   readonly batches?: PlannedBatches;
   readonly estimate?: TimeEstimate;
   readonly jobs?: number;
@@ -115,6 +118,7 @@ export function describePreparation(
     nodes: redactor.data(planned),
     stages: redactor.data(stages),
     objects: redactor.data(objects),
+    kubernetesJobs: redactor.data(rest.kubernetesJobs),
     batches: redactor.data(rest.batches),
     estimate: rest.estimate,
     jobs: rest.jobs,
@@ -197,13 +201,16 @@ type Actions = readonly { readonly unchanged: boolean }[];
 /**
  * Checks whether executing the plan would do anything.
  *
- * An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps.
+ * An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps,
+ * and one that takes over may have the Jobs that the unfinished operation has left.
  */
 export function hasWork(plan: {
   readonly nodes: Actions;
   readonly stages?: Actions;
   readonly resumes?: unknown;
+  readonly kubernetesJobs?: readonly unknown[];
 }): boolean {
   const actions = plan.stages ?? plan.nodes;
-  return plan.resumes !== undefined || actions.length === 0 || actions.some((action) => !action.unchanged);
+  const hasRest = plan.resumes !== undefined || Boolean(plan.kubernetesJobs?.length);
+  return hasRest || actions.length === 0 || actions.some((action) => !action.unchanged);
 }

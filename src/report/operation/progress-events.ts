@@ -52,7 +52,7 @@ function nodeEvents(before: Safe<NodeProgress> | undefined, after: Safe<NodeProg
 const quiet: ReadonlySet<string> = new Set(["waiting", "running"]);
 
 /** These can take minutes, so each new reason to wait is an event. */
-const waits: ReadonlySet<string> = new Set(["check", "drain", "verify", "wait"]);
+const waits: ReadonlySet<string> = new Set(["check", "drain", "job-after", "job-before", "verify", "wait"]);
 
 function stepEvents(who: string, before: readonly Step[], after: readonly Step[]): readonly string[] {
   return after.flatMap((step, index) => {

@@ -21,6 +21,7 @@ import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, commentApprovalText, planMarker, reviewText } from "./command-status.ts";
 import { describeBatches } from "./describe-batches.ts";
+import { describeJobs } from "./describe-jobs.ts";
 import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
@@ -118,8 +119,12 @@ function composeOrder(operation: OperationPlanView): readonly Piece[] {
   }));
 
   const table = composeNodeTable(["", "Node", "Role", "Action"], rows);
-  const notes = [resumes, batches && describeBatches(batches), describeTime(operation), safeguard].filter(
-    (note) => note !== undefined,
-  );
+  const notes = [
+    resumes,
+    batches && describeBatches(batches),
+    describeTime(operation),
+    safeguard,
+    ...describeJobs(operation.kubernetesJobs),
+  ].filter((note) => note !== undefined);
   return [...table, ...notes.map((note) => paragraph(escapeMarkdown(note), "the notes on the order"))];
 }

@@ -25,6 +25,7 @@ import {
   wrapText,
 } from "../text/terminal.ts";
 import { describeBatches } from "./describe-batches.ts";
+import { describeJobs } from "./describe-jobs.ts";
 import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
@@ -43,6 +44,9 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
     wrapText(logLine(operation.batches ? describeBatches(operation.batches) : ""), options.width),
     wrapText(describeTime(operation) ?? "", options.width),
     wrapText(logLine(operation.safeguard ?? ""), options.width),
+    describeJobs(operation.kubernetesJobs)
+      .map((line) => wrapText(logLine(line), options.width))
+      .join("\n"),
     ...terminalChanges(plan, options),
     terminalObjects(operation.objects ?? [], options),
     ...terminalFindings(findings, options),

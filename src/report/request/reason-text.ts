@@ -44,6 +44,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
     next: "Review the new commits, then comment the command again.",
     again: true,
   },
+  job_failed: { text: "a Kubernetes Job failed", next: "Fix the cause, then resume with `/talos continue`." },
   kubernetes_failed: { text: "a Kubernetes API call failed", next: log },
   kubernetes_unreachable: { text: "the runner can't reach the Kubernetes API", next: log },
   lock_held: {
@@ -100,6 +101,9 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   check_error: "a health check can't be evaluated",
   check_false: "a health check failed",
   check_matches_nothing: "a health check matches no objects",
+  check_not_run: "a check Job hasn't run",
+  job_invalid: "the manifest of a Job can't be used",
+  job_skipped: "the operation doesn't run a Job",
   cordoned_by_other: "someone else cordoned a node",
   credential_expiring: "the talosconfig's certificate is about to expire",
   credential_role: "the talosconfig lacks the required role",

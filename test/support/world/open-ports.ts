@@ -27,11 +27,13 @@ import type {
 } from "../../../src/health/probes.ts";
 import type { Clock } from "../../../src/operations/ports/clock.ts";
 import type { ClusterLock, HeldLock } from "../../../src/operations/ports/cluster-lock.ts";
+import type { JobControl } from "../../../src/operations/ports/job-control.ts";
 import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { makeSnapshot } from "../snapshot.ts";
+import { jobControl } from "./job-ports.ts";
 import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
 import {
   imagesIn,
@@ -144,7 +146,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
     },
     liveNodes: { read: (node) => read(() => readLive(world, node, process)) },
     control: nodeControl(world, process, { changing, underLock }),
-    kubernetesControl: kubernetesControl(world, changing, read),
+    kubernetesControl: { ...kubernetesControl(world, changing, read), ...jobControl(world, underLock, read) },
     lock: lockOf(world, process, read, write),
     snapshots: {
       discard: async ({ name }) => void world.snapshotFiles.delete(`${name}.db`),
@@ -509,7 +511,7 @@ function objectProbe(world: World, read: Read): ObjectProbe {
   return { readObject, previewObject: ask };
 }
 
-function kubernetesControl(world: World, write: Write, read: Read): KubernetesControl {
+function kubernetesControl(world: World, write: Write, read: Read): Omit<KubernetesControl, keyof JobControl> {
   const ask = <T>(change: () => T): T => {
     if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
     return change();

@@ -32,6 +32,8 @@ export const nextImage = `factory.talos.dev/metal-installer/${"a".repeat(64)}:v1
 export interface SceneOptions extends WorldOptions {
   /** Extra lines for the cluster's settings. */
   readonly settings?: string;
+  /** Files next to the settings, by path. */
+  readonly files?: Readonly<Record<string, string>>;
   /** Extra settings by node name, such as `rebootMode: powercycle`. */
   readonly nodeSettings?: Readonly<Record<string, string>>;
   /** The desired config of every node. */
@@ -172,13 +174,16 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
   };
 }
 
-export async function readCluster(world: World, { settings = "", nodeSettings = {} }: SceneOptions): Promise<Cluster> {
+export async function readCluster(
+  world: World,
+  { settings = "", nodeSettings = {}, files }: SceneOptions,
+): Promise<Cluster> {
   const nodes = world.nodes.map(
     ({ node: { name, address, role } }) =>
       `      ${name}: { address: ${address}, role: ${role}, ${nodeSettings[name] ?? ""} }\n`,
   );
   const text = `clusters:\n  main:\n    config:\n      base: talos/base.yaml\n${settings}    nodes:\n${nodes.join("")}`;
-  const [cluster] = (await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }))).clusters;
+  const [cluster] = (await readSettings(memoryFiles({ ...files, ".github/talos-chatops.yaml": text }))).clusters;
   if (cluster === undefined) throw new Error("the settings have no cluster");
   return cluster;
 }

@@ -102,6 +102,11 @@ function kubernetesWrites(world: World): Writes<KubernetesControl> {
   return {
     applyObject: put,
     cordon: (node) => ({ method: "Cordon", node }),
+    createJob: put,
+    deleteJob: (job) => ({ method: "DeleteObject", object: { ...job, kind: "Job" } }),
+    findJobs: nothing,
+    readJob: nothing,
+    readJobLog: nothing,
     deletePod: removesPod("DeletePod"),
     evict: removesPod("Evict"),
     kubeconfig: nothing,

@@ -18,6 +18,7 @@ import type {
   TalosResource,
 } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
+import type { JobState } from "../../../src/operations/ports/job-control.ts";
 import type { Durations } from "../../../src/operations/state/durations.ts";
 import type { MergeState } from "../../../src/operations/state/merge-state.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
@@ -25,6 +26,22 @@ import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 /** Each fault happens once. */
+export interface JobScript {
+  /** Default: 5 seconds. */
+  readonly ms?: number;
+  /** Its state after that time. Default: passed. */
+  readonly end?: JobState;
+  readonly log?: readonly string[];
+  /** How long its pod takes to stop if it is deleted early. Default: 30 seconds. */
+  readonly stopMs?: number;
+}
+
+export interface WorldJob extends JobScript {
+  readonly manifest: ManifestObject;
+  readonly endsAt: number;
+  isDeleted?: boolean;
+}
+
 export type Fault =
   | "comes-back-late"
   | "config-rejected"
@@ -215,6 +232,10 @@ export class World {
   /** How long a node is down in a reboot. */
   bootMs = 30_000;
   raftIndex = 100n;
+  /** The Jobs that exist, or whose pods haven't stopped, by name. */
+  readonly jobs = new Map<string, WorldJob>();
+  /** What a new Job will do, by the name in its manifest. */
+  runsJob: (name: string) => JobScript = () => ({});
   /** The objects that the checks of the settings find. */
   resources: (query: { readonly kind: string }) => readonly unknown[] = () => [];
   /** What breaks on a node, such as with one Talos version. The defects of its config are added: see `defectsIn`. */

@@ -8,9 +8,10 @@ import type { CallApi } from "../connection/call-api.ts";
 import { listAll, mergePatch, requestJson } from "../connection/rest.ts";
 import { cordonAnnotation, readPod } from "../reading/create-probe.ts";
 import { deletePod, evict } from "./evict.ts";
+import { createJobControl } from "./jobs.ts";
 import { createManifestControl } from "./manifests.ts";
 
-/** Creates the calls that cordon nodes, evict or delete pods, and write manifests. */
+/** Creates the calls that cordon nodes, evict or delete pods, run Jobs, and write manifests. */
 export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfig"> {
   return {
     cordon: (node, mark, abortable) => attempt(`cordon ${node}`, () => cordon(call, node, mark, abortable)),
@@ -27,6 +28,7 @@ export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfi
         return { attached: status?.volumesAttached?.map(({ name }) => name) ?? [], inUse: status?.volumesInUse ?? [] };
       }),
     ...createManifestControl(call),
+    ...createJobControl(call),
     evict: (pod, abortable) => attempt(`evict ${pod.namespace}/${pod.name}`, () => evict(call, pod, abortable)),
     deletePod: (pod, abortable) =>
       attempt(`delete ${pod.namespace}/${pod.name}`, () => deletePod(call, pod, abortable)),

@@ -62,6 +62,7 @@ export const recordSchema = z.looseObject({
   knownFailures: z.optional(z.array(z.string())),
   oldConfigs: z.optional(z.array(z.string())),
   firstRestartAt: z.optional(z.number()),
+  owesAfterJobs: z.optional(z.boolean()),
   undone: z.optional(nodes),
   rounds: z.optional(z.array(roundSchema)),
   nodes: z.array(

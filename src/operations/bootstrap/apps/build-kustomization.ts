@@ -2,11 +2,12 @@ import { sopsValue } from "../../../config/secrets/check-references.ts";
 import { configuredSchemes, findReferences } from "../../../config/secrets/find-references.ts";
 import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { toPlain } from "../../../config/tree/to-plain.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { StageSource } from "../stage.ts";
 import { collectInputs } from "./collect-inputs.ts";
 import type { Kustomization } from "./read-kustomization.ts";
-import { textAt, toPlain } from "./to-object.ts";
+import { textAt } from "./to-object.ts";
 
 /**
  * Builds a kustomization's objects. Secret references stay unresolved, so kustomize never sees a secret of a store.

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { durationSeconds } from "../../../cluster/operation-settings.ts";
 import type { ConfigNode } from "../../../config/tree/config-node.ts";
+import { toPlain } from "../../../config/tree/to-plain.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { HelmfileCall } from "../../ports/helmfile.ts";
 import type { StageContext, StageSource } from "../stage.ts";
@@ -12,7 +13,6 @@ import { findVariables } from "./find-variables.ts";
 import { underLock } from "./live-objects.ts";
 import { type Release, readReleases } from "./read-releases.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
-import { toPlain } from "./to-object.ts";
 
 export interface HelmfilePlan {
   readonly directory: string;

@@ -4,6 +4,7 @@ import { readRequired } from "../../../config/sops/read-with-references.ts";
 import { parseSopsFile, withReferences } from "../../../config/sops/sops-file.ts";
 import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { toPlain } from "../../../config/tree/to-plain.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -14,7 +15,7 @@ import { applyObjects, countOf, needsApply } from "./live-objects.ts";
 import { readKustomization } from "./read-kustomization.ts";
 import { readNamespaces } from "./read-namespaces.ts";
 import { resolveDocuments } from "./resolve-documents.ts";
-import { textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
+import { textAt, toObject, unwrapList } from "./to-object.ts";
 
 /** Plans the stage `namespaces`, which applies the Namespace objects of the app folders. */
 export async function planNamespaces({ cluster, context: { files } }: StageSource): Promise<Stage> {

@@ -8,9 +8,10 @@ import { posix } from "node:path";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { toPlain } from "../../../config/tree/to-plain.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { resolveFrom } from "./find-layout.ts";
-import { scalarsAt, textAt, toPlain } from "./to-object.ts";
+import { scalarsAt, textAt } from "./to-object.ts";
 
 export interface Kustomization {
   readonly folder: string;

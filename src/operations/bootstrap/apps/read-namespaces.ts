@@ -3,11 +3,12 @@ import { posix } from "node:path";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import { type ConfigNode, itemsAt, nodeAt, type ScalarNode } from "../../../config/tree/config-node.ts";
 import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import { toPlain } from "../../../config/tree/to-plain.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { resolveFrom } from "./find-layout.ts";
 import { kustomizationNames } from "./read-kustomization.ts";
-import { scalarsAt, textAt, toObject, toPlain, unwrapList } from "./to-object.ts";
+import { scalarsAt, textAt, toObject, unwrapList } from "./to-object.ts";
 
 interface Search {
   readonly files: RepositoryFiles;

@@ -1,6 +1,6 @@
 import * as z from "zod/mini";
 import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
-import { Secret } from "../../../config/tree/secret.ts";
+import { toPlain } from "../../../config/tree/to-plain.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 
@@ -37,15 +37,3 @@ export const textAt = (node: ConfigNode | undefined, path: string) => scalarAt(n
 /** Returns the items of a `kind: List`, or else the document itself. */
 export const unwrapList = (document: ConfigNode): readonly ConfigNode[] =>
   textAt(document, "kind") === "List" ? itemsAt(document, "items") : [document];
-
-/** Converts a YAML node to plain values, with its secrets revealed. */
-export function toPlain(node: ConfigNode): unknown {
-  if (node.kind === "list") return node.items.map(toPlain);
-  if (node.kind === "map") return Object.fromEntries([...node.entries].map(([key, child]) => [key, toPlain(child)]));
-
-  const { value, text, quoted } = node;
-  if (value instanceof Secret) return value.reveal();
-  // kubectl reads `defaultMode: 0644` as octal.
-  if (!quoted && /^0[0-7]+$/.test(text)) return Number.parseInt(text, 8);
-  return typeof value === "bigint" ? Number(value) : value;
-}

@@ -1,5 +1,6 @@
 /** The gates that every plan passes, whichever planner made it. */
 
+import { checkJobsOf } from "../../../cluster/cluster.ts";
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
@@ -7,6 +8,7 @@ import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import type { Attendance } from "../planning/plan-absent.ts";
+import { withJobs } from "../planning/plan-jobs.ts";
 import { gateDamage } from "../planning/plan-repair.ts";
 import { findUndone, inheritFailures } from "../planning/plan-takeover.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
@@ -30,8 +32,10 @@ export async function withCommonGates(
   const { revision, observation, lock } = inputs;
   const failing = await findFailingChecks(draft, spec.cluster, ports.access.kubernetes, revision.context);
   const found = "record" in lock ? lock.record : undefined;
-  const undone = spec.previous?.undone ?? (failing.length > 0 ? findUndone(draft, found) : []);
-  const plan = { ...draft, undone, knownFailures: inheritFailures(found, spec.cluster) };
+  // A plan can't run a check Job, so it doesn't know whether that fails.
+  const mayFailChecks = failing.length > 0 || checkJobsOf(spec.cluster).length > 0;
+  const undone = spec.previous?.undone ?? (mayFailChecks ? findUndone(draft, found) : []);
+  const plan = { ...withJobs(draft, spec, found), undone, knownFailures: inheritFailures(found, spec.cluster) };
   const { intent, prepared } = plan;
   const snapshotProblem = plan.takesSnapshot ? await ports.access.storedSnapshots.whyNotSaved() : undefined;
   // A branch's name may be a guess at a secret.

@@ -43,7 +43,10 @@ export async function planFromRepository(
 }
 
 /** Binds an approval to more parts, given by name and text. */
-export function bindParts(bound: BoundPlan, parts: readonly (readonly [string, string])[]): BoundPlan {
+export function bindParts<Bound extends Pick<BoundPlan, "safe" | "digest" | "redactor">>(
+  bound: Bound,
+  parts: readonly (readonly [string, string])[],
+): Bound {
   const digest = extendDigest(bound.digest.parts, Object.fromEntries(parts));
   for (const hash of [digest.value, ...Object.values(digest.parts)]) bound.redactor.allow(hash);
   return { ...bound, digest, safe: { ...bound.safe, digest: digest.value, digestParts: digest.parts } };

@@ -1,6 +1,6 @@
 import type { PlanDigest } from "../../../diff/plan.ts";
 import type { Reason, StepName } from "../../state/operation.ts";
-import { isSameHash, type OperationRecord } from "../../state/operation-record.ts";
+import { isSameHash, isStopped, type OperationRecord } from "../../state/operation-record.ts";
 import type { ApprovedPlan } from "./operation-spec.ts";
 
 /** Names the parts that differ, such as `live/talos-m01`. Returns `digest` if the approval has no parts. */
@@ -8,6 +8,22 @@ export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): 
   if (digest === now.value) return [];
   const changed = parts === undefined ? [] : differing(parts, now.parts);
   return changed.length === 0 ? ["digest"] : changed;
+}
+
+/** The part of a digest that covers the user's Kubernetes Jobs. */
+export const jobsPart = "jobs";
+
+/**
+ * Takes the Jobs as they are now into the journal of a stopped operation, so that a fixed Job can run again.
+ *
+ * Such an operation is resumed only with a new approval, whose plan lists the Jobs.
+ */
+export function withCurrentJobs(record: OperationRecord, { parts }: PlanDigest): OperationRecord {
+  if (!isStopped(record)) return record;
+
+  const { [jobsPart]: _, ...others } = record.digestParts;
+  const current = parts[jobsPart];
+  return { ...record, digestParts: current === undefined ? others : { ...others, [jobsPart]: current } };
 }
 
 /** Steps that change neither the config nor the image. */
@@ -79,6 +95,7 @@ const partTitles = new Map([
   ["disk", "the saved config"],
   ["secrets", "the secrets"],
   ["image", "the image"],
+  [jobsPart, "the Kubernetes Jobs"],
   ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],

@@ -3,6 +3,7 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Node } from "../../../cluster/cluster.ts";
 import type { IdentifiedNode } from "../../../config/identify-nodes.ts";
+import type { KubernetesJob } from "../../../config/parse-job.ts";
 import type { Absence } from "../../../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
 import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../health/intent.ts";
@@ -28,6 +29,10 @@ export interface ExecutablePlan {
   readonly undone?: readonly string[];
   /** What the checks said before the changes of that operation, if this one has to judge by that. */
   readonly knownFailures?: readonly string[];
+  /** The Kubernetes Jobs that it runs. */
+  readonly jobs?: readonly KubernetesJob[];
+  /** An earlier run has left the Jobs with `when: after` to this one. */
+  readonly owesAfterJobs?: boolean;
   readonly takesSnapshot: boolean;
   /** Its durations are stored for later estimates. */
   readonly isTimed?: boolean;

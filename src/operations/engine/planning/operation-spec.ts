@@ -29,6 +29,7 @@ import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
 import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatches } from "../../state/planned-batches.ts";
+import type { PlannedJob } from "../../state/planned-job.ts";
 import type { PlannedStage } from "../../state/planned-stage.ts";
 
 export type { SuggestedChange } from "../../state/operation.ts";
@@ -116,6 +117,7 @@ export interface OperationPlan {
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
   readonly objects?: readonly ObjectChange[];
+  readonly kubernetesJobs?: readonly PlannedJob[];
   /** The first node of each role that gets a change that can be reverted. */
   readonly canaries?: readonly Node[];
   /** It pulls images on its nodes before it changes one. */

@@ -1,7 +1,7 @@
 /** Observes everything that `decide` asks about. */
 
 import pMap from "p-map";
-import type { HealthCheck } from "../../../cluster/cluster.ts";
+import { type HealthCheck, hasChecks } from "../../../cluster/cluster.ts";
 import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -15,6 +15,8 @@ import { meaningOf } from "../../rules/signals.ts";
 import type { Reason } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
+import { awaitsBeforeJobs } from "../../steps/run-hooks.ts";
+import type { CheckJobs } from "./check-jobs.ts";
 import type { RunningActions } from "./running-actions.ts";
 import type { Waiting } from "./waiting.ts";
 
@@ -22,8 +24,15 @@ const concurrency = 8;
 /** While workers overlap, one ends every few seconds. GitHub isn't asked for a newer commit that often. */
 const holdValidMs = 30_000;
 
-/** Creates the function that takes each new look. It rejects only if the signal aborts, or for an internal error. */
-export function createSituationReader(plan: Rollout, actions: RunningActions, waiting: Waiting, execution: Execution) {
+/** What goes on between two looks. */
+export interface Activity {
+  readonly actions: RunningActions;
+  readonly waiting: Waiting;
+  readonly checkJobs: CheckJobs;
+}
+
+/** Creates the function that takes each new look. It rejects only if the signal aborts, the lock is lost, or for a bug. */
+export function createSituationReader(plan: Rollout, { actions, waiting, checkJobs }: Activity, execution: Execution) {
   const { journal, clock, waysBack } = execution;
   const startedAt = clock.now();
   const readCluster = createClusterReader(plan, actions, execution);
@@ -38,12 +47,13 @@ export function createSituationReader(plan: Rollout, actions: RunningActions, wa
     const readOne = async ({ name }: Candidate) =>
       [name, await readStatus(actions.task(name), cluster, execution)] as const;
     const statuses = new Map(await pMap(next, readOne, { concurrency }));
-    const checks = await readChecks(board, execution);
+    const checks = await readChecks(board, checkJobs, execution);
     const hasMoreToDo = next.some(({ unchanged }) => !unchanged) || (next.length === 0 && Boolean(checks?.length));
     const hold = hasMoreToDo ? await readHold(next, running) : undefined;
 
     return {
       ...{ cluster, statuses, checks, hold, running, startedAt },
+      awaitsBeforeJobs: awaitsBeforeJobs(execution),
       isFailing: actions.isFailing,
       failures: new Map(actions.failures),
       reversible: new Set([...waysBack].flatMap(([name, { late }]) => (late ? [name] : []))),
@@ -99,19 +109,23 @@ async function readStatus(
   }
 }
 
-/** Runs each check once, if it can tell anything now. */
-async function readChecks(board: Board<Glance>, execution: Execution): Promise<readonly FailedCheck[] | undefined> {
+/** Runs each check once, if it can tell anything now. For a Job, its latest result counts. */
+async function readChecks(
+  board: Board<Glance>,
+  checkJobs: CheckJobs,
+  execution: Execution,
+): Promise<readonly FailedCheck[] | undefined> {
   const { cluster, intent, ports, maxWaitSeconds, signal } = execution;
   const doesWithoutKubernetes = intent.consents.withoutLock && board.seen.cluster.kubernetes.kind !== "read";
   const isAccepted = meaningOf("check_false", intent.consents) === "accepted";
-  if (cluster.checks.length === 0 || isAccepted || doesWithoutKubernetes) return [];
+  if (!hasChecks(cluster) || isAccepted || doesWithoutKubernetes) return [];
   if (!canRunChecks(board)) return undefined;
 
   // A shorter wait for a check that reverts would blame a good change.
   const limitOf = (check: HealthCheck) =>
     Math.min(timeoutSeconds(check), check.onFailure === "revert" ? Infinity : maxWaitSeconds);
   const failures = await findFailures(cluster.checks, ports.probes.kubernetes, { signal });
-  return failures.map((failure) => ({ ...failure, seconds: limitOf(failure.check) }));
+  return [...failures.map((failure) => ({ ...failure, seconds: limitOf(failure.check) })), ...checkJobs.failures()];
 }
 
 function createHoldReader({ reasonToPause, clock }: Execution) {

@@ -4,12 +4,15 @@ import { findOptionalWorkers } from "../../../cluster/optional-workers.ts";
 import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { decide } from "../../rules/decide.ts";
+import { outdatesChecks } from "../../rules/judge-checks.ts";
 import type { Decision, Ending, Rollout, Situation } from "../../rules/rollout.ts";
 import { toWork } from "../../rules/work.ts";
 import { isFinished } from "../../state/operation-record.ts";
+import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { changedNodes } from "../planning/compare-digests.ts";
+import { CheckJobs } from "./check-jobs.ts";
 import { prepareHandover } from "./hand-over.ts";
-import { createSituationReader } from "./read-situation.ts";
+import { type Activity, createSituationReader } from "./read-situation.ts";
 import { RunningActions } from "./running-actions.ts";
 import { Waiting } from "./waiting.ts";
 
@@ -18,24 +21,27 @@ export async function rollOut(tasks: readonly NodeTask[], execution: Execution):
   const plan = toRollout(tasks, execution);
   const actions = new RunningActions(tasks, execution);
   const waiting = new Waiting(execution);
+  const checkJobs = new CheckJobs(execution);
   showFinished(plan, execution);
 
   let result: ExecutionResult;
   try {
-    result = await end(await runUntilEnd(plan, actions, waiting, execution), execution);
+    result = await end(await runUntilEnd(plan, { actions, waiting, checkJobs }, execution), execution);
   } catch (error) {
     result = conclude(error, execution);
     await actions.abandon();
   }
 
+  await checkJobs.reset();
   waiting.end(result.state !== "succeeded" && result.state !== "handed-over");
   showUnfinished(plan, result, execution);
   return { ...result, bug: result.bug ?? actions.bug };
 }
 
-async function runUntilEnd(plan: Rollout, actions: RunningActions, waiting: Waiting, execution: Execution) {
+async function runUntilEnd(plan: Rollout, activity: Activity, execution: Execution) {
+  const { actions, waiting, checkJobs } = activity;
   const { journal, clock, signal } = execution;
-  const observe = createSituationReader(plan, actions, waiting, execution);
+  const observe = createSituationReader(plan, activity, execution);
   let seen = await observe();
 
   for (;;) {
@@ -48,7 +54,11 @@ async function runUntilEnd(plan: Rollout, actions: RunningActions, waiting: Wait
       continue;
     }
 
+    if (outdatesChecks(next, plan, seen)) await checkJobs.reset();
+    else if (next.kind === "wait" && seen.running.size === 0) checkJobs.start();
+
     if (next.kind === "blame") actions.blame(next.nodes, next.failure);
+    else if (next.kind === "run-before-jobs") await waiting.during([], runBeforeJobs(execution));
     else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
     else await waiting.until(next.waits, actions.whenOneEnds());
 
@@ -59,7 +69,7 @@ async function runUntilEnd(plan: Rollout, actions: RunningActions, waiting: Wait
 }
 
 function isEnding(decision: Decision): decision is Ending {
-  return !["start", "wait", "settle", "blame"].includes(decision.kind);
+  return !["start", "wait", "settle", "blame", "run-before-jobs"].includes(decision.kind);
 }
 
 function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerNode, owned }: Execution): Rollout {

@@ -1,0 +1,117 @@
+/** Creates, follows and deletes Jobs. */
+import type { CoreV1Event, V1ContainerStatus, V1Job, V1Pod } from "@kubernetes/client-node";
+import type { Abortable } from "../../../health/probes.ts";
+import type { JobControl, JobName, JobState } from "../../../operations/ports/job-control.ts";
+import { ApiRefusal, attempt, expectPresent, ignoreNotFound, onRefusal } from "../connection/api-failure.ts";
+import type { CallApi } from "../connection/call-api.ts";
+import { fieldManager, listAll, requestJson } from "../connection/rest.ts";
+
+/** The Job controller sets it on each pod. */
+const jobLabel = "job-name";
+/** The API server would wait 30 seconds for a kubelet that it has no route to. */
+const logMs = 10_000;
+
+/** Creates the calls for Jobs. */
+export function createJobControl(call: CallApi): JobControl {
+  const about = <Result>(verb: string, { namespace, name }: JobName, work: () => Promise<Result>) =>
+    attempt(`${verb} the Job ${namespace}/${name}`, work);
+
+  return {
+    createJob: (body, abortable) =>
+      about("create", body.metadata, async () => {
+        // Without strict validation, a misspelled `command` would run the image's default one, and might pass.
+        const query = { fieldManager, fieldValidation: "Strict" };
+        const request = { method: "POST", path: jobsIn(body.metadata), query, body } as const;
+        await requestJson(call, request, abortable).catch(onRefusal([409], () => undefined));
+      }),
+    readJob: (job, abortable) => about("read", job, () => readJob(call, job, abortable)),
+    readJobLog: (job, options) => about("read the log of", job, () => readLog(call, job, options)),
+    findJobs: (labels, abortable) => attempt("list the Jobs", () => findJobs(call, labels, abortable)),
+    deleteJob: (job, abortable) =>
+      about("delete", job, async () => {
+        // By default, the pods of a deleted Job keep running.
+        const body = { propagationPolicy: "Background" };
+        await requestJson(call, { method: "DELETE", path: pathOf(job), body }, abortable).catch(ignoreNotFound);
+      }),
+  };
+}
+
+const jobsIn = ({ namespace }: JobName) => `/apis/batch/v1/namespaces/${encodeURIComponent(namespace)}/jobs`;
+const pathOf = (job: JobName) => `${jobsIn(job)}/${encodeURIComponent(job.name)}`;
+const coreIn = ({ namespace }: JobName) => `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
+
+async function readJob(call: CallApi, job: JobName, abortable: Abortable): Promise<JobState> {
+  const found = await requestJson<V1Job>(call, { path: pathOf(job) }, abortable).catch(ignoreNotFound);
+  if (found === undefined) return { kind: "gone" };
+
+  const end = found.status?.conditions?.find(
+    ({ type, status }) => status === "True" && (type === "Complete" || type === "Failed"),
+  );
+  if (end?.type === "Complete") return { kind: "passed" };
+
+  const pod = await findNewestPod(call, job, abortable);
+  if (end !== undefined) {
+    const code = findFailedContainer(pod)?.state?.terminated?.exitCode;
+    return { kind: "failed", reason: code === undefined ? (end.reason ?? "no reason given") : `exit code ${code}` };
+  }
+
+  const hasBegun = pod?.status?.initContainerStatuses?.some(({ state }) => state?.running);
+  if (hasBegun || (pod?.status?.phase ?? "Pending") !== "Pending") return { kind: "running" };
+  return { kind: "pending", reason: whyPending(pod) ?? (await findWarning(call, job, pod, abortable)) };
+}
+
+async function findNewestPod(call: CallApi, job: JobName, abortable: Abortable): Promise<V1Pod | undefined> {
+  const request = { path: `${coreIn(job)}/pods`, query: { labelSelector: `${jobLabel}=${job.name}` } };
+  const pods = await listAll(call, request, (pod: V1Pod) => pod, abortable);
+  const createdAt = ({ metadata }: V1Pod) => new Date(metadata?.creationTimestamp ?? 0).getTime();
+  return pods.toSorted((a, b) => createdAt(a) - createdAt(b)).at(-1);
+}
+
+function containersOf(pod: V1Pod | undefined): readonly V1ContainerStatus[] {
+  return [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])];
+}
+
+function findFailedContainer(pod: V1Pod | undefined): V1ContainerStatus | undefined {
+  return containersOf(pod).find(({ state }) => state?.terminated?.exitCode);
+}
+
+/** A container that only waits for its turn has no message. */
+function whyPending(pod: V1Pod | undefined): string | undefined {
+  const unscheduled = pod?.status?.conditions?.find(({ type, status }) => type === "PodScheduled" && status !== "True");
+  const causes = [unscheduled, ...containersOf(pod).map(({ state }) => state?.waiting)];
+  const cause = causes.find((candidate) => candidate?.message);
+  return cause && `${cause.reason}: ${cause.message}`;
+}
+
+/** Only an Event tells that Pod Security has refused the pod, or that a volume can't be mounted. */
+async function findWarning(call: CallApi, job: JobName, pod: V1Pod | undefined, abortable: Abortable) {
+  const query = { fieldSelector: `involvedObject.name=${pod?.metadata?.name ?? job.name},type=Warning` };
+  const describe = ({ reason, message }: CoreV1Event) => `${reason}: ${message}`;
+  return (await listAll(call, { path: `${coreIn(job)}/events`, query }, describe, abortable)).at(-1);
+}
+
+async function readLog(call: CallApi, job: JobName, { lines, signal }: Abortable & { readonly lines: number }) {
+  const pod = await findNewestPod(call, job, { signal });
+  if (pod === undefined) return [];
+
+  const container = expectPresent((findFailedContainer(pod) ?? pod.spec?.containers[0])?.name);
+  const path = `${coreIn(job)}/pods/${encodeURIComponent(expectPresent(pod.metadata?.name))}/log`;
+  const query = { container, tailLines: String(lines) };
+  const response = await call({ path, query }, { signal, isFinal: () => true, withinMs: logMs });
+  if (response.status >= 300) throw new ApiRefusal(response);
+  return response.text.split(/\r?\n/).filter((line) => line !== "");
+}
+
+async function findJobs(call: CallApi, labelSelector: string, abortable: Abortable): Promise<readonly JobName[]> {
+  const ofJob = ({ metadata }: V1Job) => toName(metadata?.namespace, metadata?.name);
+  const ofPod = ({ metadata }: V1Pod) => toName(metadata?.namespace, metadata?.labels?.[jobLabel] ?? metadata?.name);
+  const fieldSelector = "status.phase!=Succeeded,status.phase!=Failed";
+
+  const jobs = await listAll(call, { path: "/apis/batch/v1/jobs", query: { labelSelector } }, ofJob, abortable);
+  const pods = await listAll(call, { path: "/api/v1/pods", query: { labelSelector, fieldSelector } }, ofPod, abortable);
+  return [...new Map([...jobs, ...pods].map((job) => [pathOf(job), job])).values()];
+}
+
+function toName(namespace: string | undefined, name: string | undefined): JobName {
+  return { namespace: expectPresent(namespace), name: expectPresent(name) };
+}

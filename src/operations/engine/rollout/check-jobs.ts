@@ -1,0 +1,100 @@
+/** Runs the Jobs with `when: check` beside the loop of a rollout, and keeps their latest results. */
+
+import { jobTitle, type KubernetesJob } from "../../../config/parse-job.ts";
+import type { GateFinding } from "../../../health/gate.ts";
+import type { Execution } from "../../execution/execution.ts";
+import type { FailedCheck } from "../../rules/rollout.ts";
+import { formatLog, type JobResult, runJob } from "../../steps/run-job.ts";
+
+/** The time between the end of a Job and its next start. */
+const pauseMs = 30_000;
+
+interface Attempts {
+  /** It stands until the next one is there. */
+  result?: JobResult;
+  /** Why the current pod doesn't start. */
+  pending?: string;
+  running?: Promise<void>;
+  /** Unix milliseconds. */
+  nextAt: number;
+}
+
+export class CheckJobs {
+  readonly #execution: Execution;
+  #attempts: ReadonlyMap<KubernetesJob, Attempts>;
+  #cancel = new AbortController();
+  /** What a Job has thrown in the background. */
+  #error: unknown;
+
+  constructor(execution: Execution) {
+    this.#execution = execution;
+    this.#attempts = noAttempts(execution);
+  }
+
+  /** Lists the Jobs that haven't passed since the last `reset`. @throws UserError `lock_held` */
+  failures(): readonly FailedCheck[] {
+    if (this.#error !== undefined) throw this.#error;
+
+    const { maxWaitSeconds } = this.#execution;
+    return [...this.#attempts]
+      .filter(([, { result }]) => result?.kind !== "passed")
+      .map(([job, attempts]) => ({
+        ...toFailure(job, attempts),
+        seconds: Math.min(job.timeoutSeconds, maxWaitSeconds),
+      }));
+  }
+
+  /** Starts each Job that isn't running and has had its pause. One that has passed runs again too, to stay current. */
+  start(): void {
+    const now = this.#execution.clock.now();
+    for (const [job, attempts] of this.#attempts) {
+      if (now >= attempts.nextAt) attempts.running ??= this.#run(job, attempts);
+    }
+  }
+
+  /** Forgets all results, and deletes the running Jobs. Call it before the cluster changes. Never rejects. */
+  async reset(): Promise<void> {
+    this.#cancel.abort();
+    await Promise.all([...this.#attempts.values()].map(({ running }) => running));
+    this.#cancel = new AbortController();
+    this.#attempts = noAttempts(this.#execution);
+  }
+
+  async #run(job: KubernetesJob, attempts: Attempts): Promise<void> {
+    const cancel = this.#cancel.signal;
+    const onPending = (reason: string | undefined) => {
+      attempts.pending = reason;
+    };
+
+    try {
+      attempts.result = await runJob(job, this.#execution, { cancel, onPending });
+    } catch (error) {
+      if (!cancel.aborted) this.#error ??= error;
+    }
+    attempts.nextAt = this.#execution.clock.now() + pauseMs;
+    attempts.running = undefined;
+  }
+}
+
+function noAttempts({ jobs }: Execution): ReadonlyMap<KubernetesJob, Attempts> {
+  return new Map(jobs.filter(({ when }) => when === "check").map((job) => [job, { nextAt: 0 }]));
+}
+
+/** A new message would start the wait again, so only the evidence says what changes from one attempt to the next. */
+function toFailure(job: KubernetesJob, { result, pending }: Attempts): Omit<FailedCheck, "seconds"> {
+  const { namespace, name } = job;
+  const check = { apiVersion: "batch/v1", kind: "Job", namespace, name, expr: "the Job passes" };
+  const findingOf = (code: GateFinding["code"], state: string, cause: string | undefined): GateFinding => ({
+    code,
+    severity: "error",
+    message: `The check Job ${jobTitle(job)} ${state}`,
+    evidence: cause === undefined ? [check.expr] : [check.expr, cause],
+  });
+
+  if (result?.kind !== "failed") {
+    const cause = pending ?? (result && `the last one ${result.text}`);
+    return { check, finding: findingOf("check_not_run", "has no result yet", cause), objects: [] };
+  }
+  const finding = findingOf("check_false", "fails", result.log.at(-1) ?? `it ${result.text}`);
+  return { check, finding, objects: ["failed"], log: formatLog(job, result) };
+}

@@ -1,0 +1,132 @@
+/**
+ * Runs the hooks: the Jobs with `when: before` and `when: after`.
+ *
+ * The journal notes that the Jobs after are due before the first hook starts. So they aren't lost if this process dies.
+ */
+
+import { jobTitle, type KubernetesJob } from "../../config/parse-job.ts";
+import { UserError } from "../../shared/errors.ts";
+import { bugOf, type Execution, type ExecutionResult, reasonOf } from "../execution/execution.ts";
+import { retryKubernetes, waitWhile } from "../execution/poll.ts";
+import { isFinal, type Reason } from "../state/operation.ts";
+import { waitingCode } from "../state/operation-record.ts";
+import { deleteJob, formatLog, type JobResult, runJob, whenLabel } from "./run-job.ts";
+
+/** Checks whether `runBeforeJobs` has yet to run in this process. */
+export function awaitsBeforeJobs({ jobs, passedJobs, journal }: Execution): boolean {
+  const isNoted = journal.current().owesAfterJobs === true;
+  return jobs.some((job) => (job.when === "before" && !passedJobs.has(job)) || (job.when === "after" && !isNoted));
+}
+
+/**
+ * Runs the Jobs with `when: before` in order, and stops at the first one that doesn't pass.
+ *
+ * @throws UserError `job_failed`, `lock_held`, or `waiting` for a Job without a result
+ */
+export async function runBeforeJobs(execution: Execution): Promise<void> {
+  const { jobs, passedJobs, journal } = execution;
+  journal.oweAfterJobs(jobs.some(({ when }) => when === "after"));
+  await journal.open(execution);
+
+  for (const job of jobs.filter(({ when }) => when === "before")) {
+    const result = await runHook(job, execution);
+    if (result.kind !== "passed") {
+      throw new UserError(describe(job, result), {
+        code: result.kind === "failed" ? "job_failed" : waitingCode,
+        log: formatLog(job, result),
+        hint: "Fix the cause, then run `continue`. To go on without hooks, repeat the command with `--allow no-hooks`.",
+      });
+    }
+    passedJobs.add(job);
+  }
+}
+
+/** Runs every Job with `when: after` if they are due, and adds their failures to the result. Never rejects. */
+export async function runAfterJobs(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
+  const { jobs, journal, signal } = execution;
+  if (!journal.current().owesAfterJobs) return result;
+
+  const failures: Pick<Reason, "message" | "log">[] = [];
+  let { bug } = result;
+  for (const job of jobs.filter(({ when }) => when === "after")) {
+    try {
+      signal.throwIfAborted();
+      const ended = await runHook(job, execution);
+      if (ended.kind !== "passed") failures.push({ message: describe(job, ended), log: formatLog(job, ended) });
+    } catch (error) {
+      bug ??= bugOf(error, signal);
+      const cause = signal.aborted ? "" : ` (${reasonOf(error, signal).message})`;
+      failures.push({ message: describe(job, { text: `has yet to run${cause}` }) });
+    }
+  }
+
+  journal.oweAfterJobs(failures.length > 0);
+  if (failures.length === 0) return result;
+  return { state: signal.aborted ? "cancelled" : "failed", reason: withFailures(result, failures), bug };
+}
+
+/** A pause becomes a failure too, because the cluster would wait in the state that the Jobs before have set. */
+function withFailures(
+  { state, reason }: ExecutionResult,
+  failures: readonly Pick<Reason, "message" | "log">[],
+): Reason {
+  const all = reason ? [reason, ...failures] : failures;
+  const message = all.map((one) => one.message).join(". ");
+  const log = all.flatMap((one) => one.log ?? []).join("\n") || undefined;
+
+  const hasOwnEnd = reason !== undefined && (state === "failed" || state === "cancelled");
+  if (!hasOwnEnd) {
+    const done = state === "succeeded" ? ". All nodes are done" : "";
+    const hint = "Fix the cause, then run `continue`, which runs the Job again.";
+    return { code: "job_failed", message: message + done, log, hint };
+  }
+
+  const retry = isFinal(reason) ? "The next operation" : "`continue`, or the next operation,";
+  return { ...reason, message, log, hint: `${reason.hint ?? ""} ${retry} runs the Jobs after it again.`.trim() };
+}
+
+/** Runs one hook as a step of the progress. */
+async function runHook(job: KubernetesJob, execution: Execution): Promise<JobResult> {
+  const step = execution.progress.open(undefined, job.when === "before" ? "job-before" : "job-after");
+  const show = (text: string | undefined) => step.detail(text ? `${jobTitle(job)}: ${text}` : jobTitle(job));
+  let result: JobResult | undefined;
+
+  try {
+    show(undefined);
+    result = (await stopEarlierHooks(execution)) ?? (await runJob(job, execution, { onPending: show }));
+    show(result.kind === "passed" ? result.log.at(-1) : undefined);
+    return result;
+  } finally {
+    step.end(result?.kind === "passed" ? "done" : "failed");
+  }
+}
+
+/** Four times the usual grace period of a pod. */
+const stopSeconds = 120;
+
+/**
+ * Deletes the hooks that a timeout or a killed run has left, and waits for their pods. One could undo the next hook.
+ *
+ * @returns a result for the next hook if it can't start
+ */
+async function stopEarlierHooks(execution: Execution): Promise<JobResult | undefined> {
+  const { journal, ports, signal } = execution;
+  const deleteAll = async () => {
+    await journal.hold(execution);
+    const found = await ports.kubernetesControl.findJobs(`${whenLabel} in (before,after)`, { signal });
+    for (const job of found) await deleteJob(job, execution);
+    return found[0] && `the pod of the earlier Job ${jobTitle(found[0])} doesn't stop`;
+  };
+
+  const problem = await waitWhile(() => retryKubernetes(deleteAll, execution), execution, stopSeconds).catch(toMessage);
+  return problem === undefined ? undefined : { kind: "unknown", text: `can't start (${problem})`, log: [] };
+}
+
+function toMessage(error: unknown): string {
+  if (error instanceof UserError && error.code !== "lock_held") return error.message;
+  throw error;
+}
+
+function describe(job: KubernetesJob, { text }: Pick<JobResult, "text">): string {
+  return `The Job ${jobTitle(job)} ${job.when} the operation ${text}`;
+}

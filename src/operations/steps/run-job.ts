@@ -1,0 +1,158 @@
+/** Runs one Kubernetes Job to its end. Checks and hooks both use it. */
+
+import { jobTitle, type KubernetesJob } from "../../config/parse-job.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { poll, retryKubernetes } from "../execution/poll.ts";
+import type { JobName, JobState } from "../ports/job-control.ts";
+
+/** All text is redacted. */
+export interface JobResult {
+  /** `unknown`: the Job didn't get to run, or its end can't be read. */
+  readonly kind: "passed" | "failed" | "unknown";
+  /** Continues "The Job rook-ceph/set-noout": `has failed (exit code 1)`. */
+  readonly text: string;
+  readonly log: readonly string[];
+}
+
+export interface RunJobOptions {
+  /** Ends the Job early. `runJob` then rejects, after it has deleted the Job. */
+  readonly cancel?: AbortSignal;
+  /** Called with each new reason why the pod doesn't start, and with undefined once there is none. */
+  readonly onPending?: (reason: string | undefined) => void;
+}
+
+/** On each Job and its pods. The value is `check`, `before` or `after`. */
+export const whenLabel = "talos-chatops/when";
+
+const logLines = 20;
+const maxLineLength = 500;
+/** Kubernetes deletes the pod at the deadline, so the deadline leaves time to read the log first. */
+const deadlineMarginSeconds = 60;
+/** How long a Job stays if this process dies. */
+const keepSeconds = 3600;
+
+/**
+ * Creates a copy of the Job, waits for its end or its timeout, reads its last log lines, and deletes it.
+ *
+ * @throws UserError `lock_held`. Every other problem is a result.
+ */
+export async function runJob(job: KubernetesJob, execution: Execution, options: RunJobOptions = {}) {
+  const { id, clock, journal, ports, signal } = execution;
+  const suffix = sha256(JSON.stringify([id, job, clock.now()])).slice(0, 8);
+  const copy = { namespace: job.namespace, name: `${job.name}-${suffix}` };
+  const running = { ...execution, signal: AbortSignal.any([signal, options.cancel ?? signal]) };
+
+  try {
+    await journal.hold(execution);
+    // A cancelled request could still arrive after the deletion.
+    await retryKubernetes(() => ports.kubernetesControl.createJob(toManifest(job, copy), { signal }), execution);
+    return await judge(await awaitEnd(copy, job, running, options), copy, job, running);
+  } catch (error) {
+    if (!(error instanceof UserError) || error.code === "lock_held") throw error;
+    return { kind: "unknown", text: `has no result (${error.message})`, log: [] } satisfies JobResult;
+  } finally {
+    // If this fails, the Job's deadline stops it.
+    if (!signal.aborted) await deleteJob(copy, execution).catch(ignoreUserError);
+  }
+}
+
+/** Deletes a Job under the lock. */
+export async function deleteJob(job: JobName, { journal, ports, signal }: Execution): Promise<void> {
+  journal.check();
+  await ports.kubernetesControl.deleteJob(job, { signal });
+}
+
+/** Adds our labels, and defaults with which the Job runs once and ends by itself. */
+function toManifest({ manifest, when, timeoutSeconds }: KubernetesJob, copy: JobName) {
+  const { metadata, spec } = manifest;
+  const { template } = spec;
+  const labels = { "app.kubernetes.io/managed-by": "talos-chatops", [whenLabel]: when };
+  return {
+    ...manifest,
+    metadata: { ...metadata, ...copy, labels: { ...metadata.labels, ...labels } },
+    spec: {
+      backoffLimit: 0,
+      activeDeadlineSeconds: timeoutSeconds + deadlineMarginSeconds,
+      ...spec,
+      // With a short time, the Job could be gone before its result is read.
+      ttlSecondsAfterFinished: keepSeconds,
+      template: {
+        metadata: { ...template.metadata, labels: { ...template.metadata?.labels, ...labels } },
+        spec: { restartPolicy: "Never", ...template.spec },
+      },
+    },
+  };
+}
+
+/**
+ * Returns the Job's end, or its state at the timeout.
+ *
+ * @throws UserError if Kubernetes doesn't answer at the timeout
+ */
+async function awaitEnd(copy: JobName, job: KubernetesJob, execution: Execution, { onPending }: RunJobOptions) {
+  const read = () => execution.ports.kubernetesControl.readJob(copy, { signal: execution.signal });
+  let reported: string | undefined;
+
+  const findEnd = async () => {
+    const state = await read().catch(ignoreUserError);
+    if (state?.kind !== "pending" && state?.kind !== "running") return state;
+
+    const reason = state.kind === "pending" ? state.reason : undefined;
+    if (reason !== reported) onPending?.(await redactReason(reason, execution));
+    reported = reason;
+    return undefined;
+  };
+  return (await poll(findEnd, execution, job.timeoutSeconds)) ?? read();
+}
+
+async function judge(state: JobState, copy: JobName, job: KubernetesJob, execution: Execution): Promise<JobResult> {
+  const inTime = `within ${job.timeoutSeconds} seconds`;
+  switch (state.kind) {
+    case "passed":
+      return { kind: "passed", text: "has passed", log: await readLog(copy, execution) };
+    case "failed":
+      return { kind: "failed", text: `has failed (${state.reason})`, log: await readLog(copy, execution) };
+    case "running":
+      return { kind: "failed", text: `hasn't ended ${inTime}`, log: await readLog(copy, execution) };
+    case "pending": {
+      const reason = await redactReason(state.reason, execution);
+      return { kind: "unknown", text: `hasn't started ${inTime}${reason ? ` (${reason})` : ""}`, log: [] };
+    }
+    case "gone":
+      return { kind: "unknown", text: `has no result (something else has deleted ${jobTitle(copy)})`, log: [] };
+  }
+}
+
+/** The result doesn't depend on the log, so a log that can't be read only says so. */
+async function readLog(copy: JobName, execution: Execution): Promise<readonly string[]> {
+  const { ports, signal } = execution;
+  const lines = await ports.kubernetesControl.readJobLog(copy, { lines: logLines, signal }).catch(ignoreUserError);
+  return (lines && (await redact(lines, execution))) ?? ["(the log can't be read)"];
+}
+
+async function redactReason(reason: string | undefined, execution: Execution): Promise<string | undefined> {
+  return reason && (await redact([reason], execution))?.join(" ");
+}
+
+/**
+ * Hides the secrets of the cluster, which every control plane node has in its config.
+ *
+ * Lines are cut afterwards, because half of a secret isn't recognized.
+ * @returns undefined if no such node answers
+ */
+async function redact(lines: readonly string[], { nodes, ports, signal }: Execution) {
+  if (lines.every((line) => line.trim() === "")) return [];
+
+  for (const node of nodes.filter(({ role }) => role === "controlplane")) {
+    const redacted = await ports.redactLog(node, lines, { signal });
+    if (redacted.length > 0) return redacted.map((line) => line.slice(0, maxLineLength));
+  }
+  return undefined;
+}
+
+/** Puts a Job's log below a title, for `Reason.log`. */
+export function formatLog(job: KubernetesJob, { log }: JobResult): string | undefined {
+  return log.length === 0 ? undefined : [`Log of the Job ${jobTitle(job)}:`, ...log].join("\n");
+}
