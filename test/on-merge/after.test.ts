@@ -3,6 +3,7 @@ import type { Cluster } from "../../src/cluster/cluster.ts";
 import { findHold } from "../../src/on-merge/find-hold.ts";
 import type { ClusterReport } from "../../src/on-merge/merge-ports.ts";
 import type { LockState } from "../../src/operations/ports/cluster-lock.ts";
+import { jobManifest } from "../support/job-manifest.ts";
 import { type FleetScene, fleetScene } from "../support/world/fleet-scene.ts";
 import type { MergeScene, Values } from "../support/world/merge-scene.ts";
 
@@ -98,6 +99,20 @@ describe("a cluster with `after`", () => {
     await fleet.merge(both({}));
     await fleet.run();
     expectHeld(fleet, "has failed to sync this commit");
+  });
+
+  it("doesn't get a change that staging's check Job hasn't passed, even after an abort", async () => {
+    const jobs = [{ file: "check.yaml", when: "check", timeoutSeconds: 60, text: jobManifest("check") }] as const;
+    const fleet = await start({}, { jobs });
+    const { world } = fleet.at("staging");
+    await fleet.merge(both({ sysctl: 2 }));
+    const isSynced = () => world.nodes.every(({ node }) => world.log.includes(`apply-no-reboot ${node.name}`));
+    world.runsJob = () => (isSynced() ? { end: { kind: "failed", reason: "exit code 1" } } : {});
+    await fleet.run();
+
+    world.record &&= { ...world.record, state: "cancelled" };
+    await fleet.run(30);
+    expectHeld(fleet, "its check Jobs haven't passed");
   });
 
   it("doesn't get a change whose sync by hand has failed on staging's last node", async () => {

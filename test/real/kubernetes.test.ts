@@ -1,5 +1,6 @@
-import { beforeAll } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { describeContract } from "../adapters/kubernetes/contract/describe-contract.ts";
+import { abortable, openScene } from "../adapters/kubernetes/contract/open-scene.ts";
 import { type ControlPlane, startControlPlane } from "./support/start-control-plane.ts";
 
 let controlPlane: ControlPlane;
@@ -18,4 +19,19 @@ beforeAll(async () => {
   });
 });
 
-describeContract(async () => ({ kubeconfig: controlPlane.kubeconfig, compact: controlPlane.etcd.compact }));
+const openServer = async () => ({ kubeconfig: controlPlane.kubeconfig, compact: controlPlane.etcd.compact });
+
+describeContract(openServer);
+
+// The simulator doesn't know the fields of a container.
+test("JobControl refuses a misspelled field", async () => {
+  const { control, namespace } = await openScene(openServer);
+  const pod = { restartPolicy: "Never", containers: [{ name: "main", image: "app", comand: ["false"] }] };
+  const job = {
+    apiVersion: "batch/v1",
+    kind: "Job",
+    metadata: { namespace, name: "a" },
+    spec: { template: { spec: pod } },
+  };
+  await expect(control.createJob(job, abortable)).rejects.toThrow(/unknown field .*comand/);
+});

@@ -83,6 +83,36 @@ async function revertCrashingScheduler(scene: MachinesScene): Promise<void> {
   for (const [path, from, to] of changes) await edit(path, to, from);
 }
 
+/** Each Job is a script for busybox. The check passes at once, because a second try would take half a minute. */
+async function runJobs(scene: MachinesScene, command: string): Promise<void> {
+  const { cli, edit, write, kubectl, machines, secretValues } = scene;
+  const writeJob = (name: string, script: string) => {
+    const containers = [{ name: "main", image: "app", command: ["sh", "-c", script] }];
+    const job = { apiVersion: "batch/v1", kind: "Job", metadata: { name, namespace: "default" } };
+    return write(`${name}.yaml`, JSON.stringify({ ...job, spec: { template: { spec: { containers } } } }));
+  };
+  const jobs = ["check", "before", "after"].map((when) => ({ file: `${when}.yaml`, when }));
+  const settings = [`    jobs: ${JSON.stringify(jobs)}\n    factory:`, "    factory:"] as const;
+  const secret = secretValues.find((value) => /^[\w.+/=-]{20,60}$/.test(value));
+  await edit(files.settings, settings[1], settings[0]);
+  await writeJob("check", "true");
+  await writeJob("before", `echo no access with ${secret}; exit 3`);
+  await writeJob("after", "echo flag unset");
+  const before = await machines.state();
+
+  const failed = await cli(command).exits(1);
+
+  expect(failed).toContain("The Job default/before before the operation has failed (exit code 3)");
+  expect(failed).toMatch(/\| no access with <\w+>/);
+  expect(failed).toMatch(/job-after done.*: default\/after: flag unset/);
+  expect((await machines.state()).machines).toEqual(before.machines);
+
+  await writeJob("before", "echo flag set");
+  expect(await cli("continue --yes").exits()).toMatch(/flag set.*uncordon done.*flag unset/s);
+  await expect.poll(() => kubectl("get jobs,pods -A -l talos-chatops/when").exits()).toContain("No resources found");
+  await edit(files.settings, settings[0], settings[1]);
+}
+
 /** They all start on the last node. */
 async function startWorkloads(scene: MachinesScene): Promise<void> {
   const { kubectl } = scene;
@@ -127,6 +157,7 @@ async function drainNextToKubectl(scene: MachinesScene): Promise<void> {
 }
 
 async function upgradeTheRest(scene: MachinesScene): Promise<void> {
+  await runJobs(scene, "upgrade talos-m02 --yes");
   await scene.cli("upgrade all --yes").exits();
 
   expect(await list(scene, "nodes", ".status.nodeInfo.osImage")).toEqual(names.map(() => `Talos (${newTalos})`));

@@ -8,7 +8,7 @@ import { watchCluster } from "./watch-cluster.ts";
 
 /** A cluster with a fast clock and a talosconfig on disk. */
 export async function start(options: { readonly drift?: Readonly<Record<string, Drift>> } = {}) {
-  const { root } = await exampleRepository("talos-v1.13");
+  const { root, secretValues } = await exampleRepository("talos-v1.13");
   const { simulated: cluster } = await startExampleCluster({
     root,
     secrets: resolve("examples/secrets"),
@@ -20,7 +20,7 @@ export async function start(options: { readonly drift?: Readonly<Record<string, 
   const talosconfig = join(root, "..", "talosconfig");
   await writeFile(talosconfig, cluster.talosconfig);
   const reach = ["--root", root, "--talosconfig", talosconfig];
-  return { cluster, root, reach, run: (...args: string[]) => runCli([...args, ...reach]) };
+  return { cluster, root, secretValues, reach, run: (...args: string[]) => runCli([...args, ...reach]) };
 }
 
 export const raise = (text: string) => text.replace('net.core.rmem_max: "67108864"', 'net.core.rmem_max: "33554432"');

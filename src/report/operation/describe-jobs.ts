@@ -2,7 +2,7 @@ import { jobTitle } from "../../config/parse-job.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 
 const times: Readonly<Record<PlannedJob["when"], string>> = {
-  check: "as a check before and after each node",
+  check: "as a check before and after each node. The plan hasn't run it",
   before: "before the first node",
   after: "at the end, also after a failure or a pause",
 };

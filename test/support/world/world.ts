@@ -25,7 +25,6 @@ import type { OperationRecord } from "../../../src/operations/state/operation-re
 import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
-/** Each fault happens once. */
 export interface JobScript {
   /** Default: 5 seconds. */
   readonly ms?: number;
@@ -42,6 +41,7 @@ export interface WorldJob extends JobScript {
   isDeleted?: boolean;
 }
 
+/** Each fault happens once. */
 export type Fault =
   | "comes-back-late"
   | "config-rejected"

@@ -57,11 +57,13 @@ function findDue(
   { passes, prepared }: ExecutablePlan,
   { owesAfterJobs, isResumed }: { readonly owesAfterJobs: boolean; readonly isResumed: boolean },
 ): Readonly<Record<JobSetting["when"], boolean>> {
-  const changing = passes === undefined ? [] : prepared.nodes.filter(({ unchanged }) => !unchanged);
-  const takesNodeDown = changing.some(({ disruptive }) => disruptive);
+  // A resumed operation may still have to judge its last node.
+  const hasWork = isResumed || prepared.nodes.some(({ unchanged }) => !unchanged);
+  // A Kubernetes upgrade only restarts components.
+  const tasks = (passes ?? []).flatMap((pass) => (pass.isKubernetes ? [] : pass.tasks));
+  const takesNodeDown = tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
   return {
-    // A resumed operation may still have to judge its last node.
-    check: changing.length > 0 || (isResumed && passes !== undefined),
+    check: passes !== undefined && hasWork,
     before: takesNodeDown,
     after: takesNodeDown || owesAfterJobs,
   };

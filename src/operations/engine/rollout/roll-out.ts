@@ -58,7 +58,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     else if (next.kind === "wait" && seen.running.size === 0) checkJobs.start();
 
     if (next.kind === "blame") actions.blame(next.nodes, next.failure);
-    else if (next.kind === "run-before-jobs") await waiting.during([], runBeforeJobs(execution));
+    else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
     else if (next.kind === "start") await waiting.during(next.actions, actions.start(next.actions, seen.cluster));
     else await waiting.until(next.waits, actions.whenOneEnds());
 

@@ -27,6 +27,13 @@ export class Waiting {
     await oneEnds;
   }
 
+  /** Waits for work on the whole cluster. It is progress, so each wait starts again afterwards. */
+  async whileDoing(work: () => Promise<void>): Promise<void> {
+    this.since = new Map();
+    this.end();
+    await work();
+  }
+
   /** Waits until another look is worthwhile. The intervals grow with the wait. */
   async until(waits: readonly Wait[], oneEnds: Promise<void> | undefined): Promise<void> {
     const { clock, signal } = this.#execution;

@@ -1,7 +1,7 @@
 /** The example repository, its empty machines, and the programs that an admin would run next to them. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFile } from "node:fs/promises";
+import { appendFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
@@ -45,7 +45,8 @@ export async function startMachinesScene(versions: readonly string[]) {
   const start = (...command: string[]) => follow(spawn("nsenter", machines.enter(root, command), { env }));
   const startCli = (line: string) => start(process.execPath, cliBundle, ...line.split(" "));
   const startKubectl = (line: string) => start("kubectl", ...line.split(" "));
-  return { machines, secretValues, edit, cli: startCli, kubectl: startKubectl };
+  const write = (path: string, text: string) => writeFile(join(root, path), text);
+  return { machines, secretValues, edit, write, cli: startCli, kubectl: startKubectl };
 }
 
 /** The command needs no cleanup, because it is one of the machines' processes. */

@@ -1,0 +1,47 @@
+import { appendFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { start } from "../support/cli-scene.ts";
+import { jobManifest } from "../support/job-manifest.ts";
+import { runCli } from "../support/run-cli.ts";
+
+async function startWithJobs(times: readonly string[]) {
+  const scene = await start();
+  const jobs = times.map((when) => ({ file: `${when}.yaml`, when }));
+  await appendFile(join(scene.root, ".github/talos-chatops.yaml"), `    jobs: ${JSON.stringify(jobs)}\n`);
+  for (const when of times) {
+    await writeFile(join(scene.root, `${when}.yaml`), jobManifest(when));
+    scene.cluster.kubernetes.setProgram(`${when}:v1`, () => ({ exitCode: 0, log: [`${when} is fine`] }));
+  }
+  return scene;
+}
+
+test("shows the redacted log of a failed Job, and continue runs the fixed one", async () => {
+  const { cluster, root, secretValues, run } = await startWithJobs(["check", "before", "after"]);
+  const token = secretValues.find((value) => /^[\w.+/=-]{20,60}$/.test(value));
+  await writeFile(join(root, "after.yaml"), jobManifest("broken"));
+  cluster.kubernetes.setProgram("broken:v1", () => ({ exitCode: 2, log: [`refused ${token} at last`] }));
+
+  const failed = await run("reboot", "gpu-1", "--yes");
+  expect(failed.stdout).toContain("The Job default/before (before:v1) runs before the first node.");
+  expect(failed.stderr).toMatch(/job-before done.*: default\/before: before is fine/);
+  expect(failed.stdout).toContain("The Job default/broken after the operation has failed (exit code 2)");
+  expect(failed.stdout).toMatch(/\| refused <\w+> at last/);
+  expect(failed.code).toBe(1);
+
+  await writeFile(join(root, "after.yaml"), jobManifest("after"));
+  const resumed = await run("continue", "--yes");
+  expect([resumed.code, resumed.stderr]).toEqual([0, expect.stringContaining("after is fine")]);
+  expect(cluster.writes().filter(({ method }) => method === "Reboot")).toHaveLength(1);
+  expect(cluster.kubernetes.list("jobs")).toEqual([]);
+});
+
+test("health says that it hasn't run a check Job, and validate reads its manifest", async () => {
+  const { cluster, root, run } = await startWithJobs(["check"]);
+  expect((await run("health")).stdout).toContain("The check Job check.yaml wasn't run");
+  expect(cluster.kubernetes.list("jobs")).toEqual([]);
+
+  await writeFile(join(root, "check.yaml"), "kind: Pod\n");
+  const { code, stdout } = await runCli(["validate", "--root", root]);
+  expect([code, stdout]).toEqual([1, expect.stringContaining("kind must be Job")]);
+});
