@@ -167,6 +167,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "A reference has no usable value.",
     "Add the secret to its store, or correct the [reference](../guides/secrets.md).",
   ],
+  notification_failed: [
+    "A [notification](../guides/notifications.md) wasn't delivered. That never stops an operation.",
+    "Fix the cause in the message, then run `talos-chatops doctor --notify`.",
+  ],
   secret_store_failed: [
     "A secret store can't be read.",
     "Check its [settings and credentials](../guides/secrets.md#stores).",

@@ -115,6 +115,7 @@ export interface Cluster {
   readonly factory: string;
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];
+  readonly notifications?: readonly NotificationTarget[];
   readonly approvals: Approvals;
   readonly onMerge: "plan" | "ask" | "sync";
   /** The names of the clusters that get a merge first. */
@@ -247,6 +248,15 @@ export interface CheckSelector {
     readonly operator: "In" | "NotIn" | "Exists" | "DoesNotExist";
     readonly values?: readonly string[];
   }[];
+}
+
+export interface NotificationTarget {
+  readonly type: "ntfy" | "discord" | "slack" | "webhook" | "alertmanager";
+  /** `secret` names the variable with the URL. `service` is `namespace/name`. */
+  readonly address: { readonly secret: string } | { readonly service: string };
+  readonly also: readonly ("started" | "succeeded")[];
+  /** Each entry maps labels to regular expressions, which an alert must all match. */
+  readonly silence: readonly Readonly<Record<string, string>>[];
 }
 
 export interface Approvals {

@@ -1,4 +1,4 @@
-import type { BotSettings, OperationSettings, PermissionRule } from "./cluster.ts";
+import type { BotSettings, NotificationTarget, OperationSettings, PermissionRule } from "./cluster.ts";
 import type { RawCluster, RawSettings } from "./settings-schema.ts";
 
 const seconds = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
@@ -23,6 +23,13 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
     maxUnavailable: raw?.maxUnavailable,
     topologyKey: raw?.topologyKey,
   };
+}
+
+/** Applies the defaults of `notifications`. */
+export function toNotifications(raw: RawCluster["notifications"]): readonly NotificationTarget[] | undefined {
+  return raw?.map(({ type, secret = `TALOS_${type.toUpperCase()}_URL`, service, also = [], silence = [] }) => {
+    return { type, address: service === undefined ? { secret } : { service }, also, silence };
+  });
 }
 
 /** Applies the defaults of `bot`. */

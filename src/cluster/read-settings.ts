@@ -9,7 +9,7 @@ import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { hasNodeList } from "./layouts.ts";
 import { withNeighbors } from "./neighbors.ts";
-import { durationSeconds, toBot, toOperations, toPermissions } from "./operation-settings.ts";
+import { durationSeconds, toBot, toNotifications, toOperations, toPermissions } from "./operation-settings.ts";
 import { findWrongSelector } from "./optional-workers.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
@@ -166,6 +166,7 @@ async function completeCluster(
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
+    notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
     after: typeof after === "string" ? [after] : after,

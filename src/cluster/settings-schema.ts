@@ -356,6 +356,41 @@ const bootstrap = z.strictObject({
   timeout: optional(duration, "Time limit for each of the stages crds, apps and flux (default: 10m, 30m and 10m)."),
 });
 
+const alertLabel = matching(/^[A-Za-z_]\w*$/, "must be the name of a label, such as alertname");
+const alertMatchers = z
+  .record(alertLabel, nonEmpty)
+  .check(z.refine((labels) => Object.keys(labels).length > 0, "must name a label, such as alertname"));
+
+const notification = z
+  .strictObject({
+    type: z.enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
+    secret: optional(
+      // No other secret can be sent to a service by mistake.
+      matching(/^TALOS_[A-Z0-9_]+_URL$/, "must be the name of a secret such as TALOS_NTFY_URL, and not the URL itself"),
+      "Name of the secret or environment variable with the URL (default: TALOS_NTFY_URL for ntfy, and so on).",
+    ),
+    also: optional(
+      z.array(z.enum(["started", "succeeded"])),
+      "Further events to send (default: only those that need a person). Not for Alertmanager.",
+    ),
+    service: optional(
+      matching(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
+      "For an Alertmanager in the cluster: its namespace and Service. It then needs no secret.",
+    ),
+    silence: optional(
+      z.array(alertMatchers),
+      "For Alertmanager: the alerts to silence while nodes are down. Each entry maps labels to regular expressions.",
+    ),
+  })
+  .check(
+    z.refine(
+      ({ type, service, silence }) => type === "alertmanager" || (service ?? silence) === undefined,
+      "can have service and silence only with the type alertmanager",
+    ),
+    z.refine(({ type, also }) => type !== "alertmanager" || also === undefined, "can't have also for Alertmanager"),
+    z.refine(({ secret, service }) => !(secret && service), "must have only one of secret and service"),
+  );
+
 const cluster = z.strictObject({
   context: optional(z.string(), "Context of the talosconfig (default: the active context)."),
   environment: optional(z.string(), "GitHub environment whose reviewers approve changes."),
@@ -381,6 +416,7 @@ const cluster = z.strictObject({
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
   secrets: optional(secrets, "How secret references are looked up."),
   checks: optional(z.array(checkSchema), "Additional health checks."),
+  notifications: optional(z.array(notification), "Where to send a message when a person is needed, besides GitHub."),
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),

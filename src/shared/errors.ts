@@ -57,6 +57,7 @@ export type ErrorCode =
   | "rerun_refused"
   | "schematic_invalid"
   | "secret_missing"
+  | "notification_failed"
   | "secret_store_failed"
   | "self_approval"
   | "settings_invalid"

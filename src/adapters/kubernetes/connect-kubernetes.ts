@@ -1,6 +1,11 @@
 /** Turns a kubeconfig into the probe, control and lock of a cluster. */
 
 import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
+import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
+import type { ReachService } from "../../operations/ports/notifier.ts";
+import { createHistoryStore } from "./audit/history-store.ts";
+import { postEvent } from "./audit/post-event.ts";
+import { createServiceProxy } from "./control/reach-service.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
@@ -34,6 +39,8 @@ export interface KubernetesConnection {
   readonly probe: KubernetesProbe & ObjectProbe;
   readonly control: KubernetesControl;
   readonly lock: ClusterLock;
+  readonly audit: AuditTrail;
+  readonly reachService: ReachService;
   close(): void;
 }
 
@@ -54,6 +61,11 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
     },
     control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, { limits, route }, abortable) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
+    audit: {
+      ...createHistoryStore(call, lockNamespace, signer),
+      postEvent: (event, abortable) => postEvent(call, event, abortable),
+    },
+    reachService: createServiceProxy(call),
     close: credentials.close,
   };
 }

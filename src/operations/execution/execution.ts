@@ -145,5 +145,5 @@ export function checkStop({ stop, signal, journal }: Execution): ExecutionResult
   if (by === undefined && !stop.aborted && !signal.aborted) return undefined;
 
   const message = by === undefined ? "Stopped before the next node" : `${by} asked to stop after the current nodes`;
-  return { state: "cancelled", reason: { code: "cancelled", message } };
+  return { state: "cancelled", reason: { code: "cancelled", message, by } };
 }

@@ -69,6 +69,8 @@ export interface Reason {
   /** The last log lines of what failed, below a title. */
   readonly log?: string;
   readonly hint?: string;
+  /** Who has stopped the operation with `abort`. */
+  readonly by?: string;
 }
 
 /** Checks whether resuming would only repeat the failure. The repository or the command has to change first. */

@@ -1,7 +1,7 @@
 /** The input, ports and result of an operation. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
-import type { Cluster, Node } from "../../../cluster/cluster.ts";
+import type { Cluster, Node, NotificationTarget } from "../../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
 import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
 import type { SecretStore } from "../../../config/secrets/secret-store.ts";
@@ -122,6 +122,8 @@ export interface OperationPlan {
   readonly pullsFirst?: boolean;
   /** The settings that decide how a node is verified and reverted. */
   readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
+  /** The alerts that are silenced while its nodes are down. */
+  readonly silences?: NotificationTarget["silence"];
   /** What is lost, if the command and the observation don't show it. */
   readonly consequences?: readonly string[];
   /** Any error blocks the operation. */
@@ -154,6 +156,8 @@ export interface OperatePorts extends PreparePorts {
   readonly clock: Clock;
   /** Called with the whole state after every change; must not throw. */
   readonly onOperation: (progress: Safe<OperationProgress>) => void;
+  /** Called after the last reason to refuse, and before the first change. It must not throw. */
+  readonly onStart?: (start: OperationStart) => Promise<void>;
   /** Called once for each operation that this one has to wait for. */
   readonly onQueued?: (holder: LockHolder) => void | Promise<void>;
   /** Called after that wait, which can take hours. Throw to stop an operation that is no longer wanted. */
@@ -170,6 +174,13 @@ export interface OperatePorts extends PreparePorts {
   readonly handOver?: (operationId: string) => Promise<void>;
   /** Set if this process is ended at a certain time. The operation then pauses before that. */
   readonly job?: JobLimit;
+}
+
+export interface OperationStart {
+  readonly plan: OperationPlan;
+  readonly isResumed: boolean;
+  /** Without the lock, the Kubernetes API may be down. */
+  readonly hasLock: boolean;
 }
 
 export interface JobLimit {

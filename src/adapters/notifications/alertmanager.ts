@@ -1,0 +1,108 @@
+/** Alerts and silences, with version 2 of Alertmanager's API. */
+
+import { isDeepStrictEqual } from "node:util";
+import * as z from "zod/mini";
+import type { Abortable } from "../../health/probes.ts";
+import type { CallService, Notice } from "../../operations/ports/notifier.ts";
+import { parseJson } from "../../shared/untrusted-json.ts";
+import { bodyOf } from "./format-message.ts";
+import { deliveryFailed, requireSuccess } from "./secret-url.ts";
+
+export const alertmanagerPort = 9093;
+
+interface AlertRule {
+  readonly alertname: string;
+  readonly severity: string;
+  readonly firesOn: Notice["event"];
+}
+
+const operationAlerts: readonly AlertRule[] = [
+  { alertname: "TalosOperationFailed", severity: "critical", firesOn: "failed" },
+  { alertname: "TalosOperationPaused", severity: "warning", firesOn: "paused" },
+];
+const taskAlerts: readonly AlertRule[] = [{ alertname: "TalosTaskFailed", severity: "warning", firesOn: "failed" }];
+const testAlerts: readonly AlertRule[] = [{ alertname: "TalosChatopsTest", severity: "warning", firesOn: "test" }];
+
+/** Nothing repeats our alerts every minute, as Prometheus does. One that is never resolved ends after this time. */
+const firingMs = 30 * 24 * 3_600_000;
+/** If our clock is ahead, an alert that ends "now" still fires for Alertmanager, and keeps its later end. */
+const clockSkewMs = 5 * 60_000;
+
+/** Fires the alert for the notice's event, if it has one, and resolves the other alerts of its topic. */
+export async function postAlerts(call: CallService, notice: Notice, abortable: Abortable): Promise<void> {
+  const { event, topic, cluster, title, url } = notice;
+  const now = Date.now();
+  const endsAt = now + (event === "test" ? clockSkewMs : firingMs);
+
+  const body = rulesFor(notice).map(({ firesOn, ...labels }) => ({
+    labels: { ...labels, topic, cluster },
+    annotations: { summary: title, description: bodyOf(notice) },
+    endsAt: new Date(firesOn === event ? endsAt : now - clockSkewMs).toISOString(),
+    generatorURL: url,
+  }));
+  requireSuccess(await call({ method: "POST", path: "/api/v2/alerts", body }, abortable));
+}
+
+function rulesFor({ event, topic }: Notice): readonly AlertRule[] {
+  if (event === "test") return testAlerts;
+  return topic === "operation" ? operationAlerts : taskAlerts;
+}
+
+interface Silences {
+  readonly cluster: string;
+  readonly matchers: readonly Readonly<Record<string, string>>[];
+  readonly seconds: number;
+}
+
+const createdBy = "talos-chatops";
+const commentFor = (cluster: string) => `An operation takes down nodes of the cluster ${cluster}.`;
+
+/** Creates each silence, or moves its end. It keeps no ids, because Alertmanager may lose its data with its node. */
+export async function holdSilences(call: CallService, { cluster, matchers, seconds }: Silences, abortable: Abortable) {
+  const existing = await listSilences(call, cluster, abortable);
+  const now = Date.now();
+
+  for (const labels of matchers) {
+    const found = existing.find((silence) => isDeepStrictEqual(labelsOf(silence), { ...labels }));
+    const body = {
+      id: found?.id,
+      // With another start or another order of matchers, Alertmanager would replace the silence.
+      startsAt: found?.startsAt ?? new Date(now - clockSkewMs).toISOString(),
+      matchers: found?.matchers ?? Object.entries(labels).map(([name, value]) => ({ name, value, isRegex: true })),
+      endsAt: new Date(now + seconds * 1000).toISOString(),
+      createdBy,
+      comment: commentFor(cluster),
+    };
+    requireSuccess(await call({ method: "POST", path: "/api/v2/silences", body }, abortable));
+  }
+}
+
+/** Ends our silences for the cluster. */
+export async function endSilences(call: CallService, cluster: string, abortable: Abortable): Promise<void> {
+  for (const { id } of await listSilences(call, cluster, abortable)) {
+    requireSuccess(await call({ method: "DELETE", path: `/api/v2/silence/${encodeURIComponent(id)}` }, abortable));
+  }
+}
+
+const silenceSchema = z.object({
+  id: z.string(),
+  createdBy: z.string(),
+  comment: z.string(),
+  startsAt: z.string(),
+  matchers: z.array(z.looseObject({ name: z.string(), value: z.string() })),
+  status: z.object({ state: z.string() }),
+});
+
+async function listSilences(call: CallService, cluster: string, abortable: Abortable) {
+  const text = requireSuccess(await call({ method: "GET", path: "/api/v2/silences" }, abortable));
+  const { data } = z.array(silenceSchema).safeParse(parseJson(text));
+  if (data === undefined) throw deliveryFailed("its response isn't a list of silences");
+
+  const isOurs = (silence: z.infer<typeof silenceSchema>) =>
+    silence.createdBy === createdBy && silence.comment === commentFor(cluster);
+  return data.filter((silence) => isOurs(silence) && silence.status.state !== "expired");
+}
+
+function labelsOf({ matchers }: z.infer<typeof silenceSchema>): Readonly<Record<string, string>> {
+  return Object.fromEntries(matchers.map(({ name, value }) => [name, value]));
+}

@@ -1,0 +1,73 @@
+/** Puts a notice into the format of each service. Text from a cluster can't become a mention or a link there. */
+
+import type { NotificationTarget } from "../../cluster/cluster.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
+import type { UrlRequest } from "./secret-url.ts";
+
+type Format = (notice: Notice) => Pick<UrlRequest, "body" | "text" | "query">;
+type MessageService = Exclude<NotificationTarget["type"], "alertmanager">;
+
+const icons: Readonly<Record<Notice["event"], string>> = {
+  started: "🚀",
+  succeeded: "✅",
+  resolved: "✅",
+  failed: "❌",
+  paused: "⏸️",
+  blocked: "✋",
+  test: "🔔",
+};
+
+/** ntfy's default is 3. A phone vibrates longer for 4, and stays silent for 2. */
+const priorities: Partial<Record<Notice["event"], string>> = { started: "2", succeeded: "2", failed: "4" };
+
+/** https://docs.ntfy.sh/publish/. Headers can't hold every character, so the options are in the query. */
+const ntfy: Format = (notice) => ({
+  text: bodyOf(notice) || notice.title,
+  query: { title: titleOf(notice), priority: priorities[notice.event] ?? "3", ...linkFor("click", notice) },
+});
+
+/** https://discord.com/developers/docs/resources/webhook#execute-webhook */
+const discord: Format = (notice) => {
+  // A push notification shows only the content.
+  const lines = [`**${escapeDiscord(titleOf(notice))}**`, escapeDiscord(bodyOf(notice)), notice.url && `<${notice.url}>`];
+  return { body: { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] } } };
+};
+
+/** https://docs.slack.dev/messaging/sending-messages-using-incoming-webhooks */
+const slack: Format = (notice) => {
+  const link = notice.url && `<${notice.url}|Open the run>`;
+  const lines = [`*${escapeSlack(titleOf(notice))}*`, escapeSlack(bodyOf(notice)), link];
+  return { body: { text: lines.filter(Boolean).join("\n"), unfurl_links: false } };
+};
+
+const webhook: Format = (notice) => ({ body: { version: 1, ...notice } });
+
+const formats: Readonly<Record<MessageService, Format>> = { ntfy, discord, slack, webhook };
+
+/** Builds the request that posts a notice to a service's URL. */
+export function formatMessage(service: MessageService, notice: Notice): UrlRequest {
+  return { method: "POST", path: "", ...formats[service](notice) };
+}
+
+function titleOf({ event, title }: Notice): string {
+  return `${icons[event]} ${title}`;
+}
+
+/** Joins the text and the hint. */
+export function bodyOf({ text, hint }: Notice): string {
+  return [text, hint].filter(Boolean).join("\n");
+}
+
+function linkFor(name: string, { url }: Notice): Readonly<Record<string, string>> {
+  return url === undefined ? {} : { [name]: url };
+}
+
+/** A space without a width breaks `[label](url)`, also within backticks, where a backslash would show. */
+function escapeDiscord(text: string): string {
+  return text.replaceAll("](", "]\u200b(");
+}
+
+/** Mentions and links are in angle brackets. */
+function escapeSlack(text: string): string {
+  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+}

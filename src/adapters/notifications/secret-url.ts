@@ -1,0 +1,70 @@
+/** Calls a URL that is a secret. No error has any part of it. */
+
+import type { CallService, ServiceRequest } from "../../operations/ports/notifier.ts";
+import { UserError } from "../../shared/errors.ts";
+import { describeFailure, fetchRetrying, readText } from "../../shared/network.ts";
+
+/** A request for a URL. A text is sent as it is, and anything else as JSON. */
+export interface UrlRequest extends ServiceRequest {
+  readonly text?: string;
+  readonly query?: Readonly<Record<string, string>>;
+}
+
+const attemptMs = 5_000;
+const maxBytes = 4 * 1024 * 1024;
+
+/**
+ * Reads a URL from an environment variable.
+ *
+ * @throws UserError `notification_failed`
+ */
+export function readSecretUrl(name: string, environment: NodeJS.ProcessEnv): URL {
+  const value = environment[name]?.trim();
+  if (!value) throw deliveryFailed(`${name} isn't set`);
+  if (!/^https?:\/\//.test(value) || !URL.canParse(value)) throw deliveryFailed(`${name} isn't an http or https URL`);
+  return new URL(value);
+}
+
+/** Creates the function that calls paths below a URL. A user and a password in the URL become basic authentication. */
+export function callUrl(base: URL): CallService {
+  return async (request, { signal }) => {
+    try {
+      const retrying = { signal, timeoutMs: attemptMs };
+      const response = await fetchRetrying(toUrl(base, request), toRequestInit(base, request), retrying);
+      return { status: response.status, text: (await readText(response, maxBytes)) ?? "" };
+    } catch (error) {
+      throw deliveryFailed(describeFailure(error, attemptMs));
+    }
+  };
+}
+
+function toUrl(base: URL, { path, query = {} }: UrlRequest): URL {
+  const url = Object.assign(new URL(base), { username: "", password: "" });
+  if (path !== "") url.pathname = url.pathname.replace(/\/$/, "") + path;
+  for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
+  return url;
+}
+
+function toRequestInit({ username, password }: URL, { method, body, text }: UrlRequest): RequestInit {
+  const headers = new Headers({ "content-type": text === undefined ? "application/json" : "text/plain" });
+  const login = Buffer.from(decodeURIComponent(`${username}:${password}`)).toString("base64");
+  if (username || password) headers.set("authorization", `Basic ${login}`);
+
+  // A redirect would turn the message into a GET, which seems to succeed.
+  return { method, headers, body: text ?? JSON.stringify(body), redirect: "manual" };
+}
+
+/**
+ * Returns the text of a successful response. That of another one can quote the URL.
+ *
+ * @throws UserError `notification_failed`
+ */
+export function requireSuccess({ status, text }: Awaited<ReturnType<CallService>>): string {
+  if (status < 200 || status >= 300) throw deliveryFailed(`it responded with ${status}`);
+  return text;
+}
+
+/** Creates the error for a target that didn't get a request. */
+export function deliveryFailed(reason: string): UserError {
+  return new UserError(reason, { code: "notification_failed" });
+}

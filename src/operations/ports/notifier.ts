@@ -1,0 +1,61 @@
+/** The port to the services under `notifications` in the settings. */
+
+import type { NotificationTarget } from "../../cluster/cluster.ts";
+import type { Abortable } from "../../health/probes.ts";
+
+/** A message for a person. Its texts are redacted, and plain apart from backticks around commands. */
+export interface Notice {
+  /**
+   * `blocked`: nothing has started, and it won't without a person.
+   * `resolved`: what an earlier notice has reported is over.
+   */
+  readonly event: "started" | "succeeded" | "failed" | "paused" | "blocked" | "resolved" | "test";
+  /** A notice replaces the alert and the issue of the previous one with its topic and cluster. */
+  readonly topic: "operation" | "backup" | "drift" | "sync";
+  /** Missing for a scheduled run, which covers all clusters. */
+  readonly cluster?: string;
+  /** `upgrade talos-m02 on main failed` */
+  readonly title: string;
+  /** What has happened. It can be empty. */
+  readonly text: string;
+  readonly hint?: string;
+  readonly operation?: string;
+  /** The workflow run. */
+  readonly url?: string;
+}
+
+export interface Delivery {
+  readonly target: NotificationTarget;
+  /** Why it failed. It never has the URL. */
+  readonly problem?: string;
+}
+
+/** Every method ends within seconds, and returns its failures. */
+export interface Notifier {
+  /** Sends the notice to each target that wants its event. */
+  send(notice: Notice): Promise<readonly Delivery[]>;
+  /** Creates or extends the silences in the settings. They end by themselves after `seconds`. */
+  holdSilences(seconds: number): Promise<readonly Delivery[]>;
+  /** Ends the cluster's silences, also those of another process. */
+  endSilences(): Promise<readonly Delivery[]>;
+}
+
+export interface ServiceRequest {
+  readonly method: "GET" | "POST" | "DELETE";
+  readonly path: string;
+  readonly body?: object;
+}
+
+/** Returns the response, whatever its status. @throws UserError if there is none */
+export type CallService = (
+  request: ServiceRequest,
+  abortable: Abortable,
+) => Promise<{ readonly status: number; readonly text: string }>;
+
+/**
+ * Finds the ready pods of a Service, given as `namespace/name`, and calls them through the Kubernetes API.
+ *
+ * @param port preferred if the Service has several
+ * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
+ */
+export type ReachService = (service: string, port: number, abortable: Abortable) => Promise<readonly CallService[]>;
