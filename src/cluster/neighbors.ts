@@ -9,6 +9,11 @@ export function withNeighbors(clusters: readonly Cluster[]): readonly Cluster[] 
   });
 }
 
+/** Checks whether the settings have other clusters too. */
+export function hasNeighbors({ neighborPaths }: Cluster): boolean {
+  return neighborPaths !== undefined;
+}
+
 /** Checks whether another cluster's files are nearer to a path than this cluster's. */
 export function belongsToNeighbor(cluster: Cluster, path: string): boolean {
   const nearness = (paths: readonly string[]) =>

@@ -1,9 +1,9 @@
 /** Shell completion scripts. They contain only our own text, never untrusted input. */
 
+import { shellQuote } from "../../report/text/shell-quote.ts";
 import { UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { CliCommandSpec, CommandModule, OptionSpec } from "../../terminal/command.ts";
-import { shellQuote } from "../../terminal/shell-quote.ts";
 import { completeNodes } from "./complete-nodes.ts";
 
 export const shells = ["bash", "zsh", "fish"] as const;

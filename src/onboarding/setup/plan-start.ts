@@ -1,9 +1,9 @@
 /** What you start after `setup`: the bot alone, or with `--compose` the services of deploy/compose. */
 import { dirname, join } from "node:path";
 import { readAppFile } from "../../adapters/workspace/app-file.ts";
+import { shellQuote } from "../../report/text/shell-quote.ts";
 import { runnerApp } from "../../shared/app-needs.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { shellQuote } from "../../terminal/shell-quote.ts";
 import { packageRoot } from "./find-action.ts";
 import { type AppPlan, planApp } from "./plan-app.ts";
 import type { SetupState } from "./setup-state.ts";

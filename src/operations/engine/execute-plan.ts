@@ -1,6 +1,7 @@
 /** Executes a plan under the lock, and always releases the lock. */
 
 import { riskOf } from "../../chatops/command-table.ts";
+import { hasNeighbors } from "../../cluster/neighbors.ts";
 import { isApiDown } from "../../health/api-outage.ts";
 import { leaderIndex } from "../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
@@ -64,6 +65,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
 
   const initial: OperationProgress = {
     ...headerOf(context),
+    hasNeighbors: hasNeighbors(context.spec.cluster) || undefined,
     state: "running",
     stages: stages?.map(({ name }) => name),
     steps: [],

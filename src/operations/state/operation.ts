@@ -88,6 +88,8 @@ export interface OperationProgress {
   /** The command in its canonical form. */
   readonly command: string;
   readonly cluster: string;
+  /** The repository has other clusters, so the commands in hints have to name this one. */
+  readonly hasNeighbors?: boolean;
   readonly revision: string;
   readonly requester: string;
   readonly state: OperationState;

@@ -9,6 +9,7 @@ import type {
 } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
+import { completeHints, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
@@ -54,7 +55,7 @@ type Step = Safe<StepProgress>;
 
 /** Renders the progress or the outcome. It always fits in one comment. */
 export function renderProgress(whole: Progress, context: ProgressContext): string {
-  const progress = withIdleNodes(withoutRepeats(whole));
+  const progress = withIdleNodes(withoutRepeats(completeHints(whole, whole, inComment)));
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),

@@ -1,0 +1,79 @@
+/** Adds flags to a command or removes some, for hints that offer the same command in another way. */
+
+import type { Command } from "./command.ts";
+import type { FlagSpec } from "./command-spec.ts";
+import { findCommandOfLine, flagsOf } from "./command-table.ts";
+import { formatCommand } from "./format-command.ts";
+import { parseWords } from "./parse-command.ts";
+import { splitWords, type Word } from "./split-words.ts";
+
+export interface FlagChange {
+  /** Flags with their values, such as `--allow hardware --now`. */
+  readonly add?: string;
+  /** A flag with a value is removed only where it has that value. */
+  readonly remove?: string;
+}
+
+/** A flag and its value. */
+type Flag = readonly [Word, ...Word[]];
+
+/**
+ * Changes a command's flags. A flag that takes a list gets more items, and any other flag gets the new value.
+ *
+ * @returns undefined if the result isn't a valid command, such as `upgrade-k8s` with `--now`
+ */
+export function changeFlags(command: Command, { add = "", remove = "" }: FlagChange): Command | undefined {
+  const line = formatCommand({ ...command, commit: undefined });
+  const spec = findCommandOfLine(line);
+  const specOf = ([name]: Flag) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name.text);
+
+  const { start, flags: given } = splitFlags(line);
+  const added = splitFlags(add).flags;
+  const removed = splitFlags(remove).flags;
+
+  const isRemoved = (flag: Flag) => removed.some((other) => other.every(({ text }, at) => text === flag[at]?.text));
+  const isReplaced = (flag: Flag) => !isRepeatable(specOf(flag)) && added.some((other) => isSameName(flag, other));
+  const kept = given.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
+  const flags = [...kept, ...added.map((flag) => withEarlierWorkers(flag, specOf(flag), given))];
+
+  const texts = flags.map(textOf);
+  const isNeeded = (flag: Flag) => {
+    const condition = specOf(flag)?.onlyWith;
+    return condition === undefined || texts.includes(`--${condition.flag} ${condition.value}`);
+  };
+  const unique = flags.filter((flag, index) => texts.indexOf(textOf(flag)) === index);
+
+  const parsed = parseWords([...start, ...unique.filter(isNeeded).flat()]);
+  return parsed.kind === "problem" ? undefined : { ...parsed.command, commit: command.commit };
+}
+
+/** Splits a line in canonical form, where no argument follows a flag. */
+function splitFlags(line: string) {
+  const start: Word[] = [];
+  const flags: [Word, ...Word[]][] = [];
+  for (const word of splitWords(line)) {
+    if (!word.quoted && word.text.startsWith("--")) flags.push([word]);
+    else (flags.at(-1) ?? start).push(word);
+  }
+  return { start, flags };
+}
+
+function isRepeatable(spec: FlagSpec | undefined): boolean {
+  return spec?.value.kind === "risks" || spec?.value.kind === "selector";
+}
+
+/** `--exclude` takes a list, but can't be repeated. */
+function withEarlierWorkers(flag: Flag, spec: FlagSpec | undefined, given: readonly Flag[]): Flag {
+  const [name, value] = flag;
+  const earlier = given.find((other) => isSameName(flag, other))?.[1];
+  if (spec?.value.kind !== "workers" || earlier === undefined || value === undefined) return flag;
+  return [name, { ...value, text: `${earlier.text},${value.text}` }];
+}
+
+function isSameName([name]: Flag, [other]: Flag): boolean {
+  return name.text === other.text;
+}
+
+function textOf(flag: Flag): string {
+  return flag.map(({ text }) => text).join(" ");
+}

@@ -1,0 +1,138 @@
+/** Turns the commands that a hint names into whole commands, which the reader can copy. */
+
+import { changeFlags } from "../chatops/change-flags.ts";
+import type { Command } from "../chatops/command.ts";
+import type { CommandSpec } from "../chatops/command-spec.ts";
+import { findCommandOfLine, selectorsOf } from "../chatops/command-table.ts";
+import { formatCommand } from "../chatops/format-command.ts";
+import { parseCommand } from "../chatops/parse-command.ts";
+import { splitWords } from "../chatops/split-words.ts";
+import { shellQuote } from "./text/shell-quote.ts";
+
+/** Where the reader types commands. `options` are those of this call that the next one needs too, such as `--root`. */
+export type Reader = { readonly kind: "comment" } | { readonly kind: "terminal"; readonly options: readonly string[] };
+
+export const inComment: Reader = { kind: "comment" };
+
+/** What a hint is about. An `OperationProgress` has this shape. */
+export interface HintSubject {
+  /** In canonical form. For `continue`, it is the command that is resumed. */
+  readonly command?: string;
+  readonly cluster?: string;
+  /** The repository has other clusters, so each command has to name this one. */
+  readonly hasNeighbors?: boolean;
+}
+
+/**
+ * Completes the commands that a hint has in backticks. Other text stays, and so does a hint that is complete.
+ *
+ * | In the hint | In a comment about `upgrade m02`, with several clusters |
+ * |---|---|
+ * | `continue` | `/talos continue --cluster main` |
+ * | `<command>` | `/talos upgrade m02 --cluster main` |
+ * | `<command> --no-drain` | `/talos upgrade m02 --no-drain --cluster main` |
+ * | `<command> without --stage` | the same command, without that flag |
+ *
+ * Without a command that takes these flags, `<command> --no-drain` becomes "the command with `--no-drain`".
+ * It adds only the subject's values, so a redacted hint about a redacted subject stays safe.
+ */
+export function completeHint<Text extends string>(hint: Text, subject: HintSubject, reader: Reader): Text {
+  const completed = hint.replace(/`([^`]+)`/g, (span, code: string) => {
+    // A hint can quote text from a pull request. None of our own commands has a quote that is left open.
+    if (hasOpenQuote(code)) return span;
+    if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
+    const line = completeCommand(code, subject, reader);
+    return line === undefined ? span : `\`${line}\``;
+  });
+  return completed as Text; // only the brand of redacted text is restored
+}
+
+/**
+ * Writes a command in canonical form as the reader has to type it, such as `talos-chatops reboot 'talos-*'`.
+ *
+ * @returns undefined if the text isn't a command, or only a name that lacks its arguments
+ */
+export function completeCommand(text: string, subject: HintSubject, reader: Reader): string | undefined {
+  const line = text.replace(/^\/talos /, "");
+  const spec = findCommandOfLine(line);
+  if (spec === undefined) return undefined;
+
+  const command = readLine(line);
+  const hasPlaceholder = /<[a-z]+>/.test(line);
+  if (command === undefined && !hasPlaceholder) return undefined;
+
+  const lacksCluster = takesCluster(spec) && !line.includes(" --cluster ") && !(command && clusterNamedBy(command));
+  const cluster = lacksCluster ? clusterToName(subject) : undefined;
+  const scoped = cluster === undefined ? line : `${line} --cluster ${cluster}`;
+  const isComment = text !== line || reader.kind === "comment" || !spec.sources.includes("cli");
+  if (isComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
+
+  const options = reader.kind === "terminal" ? reader.options : [];
+  // The CLI uses the working tree, and takes no `@<commit>`.
+  const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !text.startsWith("@"));
+  return ["talos-chatops", ...[...words.map(({ text }) => text), ...options].map(shellWord)].join(" ");
+}
+
+function repeatCommand(code: string, subject: HintSubject, reader: Reader): string {
+  const [add = "", remove = ""] = code
+    .slice("<command>".length)
+    .split(" without ")
+    .map((flags) => flags.trim());
+
+  const current = subject.command === undefined ? undefined : readLine(subject.command);
+  const changed = current && changeFlags(current, { add, remove });
+  const line = changed && completeCommand(formatCommand(changed), subject, reader);
+  if (line !== undefined) return `\`${line}\``;
+
+  const changes = [add && `with \`${add}\``, remove && `without \`${remove}\``].filter(Boolean);
+  return `the command ${changes.join(" and ") || "again"}`;
+}
+
+function hasOpenQuote(code: string): boolean {
+  const parsed = parseCommand(code);
+  return parsed.kind === "problem" && ["quote_open", "line_too_long"].includes(parsed.problem.code);
+}
+
+function readLine(line: string): Command | undefined {
+  const parsed = parseCommand(line);
+  return parsed.kind === "problem" ? undefined : parsed.command;
+}
+
+function takesCluster({ risk }: CommandSpec): boolean {
+  return risk !== "none" && risk !== "approval";
+}
+
+/** A command that was refused before its cluster was known may name one itself. */
+function clusterToName({ command, cluster, hasNeighbors }: HintSubject): string | undefined {
+  if (cluster !== undefined) return hasNeighbors ? cluster : undefined;
+  const current = command === undefined ? undefined : readLine(command);
+  return current && clusterNamedBy(current);
+}
+
+function clusterNamedBy(command: Command): string | undefined {
+  const qualified = selectorsOf(command).find((selector) => selector.includes("/"));
+  return command.cluster ?? qualified?.split("/")[0];
+}
+
+/** A placeholder stays bare, because the reader replaces it. */
+function shellWord(word: string): string {
+  return /^([\w@%+=:,./-]+|<[a-z]+>)$/.test(word) ? word : shellQuote(word);
+}
+
+/** The fields that lead to a hint in a plan, a progress, a report or an error. Diffs are large, and have none. */
+const hintHolders = new Set(["error", "findings", "nodes", "notes", "plan", "reason"]);
+
+/** Copies a plan, a progress, a report or an error, with every `hint` completed as by `completeHint`. */
+export function completeHints<Data>(data: Data, subject: HintSubject, reader: Reader): Data {
+  const visit = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(visit);
+    if (typeof value !== "object" || value === null) return value;
+
+    const fields = Object.entries(value).map(([key, field]) => {
+      if (key === "hint" && typeof field === "string") return [key, completeHint(field, subject, reader)];
+      return [key, hintHolders.has(key) ? visit(field) : field];
+    });
+    return Object.fromEntries(fields);
+  };
+  return visit(data) as Data; // the copy has the shape of the original
+}
