@@ -9,7 +9,7 @@ import { discoverNodes } from "./discover-nodes.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { hasNodeList } from "./layouts.ts";
 import { withNeighbors } from "./neighbors.ts";
-import { durationSeconds, toBot, toOperations, toPermissions } from "./operation-settings.ts";
+import { durationSeconds, toBot, toNotifications, toOperations, toPermissions } from "./operation-settings.ts";
 import { findWrongSelector } from "./optional-workers.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
@@ -167,6 +167,7 @@ async function completeCluster(
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
     jobs: raw.jobs && (await Promise.all(raw.jobs.map((job) => readJob(job, files, options)))),
+    notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
     after: typeof after === "string" ? [after] : after,
