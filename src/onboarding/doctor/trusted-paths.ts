@@ -30,6 +30,7 @@ export async function trustedPaths(
     found.push(
       ...(await watchedPaths(cluster, files, settingsPath)),
       ...bootstrapFolders(cluster),
+      ...(cluster.jobs ?? []).map(({ file }) => file),
       ...((await findBootstrapInputs(cluster, recordReads(files, used), options).catch(ignoreBrokenFile)) ?? []),
       ...namedBySecretStores(cluster, tracked),
     );

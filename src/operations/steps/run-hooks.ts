@@ -34,7 +34,7 @@ export async function runBeforeJobs(execution: Execution): Promise<void> {
       throw new UserError(describe(job, result), {
         code: result.kind === "failed" ? "job_failed" : waitingCode,
         log: formatLog(job, result),
-        hint: "Fix the cause, then run `continue`. To go on without hooks, repeat the command with `--allow no-hooks`.",
+        hint: "Fix the cause, then run `continue`. To go on without hooks, run `<command> --allow no-hooks`.",
       });
     }
     passedJobs.add(job);

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { startTestGitHub } from "../../support/github.ts";
 import { appRelease, homeOpsFiles, runnerRelease, runnerRoles } from "../../support/home-ops-files.ts";
+import { jobManifest } from "../../support/job-manifest.ts";
 import { cloneForSetup } from "../../support/setup-scene.ts";
 
 const settings = ".github/talos-chatops.yaml";
@@ -61,6 +62,14 @@ describe("setup gives a code owner to", () => {
       what: "a hook outside the bootstrap folder",
       path: "hack/wait.sh",
       more: { [helmfile]: `${files[helmfile]}hooks: [{ command: ../../hack/wait.sh }]\n` },
+    },
+    {
+      what: "the manifest of a Job",
+      path: "hack/noout.yaml",
+      more: {
+        [settings]: `${files[settings]}    jobs: [{ file: hack/noout.yaml, when: before }]\n`,
+        "hack/noout.yaml": jobManifest("noout"),
+      },
     },
     { what: "the values of a release", path: "kubernetes/apps/kube-system/cilium/values.yaml.gotmpl", more: {} },
     { what: "a folder where bootstrap would look", path: "kubernetes/bootstrap/helmfile.yaml", more: {} },

@@ -77,7 +77,7 @@ function tryParse(setting: JobSetting): KubernetesJob | GateFinding {
 
     const { message, location, hint = "" } = error;
     const evidence = location === undefined ? [] : [formatLocation(location)];
-    const skip = `To go on without the Job, add \`--allow ${consents[setting.when]}\`.`;
+    const skip = `To go on without the Job, run \`<command> --allow ${consents[setting.when]}\`.`;
     return { code: "job_invalid", severity: "error", message, evidence, hint: `${hint} ${skip}`.trim() };
   }
 }
