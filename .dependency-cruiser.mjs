@@ -1,7 +1,7 @@
 // The import rules of docs/architecture.md. A stage may import only earlier stages.
 const stages = ["chatops", "cluster", "config", "diff", "health", "recipes", "redaction", "report", "templates"];
 
-const journeys = ["inspect", "migrate", "on-merge", "onboarding/init", "operations", "plan"];
+const journeys = ["announce", "inspect", "migrate", "on-merge", "onboarding/init", "operations", "plan"];
 
 /** The types and records of operations that other folders share. */
 const operationData = ["operations/state", "operations/ports"];

@@ -19,11 +19,11 @@ inputs:
     required: false
     default: auto
   phase:
-    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks who wrote a comment or started a diff. `close` reports a rejected operation."
+    description: "`plan` answers commands and posts plans. `operate` executes one planned operation. `watch` reports a job that gets no runner. `admit` checks who wrote a comment or started a diff. `close` reports a job that was rejected or has lost its runner."
     required: false
     default: plan
   operation:
-    description: "Operate phase: one element of the plan phase's output `operations`, as JSON."
+    description: "Operate and close phase: one element of the plan phase's output `operations`, as JSON."
     required: false
     default: ""
   plan-digest:

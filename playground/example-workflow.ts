@@ -29,7 +29,7 @@ export function readExampleWorkflow(name: string): string {
 /** Removes the jobs that only admit and report, because each one costs a process. Every author is then admitted. */
 export function keepMainJobs(text: string): string {
   const { jobs, ...workflow } = parse(text);
-  const { admit, watch, close, ...main } = jobs;
+  const { admit, watch, close, report, ...main } = jobs;
   if (admit) main.plan.if = main.plan.if.replace("needs.admit.outputs.author == 'admitted'", `(${admit.if})`);
 
   return stringify({ ...workflow, jobs: main });

@@ -3,6 +3,7 @@
  * Adapters are imported on demand, and they connect on their first call.
  */
 
+import type { NotifierOptions } from "./adapters/notifications/create-notifier.ts";
 import type { SecretStoresOptions } from "./adapters/secret-stores/create-secret-stores.ts";
 import type { SnapshotOptions } from "./adapters/snapshots/open-snapshots.ts";
 import type { TalosConnection, TalosOptions } from "./adapters/talos/connect-talos.ts";
@@ -15,9 +16,11 @@ import { openRenderContext } from "./config/open-render-context.ts";
 import type { ImageFactory } from "./config/schematic/image-factory.ts";
 import type { SecretStore } from "./config/secrets/secret-store.ts";
 import type { ImageRegistry } from "./health/probes.ts";
-import type { InspectAccess } from "./inspect/inspect-cluster.ts";
+import type { HistoryAccess } from "./inspect/read-history.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
+import type { AuditTrail } from "./operations/ports/audit-trail.ts";
 import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
+import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
 import { UserError } from "./shared/errors.ts";
@@ -38,6 +41,8 @@ export interface ClusterAccess {
   readonly read: ReadAccess;
   /** The only way to change a node. */
   readonly write: WriteAccess;
+  readonly audit: AuditTrail;
+  readonly notifier: Notifier;
   close(): void;
 }
 
@@ -81,6 +86,8 @@ export async function openCluster(
       close,
     },
     write: { nodes: talos.control, kubernetes: kubernetes.control, openHelmfile, lock: kubernetes.lock, snapshots },
+    audit: kubernetes.audit,
+    notifier: await openNotifier(cluster, { environment: options.environment, reachService: kubernetes.reachService }),
     close,
   };
 }
@@ -101,9 +108,16 @@ export async function openInspectAccess(
   cluster: Cluster,
   nodes: readonly Node[],
   options: ClusterOptions,
-): Promise<InspectAccess> {
+): Promise<HistoryAccess> {
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
-  return { nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: kubernetes.probe, lock: kubernetes.lock, close };
+  const { probe, lock, audit } = kubernetes;
+  return { nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: probe, lock, audit, close };
+}
+
+/** Creates the notifier for the cluster's `notifications`. Only an Alertmanager in the cluster needs `reachService`. */
+export async function openNotifier(cluster: Cluster, options: NotifierOptions): Promise<Notifier> {
+  const { createNotifier } = await import("./adapters/notifications/create-notifier.ts");
+  return createNotifier(cluster, options);
 }
 
 /** Opens the stored snapshots. It reads the talosconfig, but calls no node. */

@@ -30,7 +30,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 1
+  TALOS_CHATOPS_WORKFLOW_VERSION: 2
 
 permissions: {}
 
@@ -150,10 +150,10 @@ jobs:
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
           TALOS_SNAPSHOT_KEY: ${{ secrets.TALOS_SNAPSHOT_KEY }}
 
-  # Tells the pull request that a reviewer has rejected the operation. The bot does that for its own requests.
+  # Reports what the job operate couldn't, because it was rejected, got no runner, or lost its runner.
   close:
     needs: [plan, operate]
-    if: ${{ !cancelled() && needs.operate.result == 'failure' && !inputs.request-id }}
+    if: always() && (needs.operate.result == 'failure' || needs.operate.result == 'cancelled') && needs.plan.outputs.operations != ''
     name: close ${{ matrix.operation.command }}
     strategy:
       fail-fast: false
@@ -164,7 +164,10 @@ jobs:
     timeout-minutes: 5
     continue-on-error: true
     permissions:
+      contents: read
       actions: read
+      checks: read
+      issues: write
       pull-requests: write
     steps:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main

@@ -18,7 +18,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 1
+  TALOS_CHATOPS_WORKFLOW_VERSION: 2
 
 permissions: {}
 
@@ -62,6 +62,7 @@ jobs:
     timeout-minutes: 60
     permissions:
       contents: read
+      issues: write # to report a failure
       actions: write # to delete old artifacts
     steps:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
@@ -150,10 +151,10 @@ jobs:
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
 
-  # Tells the pull request that a reviewer has rejected the operation.
+  # Reports what the job operate couldn't, because it was rejected, got no runner, or lost its runner.
   close:
     needs: [plan, operate]
-    if: ${{ !cancelled() && needs.operate.result == 'failure' }}
+    if: always() && (needs.operate.result == 'failure' || needs.operate.result == 'cancelled') && needs.plan.outputs.operations != ''
     name: close ${{ matrix.operation.command }}
     strategy:
       fail-fast: false
@@ -164,10 +165,31 @@ jobs:
     timeout-minutes: 5
     continue-on-error: true
     permissions:
+      contents: read
       actions: read
+      checks: read
+      issues: write
       pull-requests: write
     steps:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
         with:
           phase: close
           operation: ${{ toJSON(matrix.operation) }}
+
+  # Opens an issue if a task's job got no runner, or lost its runner.
+  report:
+    needs: [drift, snapshot, plan]
+    if: always() && (contains(needs.*.result, 'failure') || contains(needs.*.result, 'cancelled'))
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      contents: read
+      actions: read
+      checks: read
+      issues: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: close
+          mode: ${{ needs.snapshot.result != 'skipped' && 'snapshot' || needs.plan.result != 'skipped' && 'sync' || 'drift' }}

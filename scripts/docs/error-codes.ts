@@ -171,6 +171,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "A [notification](../guides/notifications.md) wasn't delivered. That never stops an operation.",
     "Fix the cause in the message, then run `talos-chatops doctor --notify`.",
   ],
+  runner_lost: [
+    "No runner took the job of an approved operation, or the runner died before it could report.",
+    "Bring the runner back. Then run `continue`, or the command again if nothing was changed.",
+  ],
   secret_store_failed: [
     "A secret store can't be read.",
     "Check its [settings and credentials](../guides/secrets.md#stores).",

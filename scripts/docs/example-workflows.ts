@@ -25,7 +25,6 @@ export const exampleValues: WorkflowValues = {
     "S3_SECRET_ACCESS_KEY",
   ],
   hasEnvironments: true,
-  hasReviewers: true,
   hasBot: false,
   hasBackups: true,
   canRestore: true,

@@ -22,7 +22,7 @@ export interface LockOptions {
 }
 
 const leaseName = "talos-chatops";
-const lockNames = [leaseName, "talos-chatops-permit"];
+const lockNames = [leaseName, "talos-chatops-permit", "talos-chatops-history"];
 const lockNamespace = "talos-chatops";
 const personNote = "talos-chatops/person";
 const recordNote = "talos-chatops/record";

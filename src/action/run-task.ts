@@ -4,6 +4,7 @@ import { setFailed } from "@actions/core";
 import { realClock } from "../adapters/clock/real-clock.ts";
 import { renderErrorComment } from "../report/render-error.ts";
 import { visibleText } from "../report/text/plain-text.ts";
+import { ignoreUserError } from "../shared/errors.ts";
 import type { Task } from "./choose-task.ts";
 import type { CommandEvent, RequestTask } from "./command/command-event.ts";
 import type { RefusedRequest } from "./command/verify-request.ts";
@@ -14,6 +15,7 @@ import { openJob } from "./job/open-job.ts";
 import type { PhaseOutcome } from "./job/outputs.ts";
 import {
   cancelledOutcome,
+  describeError,
   expectRunNote,
   internalError,
   outcomeOfError,
@@ -38,11 +40,7 @@ export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
 
   try {
     const job = openJob(runner, { log, signal: cancel.signal, readOnly });
-    if (task.kind === "pull-request" && mayBeStranger(runner.context.payload))
-      await requireCallsToSpare(job.repository);
-    // A command gets this refusal as its reply.
-    if (task.kind !== "command" && task.kind !== "request") requireCurrentWorkflow(job.repository.run);
-    await routeTask(task, runner, job, cancel);
+    await runJob(task, runner, job, cancel);
   } catch (error) {
     if (cancel.signal.aborted) setFailed("Cancelled");
     else await reportFailure(error, log);
@@ -50,6 +48,37 @@ export async function runTask(task: ActiveTask, runner: Runner): Promise<void> {
     cancel.end();
     // A leaked connection must not block the runner. The timer fires only if something is still open.
     setTimeout(() => process.exit(), 10_000).unref();
+  }
+}
+
+/** Runs the task, and tells people about a failure that nobody is watching for. After a cancel, the job `close` does. */
+async function runJob(task: ActiveTask, runner: Runner, job: Job, cancel: Cancel): Promise<void> {
+  const { inputs, publisher, repository } = job;
+  try {
+    if (task.kind === "pull-request" && mayBeStranger(runner.context.payload)) await requireCallsToSpare(repository);
+    // A command gets this refusal as its reply.
+    if (task.kind !== "command" && task.kind !== "request") requireCurrentWorkflow(repository.run);
+    await routeTask(task, runner, job, cancel);
+  } catch (error) {
+    if (!cancel.signal.aborted) await tellOfError(error, task, job).catch(ignoreUserError);
+    throw error;
+  }
+
+  if (inputs.phase === "plan" && task.kind === "commit") {
+    const { reportTask } = await import("./report-task.ts");
+    await reportTask(task, publisher.failures, job);
+  }
+}
+
+async function tellOfError(error: unknown, task: ActiveTask, job: Job): Promise<void> {
+  const { inputs, publisher } = job;
+  if (inputs.phase === "operate") {
+    const { tellRefusal } = await import("./operate-phase/tell-ending.ts");
+    await tellRefusal(error, job);
+  } else if (inputs.phase === "plan" && task.kind === "commit") {
+    const { reportTask } = await import("./report-task.ts");
+    const { message, hint } = describeError(error, publisher.redactor);
+    await reportTask(task, hint ? [message, hint] : [message], job);
   }
 }
 
@@ -61,8 +90,8 @@ async function routeTask(task: ActiveTask, runner: Runner, job: Job, cancel: Can
     const { watchRunner } = await import("./watch-runner.ts");
     await watchRunner(task, job, realClock);
   } else if (phase === "close") {
-    const { closeRejected } = await import("./close-rejected.ts");
-    await closeRejected(task, job);
+    const { closeRun } = await import("./close-run.ts");
+    await closeRun(task, job);
   } else if (phase === "admit") {
     const { admitAuthor } = await import("./admit-author.ts");
     await admitAuthor(task, runner.context.payload, job);
@@ -127,10 +156,8 @@ async function runRequest(task: RequestTask, phase: "plan" | "operate", job: Job
 }
 
 /** Reports a refused request. A run that doesn't own the request explains the refusal only in its job summary. */
-async function refuseRequest(
-  { error, stored }: RefusedRequest,
-  { inputs, publisher, repository }: Job,
-): Promise<PhaseOutcome> {
+async function refuseRequest({ error, stored }: RefusedRequest, job: Job): Promise<PhaseOutcome> {
+  const { inputs, publisher, repository } = job;
   const { reportRefusal, writeOperateOutputs } = await import("./operate-phase/report-outcome.ts");
   const { log, redactor, links } = publisher;
   log.failure(error);
@@ -144,6 +171,8 @@ async function refuseRequest(
 
   if (inputs.phase === "operate") {
     writeOperateOutputs({ state: "refused", error }, publisher);
+    const { tellRefusal } = await import("./operate-phase/tell-ending.ts");
+    await tellRefusal(error, job).catch(ignoreUserError);
   } else {
     writeOutputs({ operate: "false", operations: "" });
     publisher.conclude([error.message]);

@@ -43,6 +43,7 @@ export type ReadCommand =
   | { readonly name: "whoami" }
   | { readonly name: "status"; readonly nodes: readonly string[] }
   | { readonly name: "health" }
+  | { readonly name: "history"; readonly nodes: readonly string[] }
   | { readonly name: "diff"; readonly nodes: readonly string[] }
   | { readonly name: "render"; readonly node: string }
   | { readonly name: "schematic"; readonly node: string }

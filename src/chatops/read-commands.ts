@@ -70,6 +70,21 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     description: "Runs all gates, and the health checks from the settings.",
     examples: [{ line: "health", does: "all gates and checks" }],
   },
+  history: {
+    name: "history",
+    aliases: [],
+    risk: "read",
+    usesCommit: false,
+    sources: everywhere,
+    args: [someNodes],
+    flags: [],
+    summary: "list past operations",
+    description: "Shows when each operation ran, what it changed, who asked for it and approved it, and how it ended.",
+    examples: [
+      { line: "history", does: "the newest operations" },
+      { line: "history talos-m02", does: "what was done to one node" },
+    ],
+  },
   diff: {
     name: "diff",
     aliases: ["plan"],

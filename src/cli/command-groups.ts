@@ -2,7 +2,7 @@
 export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   "Set up": ["setup", "init", "migrate", "doctor"],
   "Work with configs": ["render", "validate", "schematic", "template", "patch", "redact"],
-  "Inspect a cluster": ["diff", "status", "health", "etcd status"],
+  "Inspect a cluster": ["diff", "status", "health", "history", "etcd status"],
   "Change a cluster": ["sync", "apply", "reboot", "upgrade", "upgrade-k8s", "rollback", "reset", "shutdown"],
   "Control operations": ["continue", "abort", "lock", "unlock"],
   "Build or recover a cluster": ["bootstrap", "join", "replace", "restore", "reset-cluster"],

@@ -236,6 +236,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
       ...githubOptions,
       { flags: "--offline", description: "don't contact the nodes" },
       { flags: "--strict", description: "count warnings as errors" },
+      { flags: "--notify", description: "send a test message to each target under notifications" },
     ],
     examples: [
       { line: "doctor", does: "run every check that your credentials allow" },

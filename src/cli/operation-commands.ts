@@ -46,7 +46,11 @@ const fileOptions: { readonly [Name in CommandName]?: readonly OptionSpec[] } = 
   ],
 };
 
-type SharedName = (OperationCommand | LockCommand | CredentialCommand)["name"] | "etcd snapshots" | "download-image";
+type SharedName =
+  | (OperationCommand | LockCommand | CredentialCommand)["name"]
+  | "history"
+  | "etcd snapshots"
+  | "download-image";
 
 const lockModule = () => import("./commands/lock.ts");
 const operation = (name: OperationCommand["name"]) => async (): Promise<CommandModule> => {
@@ -73,6 +77,7 @@ const modules: { readonly [Name in SharedName]: () => Promise<CommandModule> } =
   unlock: async () => ({ run: (await lockModule()).runUnlock }),
   continue: async () => ({ run: (await import("./commands/continue.ts")).runContinue }),
   abort: async () => ({ run: (await lockModule()).runAbort }),
+  history: () => import("./commands/history.ts"),
   "etcd snapshots": () => import("./commands/list-snapshots.ts"),
   "download-image": () => import("./commands/download-image.ts"),
   kubeconfig: () => import("./commands/kubeconfig.ts"),

@@ -58,6 +58,7 @@ export type ErrorCode =
   | "schematic_invalid"
   | "secret_missing"
   | "notification_failed"
+  | "runner_lost"
   | "secret_store_failed"
   | "self_approval"
   | "settings_invalid"

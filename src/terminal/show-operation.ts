@@ -1,7 +1,15 @@
 /** Shows an operation's progress and outcome. */
+
+import { announceOperation, sendEnding } from "../announce/announce-operation.ts";
 import { riskOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
-import type { OperationPlan, OperationResult, SuggestedChange } from "../operations/operate.ts";
+import type {
+  OperateOptions,
+  OperatePorts,
+  OperationPlan,
+  OperationResult,
+  SuggestedChange,
+} from "../operations/operate.ts";
 import type { KeptSnapshot } from "../operations/ports/snapshot-store.ts";
 import type { OperationProgress } from "../operations/state/operation.ts";
 import type { Safe } from "../redaction/redact-data.ts";
@@ -19,18 +27,21 @@ import { terminalProgress } from "../report/operation/terminal-progress.ts";
 import { isBlocking } from "../report/render-findings.ts";
 import type { CommandCall, ExitCode } from "./command.ts";
 import type { Output } from "./output.ts";
+import type { ClusterSession } from "./with-cluster.ts";
 
 type Progress = Safe<OperationProgress>;
-type Execute = (
-  onOperation: (progress: Progress) => void,
-  signals: { readonly signal: AbortSignal; readonly stop: AbortSignal },
-) => Promise<OperationResult>;
+type Execute = (ports: OperatePorts, signals: OperateOptions) => Promise<OperationResult>;
 
 /**
- * Executes an operation, and shows its progress and outcome. The first Ctrl-C stops after the current node or stage.
+ * Executes an operation, and shows its progress and outcome, and sends its notices.
+ * The first Ctrl-C stops after the current node or stage.
  * Returns 0 if it succeeded, 2 if it paused, and 1 otherwise.
  */
-export async function executeWithProgress(call: CommandCall, execute: Execute): Promise<ExitCode> {
+export async function executeWithProgress(
+  call: CommandCall,
+  { ports, announcer }: Pick<ClusterSession, "ports" | "announcer">,
+  execute: Execute,
+): Promise<ExitCode> {
   const { output, signal } = call;
   const stop = call.deferInterrupt();
   const live = createLiveProgress(output);
@@ -38,8 +49,15 @@ export async function executeWithProgress(call: CommandCall, execute: Execute): 
     output.say(`Stopping after the current ${live.unit()}. Press Ctrl-C again to stop now.`),
   );
 
-  const result = await execute(live.update, { signal, stop }).finally(live.end);
-  return showResult(output, result);
+  const run = (announced: OperatePorts) => execute(announced, { signal, stop });
+  try {
+    const result = await announceOperation({ ...ports, onOperation: live.update }, announcer, run).finally(live.end);
+    return showResult(output, result);
+  } finally {
+    // An internal error is thrown after the last progress.
+    const last = live.latest();
+    if (last !== undefined && last.state !== "running") await sendEnding(last, announcer);
+  }
 }
 
 /** Keeps the durations counting between events. */
@@ -57,6 +75,7 @@ function createLiveProgress(output: Output) {
   const timer = output.isLive ? setInterval(draw, redrawMs) : undefined;
 
   return {
+    latest: () => latest,
     unit: () => unitOf(latest),
     update(progress: Progress) {
       if (!output.isLive) for (const line of progressEvents(latest, progress)) output.say(line);

@@ -6,12 +6,14 @@ import { dirname, resolve } from "node:path";
 import { realClock } from "../adapters/clock/real-clock.ts";
 import { findRunnerPlace } from "../adapters/workspace/find-runner-place.ts";
 import { readHead } from "../adapters/workspace/git.ts";
+import type { Announcer } from "../announce/announcer.ts";
 import { checkNodes } from "../cluster/check-nodes.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { OperationTraits } from "../health/intent.ts";
 import { openCluster } from "../open-cluster.ts";
 import type { OperatePorts } from "../operations/operate.ts";
 import type { LockHolder } from "../operations/ports/cluster-lock.ts";
+import { logText } from "../report/text/plain-text.ts";
 import { UserError } from "../shared/errors.ts";
 import type { CommandCall, ExitCode } from "./command.ts";
 import { confirmBranch } from "./confirm-branch.ts";
@@ -25,6 +27,7 @@ export interface ClusterSession {
   /** Whether the working tree has uncommitted changes. */
   readonly isChanged: boolean;
   readonly ports: Omit<OperatePorts, "onOperation">;
+  readonly announcer: Announcer;
 }
 
 /** Opens the command's cluster with write access, calls `work`, and closes the connections. */
@@ -43,7 +46,11 @@ export async function withCluster(
   const confirmed = await confirmBranch(call, repository, cluster, traits);
 
   const options = clusterOptions(call, confirmed);
-  const { read, write, factory, close } = await openCluster(withOutput(cluster, call), repository.files, options);
+  const { read, write, factory, audit, notifier, close } = await openCluster(
+    withOutput(cluster, call),
+    repository.files,
+    options,
+  );
   const ports: ClusterSession["ports"] = {
     access: read,
     write,
@@ -55,7 +62,16 @@ export async function withCluster(
     onQueued: ({ name }) => call.output.say(`Waiting for the cluster lock, held by ${name}. Press Ctrl-C to cancel.`),
   };
 
-  return work({ cluster, repository, isChanged, ports }).finally(close);
+  const announcer: Announcer = {
+    audit,
+    notifier,
+    requester: requesterOf(call),
+    approvedBy: [],
+    reader: { kind: "terminal", options: [] },
+    warn: (message) => call.output.say(`warning: ${logText(message)}`),
+  };
+
+  return work({ cluster, repository, isChanged, ports, announcer }).finally(close);
 }
 
 /**

@@ -36,7 +36,7 @@ async function start() {
       if (now === takenAtMs) beginJob(site, plan, runner);
     };
     const job = quietJob({ GITHUB_RUN_ID: String(run.id) });
-    const publisher = createPublisher(github, job.publisher.links, { log: job.publisher.log, ...calm });
+    const publisher = createPublisher(github, job.publisher.links, { ...job.publisher, ...calm });
     await watchRunner(
       { kind: "command", event: { author, lines: ["status"], pullRequest: issue.number } },
       { ...job, publisher, repository: { ...job.repository, github } },

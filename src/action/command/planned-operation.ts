@@ -28,6 +28,8 @@ const schema = z.object({
   keepsApproval: z.optional(z.boolean()),
   /** From the clusters under `after`. The operate job may be unable to reach them. */
   reports: z.optional(z.array(reportSchema)),
+  /** Whom the job `close` tells if the operation's runner is lost. It adds the reviewers. */
+  audience: z.optional(z.object({ pullRequest: z.optional(z.int()), people: z.readonly(z.array(z.string())) })),
   /** Lets a refusal name what changed. Omitted if the output would be too long. */
   parts: z.optional(z.record(z.string(), z.string())),
 });

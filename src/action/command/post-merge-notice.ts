@@ -2,15 +2,22 @@
 
 import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
+import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { withConsents } from "../../health/require-consent.ts";
 import type { Merge } from "../../on-merge/merge-ports.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
-import { describeNotice, type MergeNotice, renderMergeNotice } from "../../report/operation/render-merge-notice.ts";
+import {
+  callPerson,
+  describeNotice,
+  type MergeNotice,
+  mergeHeading,
+  renderMergeNotice,
+} from "../../report/operation/render-merge-notice.ts";
 import { writeSummary } from "../job/outputs.ts";
-import type { Publisher } from "../job/publisher.ts";
+import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { publishPlan, requireWholePlan } from "./operation-plan.ts";
 
@@ -41,15 +48,18 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   const result = driftResults[kind];
   const hasEnded = result !== undefined || kind === "succeeded" || kind === "not-active" || kind === "unchanged";
   if (hasEnded) {
-    const body = result && `The sync for #${pull.number} ${result}. Post commands there.\n\n${text}`;
+    const details = renderMergeNotice(notice, { ...context, mention: undefined });
+    const body = result && `The sync for #${pull.number} ${result}. Post commands there.\n\n${details}`;
     const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
     await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
   }
 
-  // The progress comment shows the result.
-  if (kind === "succeeded") return;
+  // The job that has executed the sync has reported these.
+  if (kind === "succeeded" || kind === "failed") return;
   const earlierProblems = problems.length;
   const place = mergeNoticePlace(pull.number, cluster);
+  const call = callPerson(notice, { ...context, pullRequest: pull.number });
+  const isNews = call !== undefined && (await makeRoom(place, mergeHeading(notice, context), publisher));
   if (plan === undefined || kind === "unchanged" || kind === "partial") {
     await publisher.comment(place, [text]);
   } else {
@@ -58,14 +68,29 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
     if (environment) requireWholePlan(view, redactor, publisher);
     await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
   }
+  if (isNews) await publisher.notify(call, [cluster]);
+
   // A failed sync must get its outcome in any case, or it would be retried.
   if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);
 }
 
 /**
+ * Deletes an earlier notice with another state, because an edit notifies nobody.
+ *
+ * @returns false if the pull request shows this state already
+ */
+async function makeRoom(place: CommentPlace, heading: string, { post }: Publisher): Promise<boolean> {
+  const earlier = await post((github, abortable) => listOwnComments(github, place, abortable));
+  if (earlier?.some(({ body }) => body.includes(heading))) return false;
+
+  if (earlier?.length) await post((github, abortable) => removeStickyComment(github, place, abortable));
+  return true;
+}
+
+/**
  * Deletes a cluster's notice from a merged pull request.
  *
- * When a sync starts, its progress replaces the notice. A failure then gets a new comment, which notifies people.
+ * When a sync starts, its progress replaces the notice.
  */
 export async function removeMergeNotice(number: number, cluster: Cluster, { post }: Publisher): Promise<void> {
   await post((github, abortable) => removeStickyComment(github, mergeNoticePlace(number, cluster), abortable));

@@ -6,11 +6,13 @@ import { getIDToken } from "@actions/core";
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import { talosconfigPlaces } from "../../adapters/talos/talosconfig/find-talosconfig.ts";
 import { findRunnerPlace } from "../../adapters/workspace/find-runner-place.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster, NotificationTarget } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import type { ClusterOptions } from "../../open-cluster.ts";
+import type { ClusterAccess, ClusterOptions } from "../../open-cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
+import type { Notice, Notifier } from "../../operations/ports/notifier.ts";
 import { type SecretScope, withSecretScope } from "../../redaction/secret-scope.ts";
+import { describeDeliveries } from "../../report/notice/describe-deliveries.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RunLog } from "./run-log.ts";
@@ -26,9 +28,16 @@ export interface Connector {
    * The runner masks them only after approval: in a plan, a mask would confirm a right guess, or hide a change.
    */
   withCluster<T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>): Promise<T>;
+  /**
+   * Sends a notice to the clusters' `notifications`, and to a target that they share only once. A failure is a warning.
+   *
+   * @param files for the addresses of the nodes, if an Alertmanager is in a cluster that isn't open
+   */
+  notify(notice: Notice, clusters: readonly Cluster[], files: RepositoryFiles): Promise<void>;
 }
 
-export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation"> & { readonly jobSeconds: number };
+export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation"> &
+  Pick<ClusterAccess, "audit" | "notifier"> & { readonly jobSeconds: number };
 
 /** `scope` removes the resolved secrets from an error that the work reports itself. */
 type ClusterWork<T> = (ports: ClusterPorts, scope: SecretScope) => Promise<T>;
@@ -61,6 +70,7 @@ export function createConnector(
       signal,
     };
   };
+  const openNotifiers = new Map<string, Notifier>();
   const runInScope = async <T>(cluster: Cluster, files: RepositoryFiles, work: ClusterWork<T>, scope: SecretScope) => {
     const { openCluster } = await import("../../open-cluster.ts");
     const onResolved = (value: string) => {
@@ -68,22 +78,53 @@ export function createConnector(
       if (inputs.phase === "operate") log.maskRandom(value);
     };
     const options = { ...optionsFor(cluster), ...scope, onResolved };
-    const { read, write, factory, close } = await openCluster(cluster, files, options);
+    const { read, close, ...opened } = await openCluster(cluster, files, options);
+    openNotifiers.set(cluster.name, opened.notifier);
     try {
       const runner = findRunnerPlace(environment);
       const { onVisible } = scope;
       const job = { runner, clock: realClock, isPublished, jobSeconds: inputs.jobSeconds };
-      return await work({ ...job, access: read, write, factory, onVisible }, scope);
+      return await work({ ...job, ...opened, access: read, onVisible }, scope);
     } finally {
+      openNotifiers.delete(cluster.name);
       close();
     }
   };
+  const withCluster: Connector["withCluster"] = (cluster, files, work) =>
+    withSecretScope((scope) => runInScope(cluster, files, work, scope));
+
+  /** An open connection still works after the run was cancelled. */
+  const send = async (notice: Notice, cluster: Cluster, files: RepositoryFiles) => {
+    const notifier = openNotifiers.get(cluster.name);
+    if (notifier !== undefined) return notifier.send(notice);
+
+    const { openNotifier } = await import("../../open-cluster.ts");
+    const sendFromOutside = async () => (await openNotifier(cluster, { environment })).send(notice);
+    if (!cluster.notifications?.some(({ address }) => "service" in address)) return sendFromOutside();
+    return withCluster(cluster, files, (ports) => ports.notifier.send(notice)).catch(sendFromOutside);
+  };
+
   return {
     hasTalosconfig: talosconfig !== undefined,
     isPublished,
     optionsFor,
-    withCluster: (cluster, files, work) => withSecretScope((scope) => runInScope(cluster, files, work, scope)),
+    withCluster,
+    async notify(notice, clusters, files) {
+      for (const cluster of withDistinctTargets(clusters)) {
+        for (const line of describeDeliveries(await send(notice, cluster, files))) log.warn(line);
+      }
+    },
   };
+}
+
+/** Leaves a URL that several clusters use to the first of them. Clusters without a target are left out. */
+function withDistinctTargets(clusters: readonly Cluster[]): readonly Cluster[] {
+  const seen = new Set<string>();
+  const isFirst = ({ address }: NotificationTarget) =>
+    !("secret" in address) || (!seen.has(address.secret) && seen.add(address.secret));
+  return clusters
+    .map((cluster) => ({ ...cluster, notifications: cluster.notifications?.filter(isFirst) ?? [] }))
+    .filter(({ notifications }) => notifications.length > 0);
 }
 
 /** Builds the error for a run that needs nodes but has no talosconfig. */

@@ -3,6 +3,7 @@
 import type { context } from "@actions/github";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectToolkit } from "../../adapters/github/connect-toolkit.ts";
+import { isPerson } from "../../report/notice/render-notice.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 import type { Connector } from "./connector.ts";
 import { createConnector } from "./connector.ts";
@@ -50,11 +51,18 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const workflow = { isPublic: async () => (await readDefaultBranch(github, { signal })).isPublic };
   const isPublished = payload.repository?.["private"] !== true;
 
+  const repository = openJobRepository({ github, teams, run, signal }, inputs);
+  const connector = createConnector(inputs, environment, { ...options, isPublished, openArtifacts, workflow });
+  const notify: Publisher["notify"] = (notice, clusters) =>
+    connector.notify(notice, clusters, repository.filesAt(run.sha));
+  // The actor of a scheduled run is the person who has last changed the schedule.
+  const caretaker = isPerson(context.actor) ? context.actor : repo.owner;
+
   return {
     inputs,
-    repository: openJobRepository({ github, teams, run, signal }, inputs),
-    publisher: createPublisher(github, links, options),
-    connector: createConnector(inputs, environment, { ...options, isPublished, openArtifacts, workflow }),
+    repository,
+    connector,
+    publisher: createPublisher(github, links, { ...options, caretaker, notify }),
   };
 }
 

@@ -1,7 +1,11 @@
 /** What the step reports to the workflow (outputs, job summary) and to the bot (a run note). */
+
 import { notice, saveState, setOutput, summary } from "@actions/core";
 import type { RunNote } from "../../chatops/run-note.ts";
 import { formatRunNote, runNoteTitle } from "../../chatops/run-note.ts";
+import type { Reason } from "../../operations/state/operation.ts";
+import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { Safe } from "../../redaction/redact-data.ts";
 import { UserError } from "../../shared/errors.ts";
 
 export const outputNames = [
@@ -60,4 +64,11 @@ export function outcomeOfError(error: unknown): PhaseOutcome {
 /** Returns the outcome of a cancelled run. A cancelled plan phase counts as failed. */
 export function cancelledOutcome(phase: RunNote["phase"]): PhaseOutcome {
   return { outcome: phase === "operate" ? "cancelled" : "failed", code: "cancelled" };
+}
+
+/** Turns an error into a redacted reason. The message of a bug is never shown, because it may contain a secret. */
+export function describeError(error: unknown, redactor: Redactor): Safe<Reason> {
+  const safe = redactor.error(error);
+  if (safe.kind !== "user") return { code: redactor.text("bug"), message: redactor.text(internalError) };
+  return { code: redactor.text(safe.code), message: safe.message, hint: safe.hint };
 }

@@ -1,10 +1,14 @@
 /** Shows results on GitHub. A failed post fails the step in the end, but doesn't stop other posts or an operation. */
+
 import { setFailed } from "@actions/core";
 import { reactToComment } from "../../adapters/github/comments.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { SafeText } from "../../redaction/redacted.ts";
 import { visibleText } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { RunLog } from "./run-log.ts";
@@ -15,6 +19,14 @@ export interface Publisher {
   readonly links: { readonly repositoryUrl: string; readonly runUrl: string };
   /** The posts that failed, in order. */
   readonly problems: readonly UserError[];
+  /** What `conclude` has failed the step for. */
+  readonly failures: readonly SafeText[];
+  /** The operations whose outcome this job has dealt with. */
+  readonly concluded: Set<number>;
+  /** The login to mention if no person has asked for the work. */
+  readonly caretaker: string;
+  /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
+  notify(notice: Notice, clusters: readonly Cluster[]): Promise<void>;
   /** @returns undefined after a `UserError` */
   post<T>(write: (github: GitHub, abortable: Abortable) => Promise<T>, signal?: AbortSignal): Promise<T | undefined>;
   /** Creates or updates a comment. Does nothing without a place. @returns its id */
@@ -41,14 +53,21 @@ export interface PublisherOptions {
   readonly readOnly?: boolean;
 }
 
+type Recipients = Pick<Publisher, "caretaker" | "notify">;
+
 /** Published in place of a text that isn't clean. */
 export const redactionFailed = "> [!CAUTION]\n> Details are omitted because their secrets couldn't be redacted.\n";
 
 /** Creates the job's publisher, which collects failed posts until `conclude` reports them. */
-export function createPublisher(github: GitHub, links: Publisher["links"], options: PublisherOptions): Publisher {
-  const { log, readOnly } = options;
+export function createPublisher(
+  github: GitHub,
+  links: Publisher["links"],
+  options: PublisherOptions & Recipients,
+): Publisher {
+  const { log, readOnly, caretaker, notify } = options;
   const { redactor } = log;
   const problems: UserError[] = [];
+  const failures: SafeText[] = [];
 
   const post: Publisher["post"] = async (write, signal = options.signal) => {
     try {
@@ -71,6 +90,10 @@ export function createPublisher(github: GitHub, links: Publisher["links"], optio
     redactor,
     links,
     problems,
+    failures,
+    concluded: new Set(),
+    caretaker,
+    notify,
     post,
     async comment(place, parts, signal) {
       if (place === undefined) return undefined;
@@ -89,9 +112,10 @@ export function createPublisher(github: GitHub, links: Publisher["links"], optio
       if (!isClean) log.warn("A result is omitted because its secrets couldn't be redacted. Please report this.");
       return isClean;
     },
-    conclude(failures) {
-      const reasons = [...failures, ...problems.map(({ message }) => message)];
-      if (reasons.length > 0) setFailed(visibleText(redactor.text(reasons.join("\n"))));
+    conclude(given) {
+      const reasons = [...given, ...problems.map(({ message }) => message)].map((reason) => redactor.text(reason));
+      failures.push(...reasons);
+      if (reasons.length > 0) setFailed(visibleText(reasons.join("\n")));
     },
   };
 }

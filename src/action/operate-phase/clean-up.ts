@@ -1,23 +1,21 @@
-/** After a cancelled or killed main step: tells the bot, releases the lock, and shows how far the operation got. */
+/** After a cancelled or killed main step: tells the bot, releases the lock, shows how far the operation got, and tells people. */
 
-import { readDefaultBranch } from "../../adapters/github/commits.ts";
-import { chooseCluster } from "../../cluster/choose-cluster.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { describeDeliveries } from "../../report/notice/describe-deliveries.ts";
 import { resumesByRerun } from "../../report/operation/progress-events.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
-import type { Connector } from "../job/connector.ts";
+import { findCluster } from "../job/find-clusters.ts";
 import { listenForCancel } from "../job/listen-for-cancel.ts";
-import { openJob, type Runner } from "../job/open-job.ts";
+import { type Job, openJob, type Runner } from "../job/open-job.ts";
 import { cancelledOutcome, writeRunNote } from "../job/outputs.ts";
-import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
-import type { JobRepository } from "../job/repository.ts";
-import type { RunLog } from "../job/run-log.ts";
 import { createRunLog } from "../job/run-log.ts";
 import type { Held, SafeProgress } from "./saved-state.ts";
 import { readProgress, readSavedState, removePartialFiles, removeProgress } from "./saved-state.ts";
 import { openProgressComment, updateDeployment } from "./show-progress.ts";
+import { tellEnding } from "./tell-ending.ts";
 
 /**
  * Finishes what an interrupted main step left open: its run note, lock, comment, deployment and files.
@@ -34,10 +32,11 @@ export async function cleanUp(runner: Runner): Promise<void> {
   const cancel = listenForCancel(log);
 
   try {
-    const { connector, publisher, repository } = openJob(runner, { log, signal: cancel.signal });
+    const job = openJob(runner, { log, signal: cancel.signal });
     log.info("The operation was interrupted: cleaning up");
-    await publisher.post(() => releaseLock(held, repository, connector, log));
-    await showInterrupted(held, publisher);
+    const cluster = await findCluster(held.cluster, job);
+    if (cluster) await job.publisher.post(() => releaseCluster(held, cluster, job));
+    await showInterrupted(held, cluster, job);
     if (operation !== undefined) removeProgress(operation);
     removePartialFiles();
   } catch (error) {
@@ -47,12 +46,13 @@ export async function cleanUp(runner: Runner): Promise<void> {
   }
 }
 
-/** Releases the lock if this job still holds it, and keeps the journal. */
-async function releaseLock(held: Held, repository: JobRepository, connector: Connector, log: RunLog): Promise<void> {
-  const { filesAt, github, settingsAt, signal } = repository;
-  const { sha } = await readDefaultBranch(github, { signal });
-  const cluster = chooseCluster(await settingsAt(sha), { name: held.cluster });
-  await connector.withCluster(cluster, filesAt(sha), async ({ write: { lock } }) => {
+/** Ends the silences, and releases the lock if this job still holds it. It keeps the journal. */
+async function releaseCluster(held: Held, cluster: Cluster, { connector, publisher: { log }, repository }: Job) {
+  const { filesAt, run, signal } = repository;
+  await connector.withCluster(cluster, filesAt(run.sha), async ({ write: { lock }, notifier }) => {
+    if (held.operation !== undefined)
+      for (const line of describeDeliveries(await notifier.endSilences())) log.warn(line);
+
     const state = await lock.read({ signal });
     const isOurs = state.kind === "operation" && state.holder.identity === held.identity;
     if (!isOurs) return log.info("This job no longer holds the lock");
@@ -65,8 +65,10 @@ async function releaseLock(held: Held, repository: JobRepository, connector: Con
   });
 }
 
-async function showInterrupted(held: Held, publisher: Publisher): Promise<void> {
-  const { deployment, operation } = held;
+/** Without any progress, the job `close` reports the end. */
+async function showInterrupted(held: Held, cluster: Cluster | undefined, job: Job): Promise<void> {
+  const { deployment, operation, number, audience } = held;
+  const { publisher } = job;
   const progress = operation === undefined ? undefined : readProgress(operation);
   let commentUrl: string | undefined;
   if (progress !== undefined) {
@@ -74,6 +76,7 @@ async function showInterrupted(held: Held, publisher: Publisher): Promise<void> 
     const text = renderProgress(last, { ...publisher.links, now: Date.now() });
     const comment = openProgressComment(held, publisher);
     commentUrl = await comment.finish(progress.id, publisher.isClean([text]) ? text : redactionFailed);
+    await tellEnding(last, { number, audience, cluster, detailsUrl: commentUrl }, job);
   }
 
   const description = "Interrupted: the run was cancelled or killed";

@@ -1,10 +1,12 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
+import { announceOperation } from "../../announce/announce-operation.ts";
+import type { Announcer } from "../../announce/announcer.ts";
 import { reasonToYield } from "../../on-merge/on-merge.ts";
 import { rulesOf } from "../../on-merge/read-approval.ts";
 import { withDesired } from "../../on-merge/signatures.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
-import type { OperateOptions, OperatePorts, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
+import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { operate } from "../../operations/operate.ts";
 import type { ClusterLock, LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
@@ -14,8 +16,11 @@ import {
   type JournalApproval,
   type OperationRecord,
 } from "../../operations/state/operation-record.ts";
+import type { SecretScope } from "../../redaction/secret-scope.ts";
+import { inComment } from "../../report/complete-hint.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
+import { audienceOfCommand } from "../command/audience.ts";
 import { commandPlace, openCommand } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
 import { lockDigest, resumeRequest } from "../command/lock-state.ts";
@@ -25,11 +30,12 @@ import { type PlannedOperation, parseOperation } from "../command/planned-operat
 import { removeMergeNotice } from "../command/post-merge-notice.ts";
 import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
 import { commandIn, planChangedError } from "../command/verify-command.ts";
-import type { Connector } from "../job/connector.ts";
+import type { ClusterPorts } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
 import type { PhaseOutcome } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
+import { markReported } from "../job/tell.ts";
 import { concludeMerge } from "./conclude-merge.ts";
 import { findOutlook } from "./find-outlook.ts";
 import { nextRunPorts } from "./next-run.ts";
@@ -43,7 +49,9 @@ import {
   reportResult,
   writeOperateOutputs,
 } from "./report-outcome.ts";
-import { showProgress } from "./show-progress.ts";
+import type { SafeProgress } from "./saved-state.ts";
+import { type ProgressDisplay, showProgress } from "./show-progress.ts";
+import { tellEnding, tellRefusal } from "./tell-ending.ts";
 import {
   appliesHead,
   keepsApproval,
@@ -58,7 +66,7 @@ import {
  * @throws UserError `input_invalid`
  */
 export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<PhaseOutcome> {
-  const { connector, inputs, publisher, repository } = job;
+  const { inputs, publisher, repository } = job;
   const operation = parseOperation(inputs.operation);
   if (operation.digest !== inputs.planDigest) {
     throw new UserError("Command not run: the inputs operation and plan-digest don't match", { code: "input_invalid" });
@@ -68,12 +76,13 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
   const react = (content: "rocket" | "+1" | "-1") =>
     publisher.react(event.reactTo, content, AbortSignal.timeout(5_000));
   let outcome: OperateOutcome;
+  let verified: VerifiedOperation | undefined;
 
   try {
-    const verified = await verifyOperation(operation, open);
+    verified = await verifyOperation(operation, open);
     await Promise.all([react("rocket"), showApproval(verified, publisher)]);
     cancel.enableGracePeriod();
-    outcome = await executeCommand(verified, connector, publisher, { signal: cancel.signal, stop: cancel.stop });
+    outcome = await executeCommand(verified, job, { signal: cancel.signal, stop: cancel.stop });
     const hasOwnComment = !appliesHead(verified.command) && event.handOver === undefined;
     if (hasOwnComment) await reportLockCommand(outcome, verified, publisher);
     await concludeMerge(outcome, verified, job);
@@ -82,6 +91,7 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
     publisher.log.failure(error);
     await reportRefusal(error, operation, commandPlace(open(), operation.number), publisher);
     outcome = { state: cancel.stop.aborted ? "cancelled" : "refused", error };
+    await tellRefusal(error, job, verified);
   }
 
   await react(isSuccess(outcome) ? "+1" : "-1");
@@ -106,13 +116,11 @@ function pinCommit(event: CommandEvent, operation: PlannedOperation): CommandEve
 /** Executes a verified command. This is the only place where the action changes nodes. */
 export async function executeCommand(
   verified: VerifiedOperation,
-  connector: Connector,
-  publisher: Publisher,
+  job: Job,
   options: OperateOptions,
 ): Promise<OperateOutcome> {
   const { cluster, command, context, operation } = verified;
-  const { log } = publisher;
-  const { signal } = options;
+  const { connector, publisher } = job;
   const { settingsSha, isMerged, pullRequest } = await context.target();
   if (isMerged && pullRequest && (command.name === "sync" || command.name === "continue")) {
     await removeMergeNotice(pullRequest, cluster, publisher);
@@ -122,60 +130,112 @@ export async function executeCommand(
   const files = context.repository.filesAt(sha);
   return connector.withCluster(cluster, files, async (opened, scope) => {
     const { lock } = opened.write;
-    const readLock = () => watchLock(lock, { clock: opened.clock, signal, say: log.info });
-    if (command.name === "unlock") return unlock(lock, await readLock(), operation, signal);
+    const readLock = () => watchLock(lock, { clock: opened.clock, signal: options.signal, say: publisher.log.info });
+    if (command.name === "unlock") return unlock(lock, await readLock(), operation, options.signal);
 
-    const holder = holderOf(verified, publisher.links.runUrl);
     const lockState = command.name === "continue" ? await readLock() : undefined;
-    const { record, continued, tookOverNode } = describeResumed(lockState, verified);
-    const approved = withEarlierApproval(verified, continued);
-    const display = showProgress(approved, holder, publisher);
-    const place = pullRequest === undefined ? "" : ` on #${pullRequest}`;
-    const ports: OperatePorts = {
-      ...opened,
-      holder,
-      onOperation: display.update,
-      onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
-      ...(await nextRunPorts(approved, {
-        jobSeconds: opened.jobSeconds,
-        tookOverNode,
-        onStarted: display.showNextRun,
-      })),
-      ...queuePorts(verified, publisher),
-      ...(verified.ports ?? (await commandPorts(approved, record, publisher))),
-    };
-
-    const ended = new AbortController();
-    const relay = { cluster, context, publisher, lock, paused: isBetweenJobs(continued) ? continued : undefined };
-    const relaying = relayAbort(relay, { clock: opened.clock, signal: ended.signal });
-
-    try {
-      let result: OperationResult;
-      if (lockState !== undefined) result = await resume(lockState, verified, ports, options);
-      else result = await start(verified, ports, options);
-
-      const outlook = await findOutlook(result.progress, lock, cluster);
-      const outcome = await reportResult({ ...result, outlook }, verified, display, publisher);
-      return { ...outcome, origin: continued?.approval };
-    } catch (thrown) {
-      const error = scope.redactError(thrown);
-      const state = await display.fail(error, signal.aborted ? "cancelled" : "failed");
-      // Once an operation has started, an error must not be reported as "nothing was changed".
-      if (state === undefined || !(error instanceof UserError)) throw error;
-
-      log.failure(error);
-      return { state, error };
-    } finally {
-      ended.abort();
-      await relaying;
-    }
+    return executeOperation(verified, { opened, scope, lockState }, job, options);
   });
 }
 
-async function unlock(lock: ClusterLock, state: LockState, { digest }: PlannedOperation, signal: AbortSignal) {
+interface OpenCluster {
+  readonly opened: ClusterPorts;
+  readonly scope: SecretScope;
+  /** Set for `continue`. */
+  readonly lockState: LockState | undefined;
+}
+
+/** Starts or resumes an operation, shows its progress, and tells people how it has ended. */
+async function executeOperation(
+  verified: VerifiedOperation,
+  { opened, scope, lockState }: OpenCluster,
+  job: Job,
+  options: OperateOptions,
+): Promise<OperateOutcome> {
+  const { cluster, context } = verified;
+  const { publisher } = job;
+  const { lock } = opened.write;
+  const holder = holderOf(verified, publisher.links.runUrl);
+  const { record, continued, tookOverNode } = describeResumed(lockState, verified);
+  const approved = withEarlierApproval(verified, continued);
+  const display = showProgress(approved, holder, publisher);
+  const place = context.event.pullRequest === undefined ? "" : ` on #${context.event.pullRequest}`;
+  const ports: OperatePorts = {
+    ...opened,
+    holder,
+    onOperation: display.update,
+    onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
+    ...(await nextRunPorts(approved, { jobSeconds: opened.jobSeconds, tookOverNode, onStarted: display.showNextRun })),
+    ...queuePorts(verified, publisher),
+    ...(verified.ports ?? (await commandPorts(approved, record, publisher))),
+  };
+  const execute = (announced: OperatePorts) =>
+    lockState === undefined ? start(verified, announced, options) : resume(lockState, verified, announced, options);
+
+  const ended = new AbortController();
+  const relay = { cluster, context, publisher, lock, paused: isBetweenJobs(continued) ? continued : undefined };
+  const relaying = relayAbort(relay, { clock: opened.clock, signal: ended.signal });
+
+  try {
+    const result = await announceOperation(ports, announcerOf(approved, continued, opened, publisher), execute);
+    const outlook = await findOutlook(result.progress, lock, cluster);
+    const outcome = await reportResult({ ...result, outlook }, verified, display, publisher);
+    await tellProgress(result.progress, { approved, continued, display }, job);
+    return { ...outcome, origin: continued?.approval };
+  } catch (thrown) {
+    const error = scope.redactError(thrown);
+    const last = await display.fail(error, options.signal.aborted ? "cancelled" : "failed");
+    if (last !== undefined) await tellProgress(last, { approved, continued, display }, job);
+    // Once an operation has started, an error must not be reported as "nothing was changed".
+    if (last === undefined || !(error instanceof UserError)) throw error;
+
+    publisher.log.failure(error);
+    return { state: last.state, error };
+  } finally {
+    ended.abort();
+    await relaying;
+  }
+}
+
+function announcerOf(
+  { context, approvedBy }: VerifiedOperation,
+  continued: OperationRecord | undefined,
+  { audit, notifier }: ClusterPorts,
+  { links, log }: Publisher,
+): Announcer {
+  const { author, handOver } = context.event;
+  const requester = (handOver && continued?.requester) || author.login;
+  return { audit, notifier, requester, approvedBy, reader: inComment, url: links.runUrl, warn: log.warn };
+}
+
+interface Executed {
+  readonly approved: VerifiedOperation;
+  /** The journal, if the operation goes on under its approval. */
+  readonly continued: OperationRecord | undefined;
+  readonly display: ProgressDisplay;
+}
+
+async function tellProgress(progress: SafeProgress, { approved, continued, display }: Executed, job: Job) {
+  const { cluster, command, context, operation, approvedBy, runAgain } = approved;
+  // The sync workflow knows whether a later run tries again, and tells the merged pull request if none does.
+  if (runAgain !== undefined && progress.state === "refused") return;
+
+  const own = audienceOfCommand(context.event, approvedBy);
+  const earlier = continued?.approval ? [continued.approval.requester.login] : [];
+  const audience = { ...own, people: [...earlier, ...own.people] };
+  const isContinued = command.name === "continue" && !runAgain && !context.event.handOver;
+  await tellEnding(
+    progress,
+    { number: operation.number, audience, cluster, detailsUrl: display.url(), isContinued },
+    job,
+  );
+}
+
+async function unlock(lock: ClusterLock, state: LockState, { digest, number }: PlannedOperation, signal: AbortSignal) {
   if (lockDigest(state) !== digest) throw planChangedError("the lock has changed since the plan");
 
   await lock.unlock({ signal });
+  markReported(number);
   return { state: "succeeded" } as const;
 }
 

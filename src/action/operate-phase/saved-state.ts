@@ -1,4 +1,5 @@
 /** What a running operation saves for the post step, which also runs if the main step is killed. */
+
 import { appendFileSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getState, saveState } from "@actions/core";
@@ -6,6 +7,7 @@ import type { OperationProgress } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { temporaryFolder } from "../job/connector.ts";
 import type { NoteSubject } from "../job/outputs.ts";
+import type { Audience } from "../job/tell.ts";
 
 export type SafeProgress = Safe<OperationProgress>;
 
@@ -14,7 +16,9 @@ export interface Held {
   readonly cluster: string;
   /** The job's identity as the lock holder. */
   readonly identity: string;
-  readonly pullRequest?: number;
+  /** The operation's position in the run. */
+  readonly number: number;
+  readonly audience: Audience;
   /** The key of the comment with the plan, which the progress takes over. */
   readonly planKey?: string;
   readonly operation?: string;

@@ -12,9 +12,10 @@ import { replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
+import { audienceOfCommand } from "../command/audience.ts";
 import { commandPlace } from "../command/command-context.ts";
 import type { PlannedOperation } from "../command/planned-operation.ts";
-import { internalError } from "../job/outputs.ts";
+import { describeError } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
 import type { Held, SafeProgress } from "./saved-state.ts";
@@ -33,8 +34,8 @@ export interface ProgressDisplay {
   nextRun(): DispatchedRun | undefined;
   /** @returns the final text */
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
-  /** @returns undefined if the operation hasn't started */
-  fail(error: unknown, state: FinalState): Promise<FinalState | undefined>;
+  /** @returns the last progress, or undefined if the operation hasn't started */
+  fail(error: unknown, state: FinalState): Promise<(SafeProgress & { readonly state: FinalState }) | undefined>;
 }
 
 /**
@@ -50,7 +51,8 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   const held = {
     cluster: operation.cluster,
     identity: holder.identity,
-    pullRequest: context.event.pullRequest,
+    number: operation.number,
+    audience: audienceOfCommand(context.event, verified.approvedBy),
     planKey,
   };
 
@@ -112,8 +114,9 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
       }
 
       const failed = { ...latest, state, endedAt: Date.now(), reason: describeError(error, redactor) };
-      await finish(latest.state === "running" ? failed : latest);
-      return latest.state === "running" ? state : latest.state;
+      const last = latest.state === "running" ? failed : { ...latest, state: latest.state };
+      await finish(last);
+      return last;
     },
   };
 }
@@ -123,7 +126,10 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
  *
  * A run that resumes the operation finds the same comment by the operation's id.
  */
-export function openProgressComment({ pullRequest: number, planKey }: Held, { post, finalSignal }: Publisher) {
+export function openProgressComment(
+  { audience: { pullRequest: number }, planKey }: Held,
+  { post, finalSignal }: Publisher,
+) {
   let live: LiveComment | undefined;
   let updates: PacedUpdates | undefined;
 
@@ -199,10 +205,4 @@ export async function updateDeployment(
   const urls = { logUrl: links.runUrl, environmentUrl: commentUrl || undefined };
   const status = { state: deploymentStates[state], description, ...urls };
   await post((github, abortable) => setDeploymentStatus(github, id, status, abortable), finalSignal());
-}
-
-function describeError(error: unknown, redactor: Redactor) {
-  const safe = redactor.error(error);
-  if (safe.kind !== "user") return { code: redactor.text("bug"), message: redactor.text(internalError) };
-  return { code: redactor.text(safe.code), message: safe.message, hint: safe.hint };
 }

@@ -22,6 +22,7 @@ import { planChangedError } from "../command/verify-command.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
 import type { JobRepository } from "../job/repository.ts";
+import { markReported } from "../job/tell.ts";
 import { type OperateOutcome, writeOperateOutputs } from "./report-outcome.ts";
 import { executeCommand } from "./run-operate-phase.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
@@ -43,19 +44,21 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
     // A commit that changes other files starts no run by itself.
     const needsNewReports = planned.reports?.some((report) => !isCurrent(report, sha, Date.now()));
     if (needsNewReports) await runAgain(repository);
-    return;
+    return markReported(planned.number);
   }
 
   const ports = syncPorts(sync, branch);
   const verified = { ...toOperation(sync, planned, branch, repository), ports, runAgain: () => runAgain(repository) };
   cancel.enableGracePeriod();
 
-  const outcome = await executeCommand(verified, connector, publisher, cancel).catch(toRefusal);
+  const outcome = await executeCommand(verified, job, cancel).catch(toRefusal);
   writeOperateOutputs(outcome, publisher);
 
   const { state, progress, error } = outcome;
   const end = progress ?? { state, nodes: [], reason: error };
   const needsAnotherRun = await withMergeContext(branch, connector, (opened) => concludeSync(sync, end, opened));
+  if (state === "refused") markReported(planned.number);
+
   const releasesOthers = state === "succeeded" && clustersAfter(cluster, settings.clusters).length > 0;
   if (needsAnotherRun || releasesOthers) await runAgain(repository);
 }

@@ -69,6 +69,10 @@ async function route(command: Command, number: number, context: CommandContext, 
       const { inspect } = await loadReadCommands();
       return { answers: [await inspect(command, context, connector, redactor)] };
     }
+    case "history": {
+      const { reportHistory } = await loadReadCommands();
+      return { answers: [await reportHistory(command, context, job)] };
+    }
     case "etcd snapshots": {
       const { reportSnapshots } = await import("./list-snapshots.ts");
       return { answers: [await reportSnapshots(command, context, connector, redactor)] };

@@ -157,7 +157,13 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
       }
     };
 
-    diffs.push(await publishDiff(diff, places, repository, publisher));
+    const published = await publishDiff(diff, places, repository, publisher);
+    diffs.push(published);
+
+    if (places.driftIssue !== undefined && published.kind === "planned") {
+      const { followUp } = await import("./follow-up.ts");
+      await followUp(cluster, published.drift === "clean", job);
+    }
   }
   return diffs;
 }

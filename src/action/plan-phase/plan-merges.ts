@@ -7,6 +7,7 @@ import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../cluster/clu
 import type { ClusterReport, ReadReport } from "../../on-merge/merge-ports.ts";
 import { followMerges } from "../../on-merge/on-merge.ts";
 import { UserError } from "../../shared/errors.ts";
+import { audienceOfApproval } from "../command/audience.ts";
 import { givenReports, type Head, openReports, reportForOthers } from "../command/cluster-reports.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, encodeReport, type PlannedOperation, parseReports } from "../command/planned-operation.ts";
@@ -88,8 +89,8 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   }
 
   if (decision.kind === "execute") {
-    const { command, digest } = decision.sync;
-    return { command, digest, sha: decision.sync.sha, environment: "", reports };
+    const { command, digest, origin } = decision.sync;
+    return { command, digest, sha: decision.sync.sha, environment: "", reports, audience: audienceOfApproval(origin) };
   }
 
   const { notice, plan, pull } = decision;
@@ -97,5 +98,6 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   if (!environment || plan === undefined) return undefined;
 
   const { value: digest, parts } = plan.digest;
-  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number };
+  const audience = { pullRequest: pull.number, people: [pull.by.login] };
+  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number, audience };
 }

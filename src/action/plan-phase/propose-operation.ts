@@ -10,6 +10,7 @@ import type { NextStep } from "../../report/operation/operation-plan.ts";
 import { describePreparation, hasWork } from "../../report/operation/operation-plan.ts";
 import type { ApprovalPolicy } from "../command/approval-policy.ts";
 import { choosePolicy, requireReviewers } from "../command/approval-policy.ts";
+import { audienceOfCommand } from "../command/audience.ts";
 import type { CommandContext, CommandTarget } from "../command/command-context.ts";
 import { commandPlace, requirePermission } from "../command/command-context.ts";
 import { publishPlan, requireWholePlan, specOf } from "../command/operation-plan.ts";
@@ -44,7 +45,8 @@ export async function proposeOperation(
   if (approval) {
     // The operate phase plans again and compares the digests.
     publisher.log.info(`Approved by ${approval.person.login}`);
-    return scheduled({ ...operation, digest: approval.digest }, policy);
+    const audience = audienceOfCommand(context.event, [approval.person.login]);
+    return scheduled({ ...operation, digest: approval.digest, audience }, policy);
   }
 
   publisher.log.info(`Planning ${command.name} on ${cluster.name} at ${sha.slice(0, 12)}`);

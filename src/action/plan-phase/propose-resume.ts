@@ -5,6 +5,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { prepareResume } from "../../operations/continue-operation.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { choosePolicy } from "../command/approval-policy.ts";
+import { audienceOfApproval, audienceOfCommand } from "../command/audience.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { approvalEnded, type ResumeSubject, verifyEarlierApproval } from "../command/earlier-approval.ts";
 import { authorizeResume, requireResumable, resumeRequest } from "../command/lock-state.ts";
@@ -43,13 +44,14 @@ export async function proposeResume(
   };
 
   const obstacle = await verifyEarlierApproval({ ...resumed, state, record, lock }, context);
+  const approved = { ...operation, audience: record.approval && audienceOfApproval(record.approval) };
   if (event.handOver) {
     if (obstacle !== undefined) throw approvalEnded(obstacle);
-    return scheduled({ ...operation, digest: record.digest }, noApproval);
+    return scheduled({ ...approved, digest: record.digest }, noApproval);
   }
   if (obstacle === undefined) {
     const approvalNote = "The operation's approval still counts, so it goes on now.";
-    return propose({ operation: { ...operation, keepsApproval: true }, policy: noApproval, approvalNote });
+    return propose({ operation: { ...approved, keepsApproval: true }, policy: noApproval, approvalNote });
   }
 
   const { command } = resumed;
@@ -58,7 +60,10 @@ export async function proposeResume(
 
   const approval = policy.kind === "comment" && (await findCommentApproval({ command, cluster }, context));
   // The operate phase compares the digests.
-  if (approval) return scheduled({ ...operation, digest: approval.digest }, policy);
+  if (approval) {
+    const audience = audienceOfCommand(event, [approval.person.login]);
+    return scheduled({ ...operation, digest: approval.digest, audience }, policy);
+  }
   return propose({ operation, policy, approvalNote: `${obstacle}, so the rest needs a new approval.` });
 }
 

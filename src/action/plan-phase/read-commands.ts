@@ -9,14 +9,17 @@ import type { DesiredNode } from "../../config/desired-node.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
 import { inspectCluster } from "../../inspect/inspect-cluster.ts";
+import { readHistory } from "../../inspect/read-history.ts";
 import { openFactory, openInspectAccess } from "../../open-cluster.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { answerRights } from "../../report/answers/answer-permission.ts";
+import { composeHistory } from "../../report/answers/history-list.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { composeEtcd, composeHealth, composeStatus } from "../../report/health/compose-health.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
 import type { Connector } from "../job/connector.ts";
+import type { Job } from "../job/open-job.ts";
 import type { Selection } from "../job/repository.ts";
 
 type Named<Name extends Command["name"]> = Command & { readonly name: Name };
@@ -96,6 +99,22 @@ export async function inspect(
   const factory = files.revision === settingsSha ? await openFactory(cluster) : undefined;
   const ports = { openAccess, factory, redactor };
   return { kind: "pieces", pieces: compose[command.name](await inspectCluster(request, ports, { signal })) };
+}
+
+/** Answers `history`. It uses only the default branch. */
+export async function reportHistory(
+  command: Named<"history">,
+  context: CommandContext,
+  { connector, publisher: { redactor, links } }: Job,
+): Promise<SafeAnswer> {
+  const cluster = await context.clusterOf(command);
+  await requirePermission(command, cluster, context);
+
+  const files = context.repository.filesAt((await context.target()).settingsSha);
+  const openAccess = (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
+  const request = { cluster, files, selectors: command.nodes };
+  const report = await readHistory(request, { openAccess, redactor }, context.repository);
+  return { kind: "pieces", pieces: composeHistory(report, links) };
 }
 
 /**

@@ -4,6 +4,7 @@ import { readRole } from "../../adapters/github/people.ts";
 import { decideAccess } from "../../chatops/authorize-command.ts";
 import { notAllowedAnything } from "../../chatops/refusals.ts";
 import { UserError } from "../../shared/errors.ts";
+import { audienceOfCommand } from "../command/audience.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import { commandPlace, openCommand, replyPlace } from "../command/command-context.ts";
 import type { CommandEvent } from "../command/command-event.ts";
@@ -22,7 +23,8 @@ export async function runPlanPhase(event: CommandEvent, job: Job): Promise<Phase
   const context = openCommand(event, repository, inputs.cluster);
   const results = await answerEvent(context, job);
   const isRefused = await reply(results, context, publisher);
-  const operations = results.flatMap(({ operation }) => operation ?? []);
+  const audience = audienceOfCommand(event);
+  const operations = results.flatMap(({ operation }) => (operation ? [{ audience, ...operation }] : []));
   const diffs = results.flatMap((result) => result.diffs ?? []);
 
   await writeSummary(results.flatMap(({ summary }) => summary ?? []).join("\n\n"));

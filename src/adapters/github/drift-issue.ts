@@ -10,6 +10,8 @@ export interface DriftIssue {
   readonly title: string;
   /** Markdown; undefined means that there is no drift. */
   readonly body: string | undefined;
+  /** Names what has happened. An open issue that is about it stays as it is, and any other gets it as a comment too. */
+  readonly incident?: string;
 }
 
 export interface PublishedIssue {
@@ -36,7 +38,8 @@ async function publish(github: GitHub, drift: DriftIssue, options: GitHubCallOpt
   const isOpen = issue?.state === "open";
   if (drift.body === undefined) return isOpen ? close(github, issue.number, options) : { action: "untouched" };
 
-  const text = { title: drift.title, body: `${marker(drift.key)}\n${drift.body}` };
+  const markers = [drift.key, drift.incident].flatMap((key) => (key === undefined ? [] : `${marker(key)}\n`)).join("");
+  const text = { title: drift.title, body: markers + drift.body };
   if (issue === undefined) {
     // A retry could open two issues. If this call fails, the next run opens one.
     const { data } = await rest.issues.create({ ...repoWithoutRetry, ...text, labels: [driftLabel] });
@@ -44,9 +47,12 @@ async function publish(github: GitHub, drift: DriftIssue, options: GitHubCallOpt
   }
 
   const { number, html_url: url } = issue;
-  const isCurrent = isOpen && issue.body === text.body && issue.title === text.title;
-  if (isCurrent) return { action: "untouched", number, url };
+  const isSame = issue.body === text.body && issue.title === text.title;
+  const isKnown = drift.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
+  if (isOpen && (isSame || isKnown)) return { action: "untouched", number, url };
 
+  // GitHub tells nobody about an edit.
+  if (drift.incident) await rest.issues.createComment({ ...repoWithoutRetry, issue_number: number, body: drift.body });
   await rest.issues.update({ ...repo, issue_number: number, ...text, state: "open" });
   return { action: isOpen ? "updated" : "reopened", number, url };
 }

@@ -18,15 +18,29 @@ export function commentMarker(key: string, part: number): string {
 
 /** Lists our comments with this key, oldest first. */
 export async function listOwnComments(github: GitHub, { number, key }: CommentTarget, options: GitHubCallOptions) {
+  return (await listComments(github, number, options)).flatMap((comment): OwnComment[] => {
+    const part = markedPart(comment.body, key);
+    return part === undefined ? [] : [{ ...comment, part }];
+  });
+}
+
+/** Lists the keys of our comments whose first part passes the test. */
+export async function findOwnKeys(
+  github: GitHub,
+  { number, matches }: { readonly number: number; readonly matches: (body: string) => boolean },
+  options: GitHubCallOptions,
+): Promise<readonly string[]> {
+  const comments = await listComments(github, number, options);
+  return comments.flatMap(({ body }) => (matches(body) ? (markedKey(body) ?? []) : []));
+}
+
+async function listComments(github: GitHub, number: number, options: GitHubCallOptions) {
   const { rest, repo, paginate, onceFound } = await openApi(github, options);
   const identity = await readIdentity(github, options);
 
   const call = onceFound(() =>
     paginate(rest.issues.listComments, { ...repo, issue_number: number, per_page: 100 }, ({ data }) =>
-      data.flatMap(({ id, body = "", html_url: url, user }): OwnComment[] => {
-        const part = markedPart(body, key);
-        return part !== undefined && isAuthor(identity, user) ? [{ id, body, url, part }] : [];
-      }),
+      data.flatMap(({ id, body = "", html_url: url, user }) => (isAuthor(identity, user) ? [{ id, body, url }] : [])),
     ),
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);

@@ -100,8 +100,7 @@ export async function readRunNotes(
 ): Promise<readonly RunNote[]> {
   const notes: RunNote[] = [];
   for (const { id } of jobs) {
-    const call = readJobNotes(github, id, options).catch(ignoreStatus(404));
-    const found = (await awaitApi(call, "read the run's notes", "checks: read")) ?? [];
+    const found = await readJobNotes(github, id, options);
     notes.push(...consistentNotes(found.filter((note) => note.request === request)));
   }
   return notes;
@@ -121,14 +120,25 @@ function consistentNotes(notes: readonly RunNote[]): readonly RunNote[] {
 }
 
 async function readJobNotes(github: GitHub, job: number, options: GitHubCallOptions): Promise<readonly RunNote[]> {
-  const { rest, repo, paginate } = await openApi(github, options);
-  const { data: check } = await rest.checks.get({ ...repo, check_run_id: job });
-  if (check.app?.slug !== actionsApp || check.output.annotations_count === 0) return [];
+  const messages = await readAnnotations(github, { job, title: runNoteTitle }, options);
+  return messages.flatMap((message) => parseRunNote(message) ?? []);
+}
 
-  const annotations = await paginate(rest.checks.listAnnotations, { ...repo, check_run_id: job, per_page: 100 });
-  return annotations
-    .filter(({ title }) => title === runNoteTitle)
-    .flatMap(({ message }) => parseRunNote(message ?? "") ?? []);
+/** Reads the messages of a completed job's annotations with this title. */
+export async function readAnnotations(
+  github: GitHub,
+  { job, title }: { readonly job: number; readonly title: string },
+  options: GitHubCallOptions,
+): Promise<readonly string[]> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const read = async () => {
+    const { data: check } = await rest.checks.get({ ...repo, check_run_id: job });
+    if (check.app?.slug !== actionsApp || check.output.annotations_count === 0) return [];
+    return paginate(rest.checks.listAnnotations, { ...repo, check_run_id: job, per_page: 100 });
+  };
+
+  const annotations = await awaitApi(read().catch(ignoreStatus(404)), "read the run's notes", "checks: read");
+  return (annotations ?? []).filter((one) => one.title === title).map(({ message }) => message ?? "");
 }
 
 /** Cancels a workflow run, unless it has ended or was deleted. */
@@ -144,4 +154,9 @@ export async function cancelRun(github: GitHub, id: number, options: GitHubCallO
 /** Tells whether this is the plan job. If the owner has moved it into a reusable workflow, it is named `caller / plan`. */
 export function isPlanJob({ name }: RunJob): boolean {
   return /(^|\/ )plan$/.test(name);
+}
+
+/** Tells whether this is the job that reports how the others have ended. */
+export function isCloseJob({ name }: RunJob): boolean {
+  return /(^|\/ )close( |$)/.test(name);
 }

@@ -45,10 +45,10 @@ export function createNotifier(
 }
 
 /** Alertmanager keeps a state, so it gets what begins or ends a problem. The others get what a person should read. */
-function wants({ type, also }: NotificationTarget, { event }: Notice): boolean {
+function wants({ type, also }: NotificationTarget, { event, isRepeat }: Notice): boolean {
   if (type === "alertmanager") return event !== "started" && event !== "blocked";
   if (event === "started" || event === "succeeded") return also.includes(event);
-  return event !== "resolved";
+  return event !== "resolved" && !isRepeat;
 }
 
 async function send(notice: Notice, target: NotificationTarget, options: NotifierOptions, abortable: Abortable) {

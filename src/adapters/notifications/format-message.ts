@@ -29,7 +29,11 @@ const ntfy: Format = (notice) => ({
 /** https://discord.com/developers/docs/resources/webhook#execute-webhook */
 const discord: Format = (notice) => {
   // A push notification shows only the content.
-  const lines = [`**${escapeDiscord(titleOf(notice))}**`, escapeDiscord(bodyOf(notice)), notice.url && `<${notice.url}>`];
+  const lines = [
+    `**${escapeDiscord(titleOf(notice))}**`,
+    escapeDiscord(bodyOf(notice)),
+    notice.url && `<${notice.url}>`,
+  ];
   return { body: { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] } } };
 };
 
@@ -40,7 +44,7 @@ const slack: Format = (notice) => {
   return { body: { text: lines.filter(Boolean).join("\n"), unfurl_links: false } };
 };
 
-const webhook: Format = (notice) => ({ body: { version: 1, ...notice } });
+const webhook: Format = ({ isRepeat: _, ...notice }) => ({ body: { version: 1, ...notice } });
 
 const formats: Readonly<Record<MessageService, Format>> = { ntfy, discord, slack, webhook };
 

@@ -2,7 +2,14 @@ import { readComment } from "../../adapters/github/comments.ts";
 import { readDeploymentReviews, readPendingDeployments } from "../../adapters/github/environment.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
 import { listApprovals } from "../../adapters/github/request-store.ts";
-import { isPlanJob, listJobs, readRun, readRunNotes, type WorkflowRun } from "../../adapters/github/workflow-run.ts";
+import {
+  isCloseJob,
+  isPlanJob,
+  listJobs,
+  readRun,
+  readRunNotes,
+  type WorkflowRun,
+} from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
 import { hashPlan } from "../../chatops/run-note.ts";
@@ -50,7 +57,7 @@ async function readDetails(
   const { id, url, status, conclusion, createdAt } = run;
   const jobs = (await listJobs(repo.github, id, repo)).filter((job) => job.conclusion !== "skipped");
   const plan = jobs.find(isPlanJob) ?? jobs[0];
-  const operate = jobs.findLast((job) => job !== plan);
+  const operate = jobs.findLast((job) => job !== plan && !isCloseJob(job));
   const ended = jobs.filter((job) => job.status === "completed" && job.hasRunner);
   const awaitsReview = status === "waiting" || operate?.status === "waiting";
   const [notes, pending, reviews = []] = await Promise.all([

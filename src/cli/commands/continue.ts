@@ -36,8 +36,8 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
 
     await confirmRecord(call, record);
     const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
-    return executeWithProgress(call, (onOperation, signals) =>
-      continueOperation({ ...spec, approval }, { ...ports, onOperation }, signals),
+    return executeWithProgress(call, session, (shown, signals) =>
+      continueOperation({ ...spec, approval }, shown, signals),
     );
   });
 }

@@ -6,6 +6,7 @@ import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
 import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
 import { examineApp } from "../../onboarding/doctor/examine-app.ts";
 import { examineBackups } from "../../onboarding/doctor/examine-backups.ts";
+import { examineNotifications } from "../../onboarding/doctor/examine-notifications.ts";
 import { examineRepository, examineSettings } from "../../onboarding/doctor/examine-repository.ts";
 import { examineTalos } from "../../onboarding/doctor/examine-talos.ts";
 import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../../onboarding/doctor/finding.ts";
@@ -63,6 +64,10 @@ export async function examine(
   const usesNoBot = settings && !settings.bot && !call.environment["APP_ID"];
   const needsNodes = settings && !isDiffsOnly;
   const examineCluster = (cluster: Cluster) => tryCheck("talosconfig", () => examineTalos(call, cluster, repository));
+  const examineTargets = (cluster: Cluster) =>
+    tryCheck("settings", () => examineNotifications(call, cluster, repository));
+  // People try a target before they merge it.
+  const notified = needsNodes ? (local.settings ?? settings) : undefined;
   // Proposed settings have made no backup yet.
   const backedUp = remote?.settings && needsNodes && !proposed ? chooseClusters(call, remote.settings) : [];
 
@@ -73,6 +78,7 @@ export async function examine(
     needsNodes ? tryCheck("runners", () => checkRunnerAccess(repository.files, signal)) : [],
     usesNoBot ? [] : app.findings(settings?.bot?.appId),
     ...(needsNodes ? chooseClusters(call, settings).map(examineCluster) : []),
+    ...(notified ? chooseClusters(call, notified).map(examineTargets) : []),
     ...(github ? backedUp.map((cluster) => examineBackups(call, cluster, { repository, github })) : []),
     github ? [] : [githubSkipped(clients)],
   ]);

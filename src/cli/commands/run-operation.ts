@@ -53,9 +53,7 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
 
   await confirmCommand(call, given, cluster.name);
   const approval = { digest: prepared.digest.value, parts: prepared.digest.parts };
-  return executeWithProgress(call, (onOperation, signals) =>
-    operate(spec, { ...ports, onOperation }, approval, signals),
-  );
+  return executeWithProgress(call, { ...session, ports }, (shown, signals) => operate(spec, shown, approval, signals));
 }
 
 /** Opens the local kubeconfig if the command is a bootstrap that includes that stage. */

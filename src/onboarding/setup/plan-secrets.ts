@@ -99,6 +99,7 @@ function credentialsOf({
   secrets: { akeyless, onepassword, commands },
   snapshots,
   permissions,
+  notifications = [],
 }: Cluster): readonly string[] {
   const needs = {
     TEAM_TOKEN: permissions.some(({ teams = [] }) => teams.length > 0),
@@ -109,7 +110,8 @@ function credentialsOf({
     S3_ACCESS_KEY_ID: snapshots.s3,
     S3_SECRET_ACCESS_KEY: snapshots.s3,
   };
-  return Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : []));
+  const urls = notifications.flatMap(({ address }) => ("secret" in address ? [address.secret] : []));
+  return [...Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : [])), ...urls];
 }
 
 function planCredential(name: string, value: string | undefined, { title, page, store }: MissingSecret): SetupStep {

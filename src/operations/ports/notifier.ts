@@ -22,6 +22,8 @@ export interface Notice {
   readonly operation?: string;
   /** The workflow run. */
   readonly url?: string;
+  /** People have got it already. It only renews the alert, which Alertmanager forgets when it restarts. */
+  readonly isRepeat?: boolean;
 }
 
 export interface Delivery {

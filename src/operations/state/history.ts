@@ -35,3 +35,13 @@ export interface StoredHistory {
   /** How many entries are left out, because no admin of this cluster has signed them. */
   readonly unverified: number;
 }
+
+/** An entry as people see it. One that never ended is `interrupted` if the journal shows that, and otherwise `unknown`. */
+export type PastOperation = Omit<HistoryEntry, "state"> & {
+  readonly state: OperationState | "interrupted" | "unknown";
+};
+
+export interface HistoryReport extends Pick<StoredHistory, "unverified"> {
+  /** Newest first. */
+  readonly operations: readonly PastOperation[];
+}

@@ -2,7 +2,7 @@
 
 import type { SafeText } from "../../redaction/redacted.ts";
 import { bold, codeSpan } from "../text/escape-markdown.ts";
-import { link, type ReportContext } from "../text/markdown.ts";
+import { footerLine, link, type ReportContext } from "../text/markdown.ts";
 
 /** In a plan's comment, what follows this line outlives the status. */
 export const planMarker = "<!-- plan -->";
@@ -19,6 +19,27 @@ export function replaceStatus(comment: string, status: string): string {
 
   const compose = (kept: string) => `${status.trimEnd()}\n\n${collapsed.open}${kept}${collapsed.close}`;
   return compose(compose(plan).length <= maxLength ? plan : "\n\nToo long to keep. See this comment's edit history.");
+}
+
+const heading = /^## (`.*`): (.*)$/m;
+
+/** Checks whether a comment says that a command for this cluster waits for its job or is running. */
+export function isUnderWay(comment: string, { cluster }: { readonly cluster: string }): boolean {
+  const [, title = "", state = ""] = heading.exec(comment) ?? [];
+  return title.endsWith(` on ${codeSpan(cluster)}`) && /^(🔄|🚀|⏳ queued|✋)/.test(state);
+}
+
+/**
+ * Ends the status of a command whose own job can't. The last progress stays below it, folded.
+ *
+ * @param text Markdown
+ */
+export function endStatus(comment: string, { state, text }: { state: string; text: string }, context: ReportContext) {
+  const [line = "", title = "", before = ""] = heading.exec(comment) ?? [];
+  const [status = ""] = comment.slice(comment.indexOf(line) + line.length).split(collapsed.open);
+  const progress = `<details><summary>Last progress</summary>\n\n${status.trim()}${collapsed.close}`;
+  const kept = before.startsWith("🔄") && status.length < maxLength / 2 ? [progress] : [];
+  return replaceStatus(comment, [`## ${title}: ${state}`, text, ...kept, footerLine([], context)].join("\n\n"));
 }
 
 /** Returns the plan in a command's comment, without the status. Undefined if it has none. */

@@ -85,6 +85,7 @@ interface UnredactedPlan {
   readonly jobs?: number;
   readonly canaries?: readonly Node[];
   readonly pullsFirst?: boolean;
+  readonly silences?: readonly Readonly<Record<string, string>>[];
   readonly verification?: { readonly autoRevert: boolean; readonly stabilizationSeconds: number };
   readonly consequences?: readonly string[];
   readonly findings: readonly GateFinding[];
@@ -139,9 +140,18 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
   return [`This resumes operation ${id}, which ${requester} requested.`, ...stops].join(" ");
 }
 
-function describeSafeguard(plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "verification">) {
+function describeSafeguard(plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "verification">) {
   const pulls = plan.pullsFirst ? "Images are pulled on all nodes first." : undefined;
-  return [pulls, describeCanaries(plan)].filter(Boolean).join(" ") || undefined;
+  return [pulls, describeCanaries(plan), describeSilences(plan)].filter(Boolean).join(" ") || undefined;
+}
+
+function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): string | undefined {
+  const alerts = silences?.map((labels) =>
+    Object.entries(labels)
+      .map(([name, value]) => (name === "alertname" ? value : `${name}=${value}`))
+      .join(" with "),
+  );
+  return alerts && `While nodes are down, these alerts are silenced: ${alerts.join(", ")}.`;
 }
 
 function describeCanaries({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {

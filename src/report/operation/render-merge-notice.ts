@@ -1,8 +1,11 @@
 /** What a merged pull request is told about its sync, besides the progress. */
 
 import type { GateFinding } from "../../health/gate.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { shorten } from "../notice/describe-ending.ts";
+import { isPerson } from "../notice/render-notice.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, type ReportContext, tableText } from "../text/markdown.ts";
 import { reviewText } from "./command-status.ts";
@@ -24,7 +27,7 @@ export type MergeNotice =
 export interface NoticeContext extends ReportContext {
   readonly cluster: string;
   /** The login of the person who merged. */
-  readonly mention: string;
+  readonly mention: string | undefined;
   /** The command that syncs this cluster. */
   readonly command: string;
   /** Set if this run waits for the environment's reviewers. */
@@ -49,8 +52,40 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
 
 /** Renders the comment that says what became of a merge. */
 export function renderMergeNotice(notice: MergeNotice, context: NoticeContext): string {
-  const { state, text } = describeNotice(notice, context);
-  return `## ${codeSpan("/talos sync")} on ${codeSpan(context.cluster)}: ${state}\n\n${text}\n\n${footerLine([], context)}`;
+  return `## ${mergeHeading(notice, context)}\n\n${describeNotice(notice, context).text}\n\n${footerLine([], context)}`;
+}
+
+/** Writes the heading of that comment, as Markdown. */
+export function mergeHeading({ kind }: MergeNotice, { cluster }: NoticeContext): string {
+  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${states[kind]}`;
+}
+
+/** The merges that go no further without a person. */
+const calls: Partial<Record<MergeNotice["kind"], string>> = {
+  asked: "needs approval",
+  blocked: "is blocked",
+  "not-active": "isn't fully active",
+  outdated: "can't go ahead",
+};
+
+/** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
+export function callPerson(notice: MergeNotice, context: NoticeContext & { pullRequest: number }): Notice | undefined {
+  const { cluster, pullRequest, repositoryUrl, redactor } = context;
+  const state = calls[notice.kind];
+  if (state === undefined) return undefined;
+
+  const text = "reason" in notice && notice.reason ? `${shorten(redactor.text(notice.reason), 300)}.` : "";
+  const title = `sync of pull request ${pullRequest} on ${cluster} ${state}`;
+  const url = repositoryUrl && `${repositoryUrl}/pull/${pullRequest}`;
+  return {
+    event: "blocked",
+    topic: "operation",
+    cluster,
+    title,
+    text,
+    hint: "The pull request has the next step.",
+    url,
+  };
 }
 
 /** Writes the state and the text of a merge's notice, as Markdown. */
@@ -59,9 +94,8 @@ export function describeNotice(notice: MergeNotice, context: NoticeContext) {
 }
 
 function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (string | undefined)[] {
-  const { environment, mention, redactor } = context;
-  // Mentioning `renovate[bot]` would notify the user `renovate`.
-  const person = /^[\w-]+$/.test(mention) ? `@${mention} ` : "";
+  const { environment, mention = "", redactor } = context;
+  const person = isPerson(mention) ? `@${mention} ` : "";
   const reason = "reason" in notice && notice.reason ? `${hintText(redactor.text(notice.reason))}.` : "";
   const command = codeBlock(`/talos ${context.command}`);
   switch (notice.kind) {
@@ -110,7 +144,7 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
         escapeMarkdown(redactor.text(state.replace("-", " "))),
       ]);
       return [
-        `${person}The sync didn't finish, and won't be retried. ${reason}`,
+        `The sync didn't finish, and won't be retried. ${reason}`,
         rows.length === 0 ? undefined : tableText(["Node", "State"], rows),
         "Check the cluster with `/talos status`. Then merge a fix or a revert. To try again, comment:",
         command,

@@ -12,7 +12,6 @@ const purposes = fc.constantFrom("diff", "commands", "schedule");
 const variants = fc
   .record({
     hasBot: fc.boolean(),
-    hasReviewers: fc.boolean(),
     hasBackups: fc.boolean(),
     syncs: fc.constantFrom(undefined, "daily", "hourly", "half-hourly"),
   })

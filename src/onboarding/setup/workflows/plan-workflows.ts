@@ -4,7 +4,7 @@ import { logLine } from "../../../report/text/terminal.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
 import type { CommandCall } from "../../../terminal/command.ts";
-import { hasBackups, reviewedEnvironment } from "../../doctor/check-settings.ts";
+import { hasBackups } from "../../doctor/check-settings.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
 import { readWorkflow, type Workflow } from "../../doctor/read-workflow.ts";
 import { currentRunner, type Mode } from "../choose.ts";
@@ -140,7 +140,6 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
     diffPaths: [...paths, choosePath(state, "diff", settings)],
     diffName: findWorkflow(state, "diff")?.name ?? defaultDiffName,
     hasEnvironments: hasEnvironments(state),
-    hasReviewers: clusters.some((cluster) => reviewedEnvironment(cluster) !== undefined),
     hasBot: bot !== undefined,
     hasBackups: clusters.some(hasBackups),
     canRestore: clusters.some((cluster) => hasBackups(cluster) && cluster.approvals.destroy !== "cli"),

@@ -23,7 +23,6 @@ export interface WorkflowValues {
   /** The names of the secrets that the settings need. */
   readonly secrets: readonly string[];
   readonly hasEnvironments: boolean;
-  readonly hasReviewers: boolean;
   readonly hasBot: boolean;
   readonly hasBackups: boolean;
   /** The job then gets the snapshot key, so that you only have to add that secret on the day of a restore. */
@@ -45,11 +44,13 @@ export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string
   const { secrets, syncs = "daily" } = values;
   // The action takes these two as inputs.
   const variables = secrets.filter((name) => name !== "TALOSCONFIG" && name !== "TEAM_TOKEN");
+  const urlVariables = variables.filter((name) => /^TALOS_\w+_URL$/.test(name));
 
   return openTemplates().render(`${purpose}.njk`, {
     ...values,
     variables,
-    bucketVariables: variables.filter((name) => name.startsWith("S3_")),
+    urlVariables,
+    backupVariables: [...variables.filter((name) => name.startsWith("S3_")), ...urlVariables],
     usesTeams: secrets.includes("TEAM_TOKEN"),
     crons: { ...taskCrons, sync: syncCrons[syncs] },
     environment: secretsEnvironment,

@@ -44,7 +44,9 @@ const wiring = [
 ];
 
 /** What follows only from the settings and the version. */
-const derived = new RegExp(`^(env\\.${versionVariable}|on\\.workflow_dispatch\\.inputs\\.mode)$`);
+const derived = new RegExp(
+  `^(env\\.${versionVariable}|on\\.workflow_dispatch\\.inputs\\.mode|jobs\\.report\\.(needs|steps\\.with\\.mode))$`,
+);
 
 /** What `setup` writes only for some settings, and so also removes. */
 const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.request-id)$/;

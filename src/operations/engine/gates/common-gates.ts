@@ -38,7 +38,8 @@ export async function withCommonGates(
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
   const own = gateDamage(plan, prepared.findings);
 
-  const verified = { ...plan, prepared: { ...prepared, verification: spec.cluster.operations } };
+  const settings = { verification: spec.cluster.operations, silences: listSilences(plan, spec) };
+  const verified = { ...plan, prepared: { ...prepared, ...settings } };
   return replaceFindings(verified, [
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
     ...gateUnidentified(revision.nodes),
@@ -71,4 +72,10 @@ function gateOnlyNode({ nodes, runnerNode, intent }: ExecutablePlan): readonly G
   const message = `The runner is on ${runnerNode}, the only node, so the operation stops before that node goes down`;
   const hint = "Run the command from a terminal, or on a runner outside the cluster.";
   return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
+}
+
+/** Lists the alerts to silence. Undefined if there are none, or no node goes down. */
+function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) {
+  const silences = cluster.notifications?.flatMap(({ silence }) => silence) ?? [];
+  return silences.length > 0 && prepared.nodes.some(({ disruptive }) => disruptive) ? silences : undefined;
 }

@@ -1,0 +1,121 @@
+/**
+ * The close phase runs on a hosted runner, after a job has failed or was cancelled.
+ * It reports what that job couldn't: that it was rejected, that no runner took it, or that its runner was lost.
+ */
+
+import { awaitDeploymentReviews } from "../adapters/github/environment.ts";
+import { findOwnKeys } from "../adapters/github/own-comments.ts";
+import { openLiveComment } from "../adapters/github/sticky-comment.ts";
+import { listJobs, type RunJob } from "../adapters/github/workflow-run.ts";
+import { completeHint, inComment } from "../report/complete-hint.ts";
+import type { Ending } from "../report/notice/describe-ending.ts";
+import { commandTitle, endStatus, isUnderWay } from "../report/operation/command-status.ts";
+import { bold, hintText } from "../report/text/escape-markdown.ts";
+import { footerLine } from "../report/text/markdown.ts";
+import { UserError } from "../shared/errors.ts";
+import type { Task } from "./choose-task.ts";
+import { commandPlace } from "./command/command-context.ts";
+import { type PlannedOperation, parseOperation } from "./command/planned-operation.ts";
+import { mergeNoticePlace } from "./command/post-merge-notice.ts";
+import { writeStatus } from "./command/show-status.ts";
+import { findCluster } from "./job/find-clusters.ts";
+import type { Job } from "./job/open-job.ts";
+import { wasReported } from "./job/tell.ts";
+import { endingOfError, tellEnding } from "./operate-phase/tell-ending.ts";
+import { reportTask } from "./report-task.ts";
+
+/** Reports the end of the operation in the job's inputs, or else of the scheduled task, unless its own job has. */
+export async function closeRun(task: Task, job: Job): Promise<void> {
+  const { inputs, repository } = job;
+  const { github, run, signal } = repository;
+  const operation = inputs.operation === "" ? undefined : parseOperation(inputs.operation);
+  const jobs = await listJobs(github, Number(run.id), { signal });
+  // A re-run changes nothing, and only the first attempt's jobs are listed.
+  if (run.attempt !== "1") return;
+
+  if (operation !== undefined) return closeOperation(operation, task, jobs, job);
+  if (await wasReported("task", jobs, repository)) return;
+
+  const message = "Its job ended without a result. The runner is offline or was lost, or the job was cancelled";
+  await reportTask(task, [job.publisher.redactor.text(message)], job);
+}
+
+async function closeOperation(operation: PlannedOperation, task: Task, jobs: readonly RunJob[], job: Job) {
+  const { github, run, signal } = job.repository;
+  const { number, command, environment } = operation;
+  const deployment = { runId: Number(run.id), environment };
+  const reviews = environment === "" ? [] : ((await awaitDeploymentReviews(github, deployment, { signal })) ?? []);
+  const approvedBy = reviews.filter(({ state }) => state === "approved").map(({ login }) => login);
+
+  // The owner may have renamed the job, so one that isn't found may have started.
+  const own = jobs.filter(({ name }) => name === command);
+  const neverStarted = own.length > 0 && own.every(({ hasRunner }) => !hasRunner);
+  const rejection = reviews.find(({ state }) => state === "rejected");
+  if (rejection || (environment !== "" && approvedBy.length === 0 && neverStarted)) {
+    return showUnapproved(operation, rejection?.login, task, job);
+  }
+  if (await wasReported(number, jobs, job.repository)) return;
+
+  const cluster = await findCluster(operation.cluster, job);
+  const error = neverStarted ? noRunner() : runnerLost();
+  const ending = endingOfError(error, neverStarted ? "refused" : "cancelled", { operation, cluster }, job.publisher);
+  const { pullRequest, people = [] } = operation.audience ?? {};
+  const detailsUrl = pullRequest === undefined ? undefined : await endComments(pullRequest, ending, job);
+  await tellEnding(
+    ending,
+    { number, audience: { pullRequest, people: [...people, ...approvedBy] }, cluster, detailsUrl },
+    job,
+  );
+}
+
+function noRunner(): UserError {
+  return new UserError("No runner took the job, so nothing was changed", {
+    code: "runner_lost",
+    hint: "Check that the runner is online. Then run `<command>`.",
+  });
+}
+
+function runnerLost(): UserError {
+  return new UserError("The job ended without a result, so a node may be down or cordoned", {
+    code: "runner_lost",
+    hint: "Check that the runner is online. Run `status` to see the nodes, and `continue` to resume.",
+  });
+}
+
+/** Replaces the status in this run's comments that say that the operation is under way. @returns the URL of the last */
+async function endComments(number: number, ending: Ending, { publisher }: Job): Promise<string | undefined> {
+  const { links, post } = publisher;
+  const { message = "", hint = "" } = ending.reason ?? {};
+  const text = hintText(`${message}. ${completeHint(hint, ending, inComment)}`);
+  const state = ending.state === "refused" ? "⛔ not started" : "🛑 interrupted";
+  const matches = (body: string) => isUnderWay(body, ending) && body.includes(`(${links.runUrl})`);
+
+  return post(async (github, abortable) => {
+    let url: string | undefined;
+    for (const key of await findOwnKeys(github, { number, matches }, abortable)) {
+      const comment = openLiveComment(github, { number, key });
+      await comment.write((found) => endStatus(found, { state, text }, links), abortable);
+      url = comment.url;
+    }
+    return url;
+  });
+}
+
+/** Removes the call for approval from a plan's comment. The bot does that for its own requests. */
+async function showUnapproved(operation: PlannedOperation, rejectedBy: string | undefined, task: Task, job: Job) {
+  const { publisher } = job;
+  const { command, cluster, pullRequest } = operation;
+  const safe = publisher.redactor.data({ command, cluster, rejectedBy });
+  const next = pullRequest ? " Until the change is reverted or approved, later merges ask for approval too." : "";
+  const status = [
+    `## ${commandTitle(safe)}: 🛑 ${safe.rejectedBy ? `rejected by ${bold(safe.rejectedBy)}` : "cancelled"}`,
+    `Nothing was changed.${next}`,
+    footerLine([], publisher.links),
+  ];
+  await writeStatus(placeOf(operation, task, job), status.join("\n\n"), publisher);
+}
+
+function placeOf({ cluster, number, pullRequest }: PlannedOperation, task: Task, { repository }: Job) {
+  if (pullRequest !== undefined) return mergeNoticePlace(pullRequest, { name: cluster });
+  return task.kind === "command" ? commandPlace({ event: task.event, repository }, number) : undefined;
+}

@@ -1,0 +1,13 @@
+import type { JournalApproval } from "../../operations/state/operation-record.ts";
+import type { Audience } from "../job/tell.ts";
+import type { CommandEvent } from "./command-event.ts";
+
+/** Returns who is told about an operation that a command has started. */
+export function audienceOfCommand({ pullRequest, author }: CommandEvent, approvedBy: readonly string[] = []): Audience {
+  return { pullRequest, people: [author.login, ...approvedBy] };
+}
+
+/** Returns who is told about an operation that runs under a merge, or under the approval in its journal. */
+export function audienceOfApproval({ pullRequest, requester, approvedBy }: JournalApproval): Audience {
+  return { pullRequest, people: [requester.login, ...approvedBy] };
+}

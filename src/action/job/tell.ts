@@ -1,0 +1,123 @@
+/** Brings a notice to people: as a new comment or an issue, because GitHub tells nobody about an edit, and to their phones. */
+
+import { notice as annotate } from "@actions/core";
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
+import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
+import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { Abortable } from "../../health/probes.ts";
+import type { Notice } from "../../operations/ports/notifier.ts";
+import { needsPerson } from "../../report/notice/describe-ending.ts";
+import { isPerson, renderNotice } from "../../report/notice/render-notice.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Publisher } from "./publisher.ts";
+import type { JobRepository } from "./repository.ts";
+
+/** Who is told about an operation, and where. */
+export interface Audience {
+  /** Without one, an issue is opened. */
+  readonly pullRequest?: number;
+  /** The logins of the requester and the approvers. */
+  readonly people: readonly string[];
+}
+
+export interface Message {
+  readonly notice: Notice;
+  readonly audience: Audience;
+  /** People get one notice for each incident, however many jobs report it. */
+  readonly incident: string;
+  /** The clusters whose `notifications` get it. */
+  readonly clusters: readonly Cluster[];
+  readonly detailsUrl?: string;
+}
+
+/**
+ * Posts a notice on GitHub if it needs a person, and sends it to the targets in the settings.
+ * A success closes the issue of its topic instead.
+ *
+ * @returns false if GitHub lacks a notice that it should have
+ */
+export async function tell(message: Message, publisher: Publisher): Promise<boolean> {
+  const notice = withoutSecrets(message.notice, publisher);
+  const post = (github: GitHub, abortable: Abortable) =>
+    postNotice({ ...message, notice }, github, publisher, abortable);
+  const isNew = needsPerson(notice) ? await publisher.post(post, publisher.finalSignal()) : true;
+
+  await publisher.notify({ ...notice, isRepeat: isNew === false }, message.clusters);
+  if (notice.event === "succeeded" || notice.event === "resolved") await closeIssue(notice, publisher);
+  return isNew !== undefined;
+}
+
+function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
+  if (isClean([notice.title, notice.text, notice.hint ?? ""])) return notice;
+  const text = "Details are omitted because their secrets couldn't be redacted.";
+  return { ...notice, title: `talos-chatops: ${notice.event}`, text, hint: undefined };
+}
+
+/** @returns false if people have got this incident before */
+async function postNotice(
+  { notice, audience, incident, detailsUrl }: Message,
+  github: GitHub,
+  { caretaker, log }: Publisher,
+  abortable: Abortable,
+): Promise<boolean> {
+  const people = audience.people.some(isPerson) ? audience.people : [caretaker];
+  const body = renderNotice(notice, { people, detailsUrl });
+
+  if (audience.pullRequest !== undefined) {
+    const comment = { number: audience.pullRequest, key: `notice ${incident}`, parts: [body] };
+    const { created, url } = await publishStickyComment(github, comment, abortable);
+    log.info(`Notice: ${url}`);
+    return created > 0;
+  }
+
+  const issue = { key: issueKey(notice), title: notice.title, body, incident };
+  const { action, url } = await publishDriftIssue(github, issue, abortable);
+  log.info(`Notice: ${url}`);
+  return action !== "untouched";
+}
+
+/** A job that has done its work doesn't fail for an issue that stays open. */
+async function closeIssue(notice: Notice, publisher: Publisher): Promise<void> {
+  const farewell = renderNotice(notice, { people: [] });
+  const issue = { key: issueKey(notice), title: notice.title, body: undefined, farewell };
+  const close = (github: GitHub, abortable: Abortable) =>
+    publishDriftIssue(github, issue, abortable).catch((error: unknown) => {
+      if (!(error instanceof UserError)) throw error;
+      publisher.log.info(error.message);
+    });
+  await publisher.post(close, publisher.finalSignal());
+}
+
+function issueKey({ topic, cluster = "" }: Notice): string {
+  return `notice ${topic} ${cluster}`;
+}
+
+/** What a job is there for: a scheduled task, or the operation with this number. */
+export type JobSubject = "task" | number;
+
+const annotationTitle = "talos-chatops outcome";
+const annotationOf = (subject: JobSubject) =>
+  `The outcome of ${subject === "task" ? "the task" : `operation ${subject}`} is reported.`;
+
+/** Names the incident of an operation that has ended in this run. */
+export function incidentOf({ run }: Pick<JobRepository, "run">, number: number): string {
+  return `run-${run.id}-${run.attempt} ${number}`;
+}
+
+/** Notes that this job has reported its outcome. Otherwise the job `close` reports that the runner was lost. */
+export function markReported(subject: JobSubject): void {
+  annotate(annotationOf(subject), { title: annotationTitle });
+}
+
+/** Checks whether one of the jobs has reported the outcome. GitHub may show its annotation late. */
+export function wasReported(subject: JobSubject, jobs: readonly RunJob[], { github, signal }: JobRepository) {
+  const ended = jobs.filter(({ status, hasRunner }) => status === "completed" && hasRunner);
+  const read = async () => {
+    const readOne = ({ id }: RunJob) => readAnnotations(github, { job: id, title: annotationTitle }, { signal });
+    return (await Promise.all(ended.map(readOne))).flat().includes(annotationOf(subject));
+  };
+  return awaitVisible(github, read, Boolean, { signal });
+}

@@ -1,0 +1,55 @@
+/** The nightly run keeps the issue and the alert about a cluster's last operation true. */
+
+import { type Review, reviewLastOperation } from "../../announce/review-last-operation.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { hasNeighbors } from "../../cluster/neighbors.ts";
+import { inComment } from "../../report/complete-hint.ts";
+import { describeEnding } from "../../report/notice/describe-ending.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Job } from "../job/open-job.ts";
+import { tell } from "../job/tell.ts";
+
+/**
+ * Reports an operation whose terminal was killed, renews the alert of an unfinished one, and resolves what is over.
+ *
+ * @param matchesGit the drift check has read every node, and found no difference
+ */
+export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job): Promise<void> {
+  const { connector, publisher, repository } = job;
+  if (!connector.hasTalosconfig) return;
+
+  try {
+    await connector.withCluster(cluster, repository.filesAt(repository.run.sha), async ({ write: { lock }, audit }) => {
+      await act(await reviewLastOperation({ lock, audit }, repository), { cluster, matchesGit }, job);
+    });
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    publisher.log.warn(`Cannot check the last operation of ${cluster.name}. ${error.message}`);
+  }
+}
+
+async function act(
+  review: Review,
+  { cluster, matchesGit }: { cluster: Cluster; matchesGit: boolean },
+  { publisher }: Job,
+) {
+  const { redactor, links } = publisher;
+  const message = { audience: { people: [] }, clusters: [cluster] };
+
+  if (review.kind === "over" && matchesGit) {
+    const text = "No operation is unfinished, and the nodes match the repository.";
+    const subject = { topic: "operation", cluster: cluster.name, url: links.runUrl } as const;
+    const notice = { ...subject, event: "resolved", title: `${cluster.name} is in order again`, text } as const;
+    await tell({ ...message, notice, incident: "" }, publisher);
+  }
+  if (review.kind !== "unfinished") return;
+
+  const { id, command, state, reason = "", url = links.runUrl } = review.entry;
+  const hint = "Run `status` to see the nodes, and `continue` to resume.";
+  const safe = redactor.data({ command, cluster: cluster.name, reason: { code: "unfinished", message: reason, hint } });
+  const notice = describeEnding({ ...safe, state, hasNeighbors: hasNeighbors(cluster) }, { reader: inComment, url });
+  if (notice === undefined) return;
+
+  if (review.isNews) await tell({ ...message, notice, incident: id }, publisher);
+  else await publisher.notify({ ...notice, isRepeat: true }, [cluster]);
+}

@@ -1,0 +1,27 @@
+/** Nobody watches a scheduled run. Its failure opens an issue, and the next success closes that. */
+
+import type { SafeText } from "../redaction/redacted.ts";
+import { describeTask, type TaskTopic } from "../report/notice/describe-task.ts";
+import type { Task } from "./choose-task.ts";
+import { findClusters } from "./job/find-clusters.ts";
+import type { Inputs } from "./job/inputs.ts";
+import type { Job } from "./job/open-job.ts";
+import { markReported, tell } from "./job/tell.ts";
+
+/** Tells people that a scheduled task has failed, or resolves an earlier failure. It ignores other tasks. */
+export async function reportTask(task: Task, failures: readonly SafeText[], job: Job): Promise<void> {
+  const { inputs, publisher } = job;
+  const topic = topicOf(task, inputs.mode);
+  if (topic === undefined) return;
+
+  const notice = describeTask({ topic, cluster: inputs.cluster, url: publisher.links.runUrl }, failures);
+  const clusters = await findClusters(inputs.cluster, job);
+  if (await tell({ notice, audience: { people: [] }, incident: topic, clusters }, publisher)) markReported("task");
+}
+
+/** A person can start a scheduled task too, such as to see whether a fix has worked. */
+function topicOf(task: Task, mode: Inputs["mode"]): TaskTopic | undefined {
+  if (task.kind !== "commit" || task.trigger === "push" || !task.onDefaultBranch) return undefined;
+  if (mode === "auto") return task.trigger === "schedule" ? "drift" : undefined;
+  return ({ snapshot: "backup", drift: "drift", sync: "sync", plan: undefined } as const)[mode];
+}

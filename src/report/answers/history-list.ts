@@ -1,0 +1,97 @@
+/** The answer to `history`. */
+
+import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
+import type { Safe } from "../../redaction/redact-data.ts";
+import { nodeStates } from "../operation/operation-rows.ts";
+import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
+import { linkRevision, paragraph, type ReportContext, safeLink, tablePieces } from "../text/markdown.ts";
+import type { Piece } from "../text/pack-pieces.ts";
+import { durationText, plural, shortList } from "../text/plain-text.ts";
+import { type Badge, joinSections, logLine, paint, type TerminalOptions, wrapText } from "../text/terminal.ts";
+
+type Report = Safe<HistoryReport>;
+type Entry = Safe<PastOperation>;
+
+const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
+  running: { icon: "🔄", text: "running", color: "cyan" },
+  succeeded: { icon: "✅", text: "done", color: "green" },
+  failed: { icon: "❌", text: "failed", color: "red" },
+  refused: { icon: "⛔", text: "refused", color: "red" },
+  paused: { icon: "⏸️", text: "paused", color: "yellow" },
+  cancelled: { icon: "🛑", text: "stopped", color: "yellow" },
+  "handed-over": { icon: "🤝", text: "handed over", color: "yellow" },
+  interrupted: { icon: "🛑", text: "interrupted", color: "red" },
+  unknown: { icon: "❓", text: "no outcome recorded", color: "yellow" },
+};
+
+const none = "No operation is on record.";
+const maxRows = 30;
+
+/** Lists the newest operations as a Markdown table. */
+export function composeHistory(report: Report, context: ReportContext): readonly Piece[] {
+  const rows = report.operations.slice(0, maxRows).map((entry) => toRow(entry, context));
+  const header = ["Started (UTC)", "Operation", "Outcome", "Changes", "People"];
+  const table = rows.length === 0 ? [paragraph(none, "the history")] : tablePieces(header, rows);
+  return [...table, ...listNotes(report).map((note) => paragraph(note, "the history"))];
+}
+
+function toRow(entry: Entry, context: ReportContext): readonly string[] {
+  const { icon } = outcomes[entry.state];
+  return [
+    safeLink(timeOf(entry), entry.url),
+    `${codeSpan(commandOf(entry))} at ${linkRevision(entry.revision, context)}`,
+    [`${icon} ${outcomeOf(entry)}`, escapeMarkdown(entry.reason ?? "")].filter(Boolean).join("<br>"),
+    changesOf(entry).map(escapeMarkdown).join("<br>"),
+    escapeMarkdown(peopleOf(entry)),
+  ];
+}
+
+/** Lists the newest operations for a terminal, each as a paragraph. The newest is last, next to the prompt. */
+export function renderHistoryTerminal(report: Report, options: TerminalOptions): string {
+  const entries = report.operations.slice(0, maxRows).map((entry) => entryText(entry, options));
+  return joinSections([...listNotes(report), ...(entries.length === 0 ? [none] : entries.toReversed())]);
+}
+
+function entryText(entry: Entry, options: TerminalOptions): string {
+  const outcome = paint(outcomeOf(entry), outcomes[entry.state].color, options);
+  const title = `${timeOf(entry)} UTC  ${paint(logLine(commandOf(entry)), "bold", options)}: ${outcome}`;
+  const details = [...changesOf(entry), entry.reason, peopleOf(entry), entry.url].flatMap((line) =>
+    line ? [wrapText(`  ${logLine(line)}`, options.width, "    ")] : [],
+  );
+  return [title, ...details].join("\n");
+}
+
+function listNotes({ operations, unverified }: Report): readonly string[] {
+  const older = operations.length - maxRows;
+  const unsigned = `Left out ${plural(unverified, "operation")} that no admin certificate of this cluster has signed.`;
+  return [
+    ...(older > 0 ? [`To see ${plural(older, "older operation")} too, run \`talos-chatops history --json\`.`] : []),
+    ...(unverified > 0 ? [unsigned] : []),
+  ];
+}
+
+function timeOf({ startedAt }: Entry): string {
+  return new Date(startedAt).toISOString().slice(0, 16).replace("T", " ");
+}
+
+function commandOf({ command, isResumed }: Entry): string {
+  return isResumed ? `continue: ${command}` : command;
+}
+
+function outcomeOf({ state, startedAt, endedAt }: Entry): string {
+  const { text } = outcomes[state];
+  return endedAt === undefined ? text : `${text} after ${durationText(endedAt - startedAt)}`;
+}
+
+function peopleOf({ requester, approvedBy }: Entry): string {
+  return `Requested by ${requester}${approvedBy.length === 0 ? "" : `, approved by ${approvedBy.join(", ")}`}`;
+}
+
+/** A node that still waits in an entry without an end may have been changed since, so it gets no state. */
+function changesOf({ changes, state: outcome }: Entry): readonly string[] {
+  return changes.map(({ nodes, summary, state }) => {
+    const isPlain = state === "waiting" || (state === "done" && outcome === "succeeded");
+    const text = state === "running" ? "started" : nodeStates[state].text;
+    return `${shortList(nodes, 5)}: ${summary}${isPlain ? "" : ` (${text})`}`;
+  });
+}

@@ -1,0 +1,127 @@
+/** Decides which outcomes need a person, and writes the short notice that every channel sends. */
+
+import type { Notice } from "../../operations/ports/notifier.ts";
+import type { OperationProgress } from "../../operations/state/operation.ts";
+import { timeLimitCode } from "../../operations/state/operation-record.ts";
+import type { Safe } from "../../redaction/redact-data.ts";
+import { completeHint, type Reader } from "../complete-hint.ts";
+import { canResume, resumesByRerun } from "../operation/progress-events.ts";
+import { shortList, singleLine, visibleText } from "../text/plain-text.ts";
+
+/** An operation's progress, or the little that is known about one that never had any. */
+export type Ending =
+  | Safe<OperationProgress>
+  | Pick<Safe<OperationProgress>, "command" | "cluster" | "hasNeighbors" | "state" | "reason">;
+
+export interface NoticeOrigin {
+  readonly reader: Reader;
+  readonly url?: string;
+}
+
+/** A workflow run resumes these pauses, and nothing is wrong. */
+const plannedPauses: readonly string[] = [timeLimitCode, "outside_window", "superseded", "held"];
+/** A person has just caused these refusals. */
+const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_refused"];
+
+const verbs = {
+  running: "has started",
+  succeeded: "is done",
+  failed: "failed",
+  cancelled: "was interrupted",
+  refused: "didn't start",
+  paused: "is paused",
+  "handed-over": "is paused",
+} as const;
+
+/** Writes the notice for an operation's start or outcome. Undefined if nobody needs to hear of it. */
+export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): Notice | undefined {
+  const event = eventOf(ending, reader.kind === "terminal");
+  if (event === undefined) return undefined;
+
+  const { command, cluster, state, reason } = ending;
+  const hint = [reason?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
+  return {
+    event,
+    topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
+    cluster,
+    title: `${shorten(command, 100)} on ${cluster} ${verbs[state]}`,
+    text: [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" "),
+    hint: shortenHint(completeHint(hint, ending, reader)),
+    operation: "id" in ending ? ending.id : undefined,
+    url,
+  };
+}
+
+/** @param isInTerminal no run resumes the operation there, and only its own user can stop it without `abort` */
+function eventOf(ending: Ending, isInTerminal: boolean): Notice["event"] | undefined {
+  const { state, reason } = ending;
+  const code = reason?.code ?? "";
+  switch (state) {
+    case "running":
+      return "started";
+    case "succeeded":
+    case "failed":
+      return state;
+    case "refused":
+      return withdrawals.includes(code) ? undefined : "blocked";
+    case "paused":
+      return plannedPauses.includes(code) && !isInTerminal ? undefined : "paused";
+    case "handed-over":
+      // It has a reason if no run could take over.
+      return reason && "paused";
+    case "cancelled": {
+      const isBetweenNodes = !nodesOf(ending).some((node) => node.state === "failed");
+      const wasAskedFor = isInTerminal || reason?.by !== undefined;
+      return wasAskedFor && isBetweenNodes ? undefined : "failed";
+    }
+    default:
+      return state satisfies never;
+  }
+}
+
+/** Checks whether a notice is a call for a person, and not only news. */
+export function needsPerson({ event }: Notice): boolean {
+  return event === "failed" || event === "paused" || event === "blocked";
+}
+
+function nodesOf(ending: Ending) {
+  return "nodes" in ending ? ending.nodes : [];
+}
+
+function adviseResuming(ending: Ending): string | undefined {
+  if (!("nodes" in ending) || !canResume(ending)) return undefined;
+
+  const command = resumesByRerun(ending) ? "`<command>`" : "`continue`";
+  return ending.reason?.hint?.includes(command) ? undefined : `To resume, run ${command}.`;
+}
+
+/** `Done: m01, m03. Not started: w01.` A single node is in the title or in the reason already. */
+function countNodes(ending: Ending): string {
+  const nodes = nodesOf(ending).filter(({ state, expectsNoWork }) => state !== "unchanged" && !expectsNoWork);
+  if (nodes.length === 1 && ending.reason !== undefined) return "";
+
+  const labels = { waiting: "Nodes", done: "Done", "not-started": "Not started" } as const;
+  return Object.entries(labels)
+    .flatMap(([state, label]) => {
+      const names = nodes.filter((node) => node.state === state).map(({ name }) => name);
+      return names.length === 0 ? [] : [`${label}: ${shortList(names, 4)}.`];
+    })
+    .join(" ");
+}
+
+/** Makes one line of at most this many characters. */
+export function shorten(text: string, maxLength: number): string {
+  const line = singleLine(visibleText(text));
+  return line.length <= maxLength ? line : `${line.slice(0, maxLength - 1).toWellFormed()}…`;
+}
+
+const maxHintLength = 500;
+
+/** Keeps whole sentences, because half a command is worse than none. */
+function shortenHint(hint: string): string | undefined {
+  const line = singleLine(visibleText(hint));
+  if (line.length <= maxHintLength) return line || undefined;
+
+  const end = line.lastIndexOf(". ", maxHintLength);
+  return end < 0 ? undefined : line.slice(0, end + 1);
+}

@@ -1,0 +1,30 @@
+/** The notices about the scheduled runs. */
+
+import type { Notice } from "../../operations/ports/notifier.ts";
+import type { SafeText } from "../../redaction/redacted.ts";
+import { shorten } from "./describe-ending.ts";
+
+export type TaskTopic = Exclude<Notice["topic"], "operation">;
+
+export interface ScheduledTask {
+  readonly topic: TaskTopic;
+  /** Set if the job is for one cluster. */
+  readonly cluster?: string;
+  readonly url: string;
+}
+
+const names: Readonly<Record<TaskTopic, string>> = {
+  backup: "The etcd backup",
+  drift: "The drift check",
+  sync: "The scheduled sync",
+};
+
+/** Writes the notice for a scheduled run. Without failures, it resolves an earlier one. */
+export function describeTask({ topic, cluster, url }: ScheduledTask, failures: readonly SafeText[]): Notice {
+  const name = `${names[topic]}${cluster === undefined ? "" : ` of ${cluster}`}`;
+  if (failures.length === 0) return { event: "resolved", topic, cluster, title: `${name} works again`, text: "", url };
+
+  const text = shorten(failures.map((line) => line.replace(/\.?$/, ".")).join(" "), 500);
+  const hint = "The next scheduled run tries again. You get no further message until a run has succeeded.";
+  return { event: "failed", topic, cluster, title: `${name} failed`, text, hint, url };
+}

@@ -1,0 +1,32 @@
+/** The comment or issue that calls a person. It is short, because GitHub sends its text as a mail or a push message. */
+
+import type { Notice } from "../../operations/ports/notifier.ts";
+import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
+import { link } from "../text/markdown.ts";
+
+export interface NoticeContext {
+  /** Logins. */
+  readonly people: readonly string[];
+  /** The comment with the operation's progress. */
+  readonly detailsUrl?: string;
+}
+
+const icons: Partial<Record<Notice["event"], string>> = { failed: "❌", paused: "⏸️", blocked: "✋" };
+
+/** Renders a notice as Markdown that mentions the people. */
+export function renderNotice({ event, title, text, hint, url }: Notice, { people, detailsUrl }: NoticeContext): string {
+  const headline = [icons[event], mention(people), `**${escapeMarkdown(title)}.**`].filter(Boolean).join(" ");
+  const links = [detailsUrl && link("Steps and logs", detailsUrl), url && link("Workflow run", url)];
+  const paragraphs = [headline, hintText(text), hintText(hint ?? ""), links.filter(Boolean).join(" · ")];
+  return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
+}
+
+/** Writes `@alice @bob`. It leaves out bots, because `@renovate[bot]` would notify the user `renovate`. */
+export function mention(logins: readonly string[]): string {
+  return [...new Set(logins.filter(isPerson))].map((login) => `@${login}`).join(" ");
+}
+
+/** Checks whether a login can be mentioned. */
+export function isPerson(login: string): boolean {
+  return /^[\w-]{1,60}$/.test(login);
+}
