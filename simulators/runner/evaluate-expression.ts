@@ -10,8 +10,10 @@ export type Contexts = Readonly<Record<string, unknown>>;
 /** A context that the caller leaves out is null. Any other name is an error. */
 const contextNames = "env github inputs job jobs matrix needs runner secrets steps strategy vars".split(" ");
 
-/** Always false, because a cancelled run evaluates no more conditions. */
-const cancelled = { name: "cancelled", minArgs: 0, maxArgs: 0, call: () => new data.BooleanData(false) };
+/** A cancelled run evaluates only the conditions with `always()`, so `cancelled()` is never true. */
+const statusFunctions = Object.entries({ always: true, cancelled: false }).map(([name, value]) => {
+  return { name, minArgs: 0, maxArgs: 0, call: () => new data.BooleanData(value) };
+});
 
 const pattern = /\$\{\{\s*([\s\S]*?)\s*\}\}/g;
 
@@ -24,11 +26,11 @@ export function evaluateText(text: string, contexts: Contexts): unknown {
 
 function evaluateExpression(expression: string, contexts: Contexts): unknown {
   const { tokens } = new Lexer(expression).lex();
-  const tree = new Parser(tokens, contextNames, [cancelled]).parse();
+  const tree = new Parser(tokens, contextNames, statusFunctions).parse();
 
   const values = Object.fromEntries(contextNames.map((name) => [name, contexts[name] ?? null]));
   const dictionary = JSON.parse(JSON.stringify(values), data.reviver);
-  const result = new Evaluator(tree, dictionary, new Map([[cancelled.name, cancelled]])).evaluate();
+  const result = new Evaluator(tree, dictionary, new Map(statusFunctions.map((one) => [one.name, one]))).evaluate();
 
   return JSON.parse(JSON.stringify(result, data.replacer)) ?? undefined;
 }

@@ -15,6 +15,7 @@ import {
   type JobText,
   labelsOf,
   matrixOf,
+  runsAlways,
   type WorkflowText,
 } from "./workflow-jobs.ts";
 
@@ -30,7 +31,9 @@ async function executeJobs(execution: Execution, scope: JobScope): Promise<reado
   const results: JobResult[] = [];
   const needs: Needs = {};
   for (const [name, job] of Object.entries(scope.workflow.jobs)) {
-    if (execution.site.run.isCancelled) break;
+    const { run } = execution.site;
+    if (run.isCancelled && (run.status === "completed" || !runsAlways(job))) continue;
+
     const contexts = { ...contextsOf(execution, scope), needs };
     if (!mayFollow(job, scope.workflow, needs) || !conditionOf(job, contexts)) {
       needs[name] = { result: "skipped" };
@@ -39,7 +42,7 @@ async function executeJobs(execution: Execution, scope: JobScope): Promise<reado
     } else {
       const done = await executeMatrix(execution, scope, { name, job, contexts });
       results.push(...done);
-      needs[name] = { result: resultOf(done), outputs: done.at(-1)?.outputs };
+      needs[name] = { result: run.isCancelled ? "cancelled" : resultOf(done), outputs: done.at(-1)?.outputs };
     }
   }
   return results;
@@ -52,7 +55,7 @@ function mayFollow(job: JobText, { jobs }: WorkflowText, needs: Needs): boolean 
   const hasSucceeded = (names: JobText["needs"] = []): boolean =>
     [names].flat().every((name) => needs[name]?.result === "success" && hasSucceeded(jobs[name]?.needs));
 
-  return job.if?.includes("cancelled()") || hasSucceeded(job.needs);
+  return runsAlways(job) || job.if?.includes("cancelled()") || hasSucceeded(job.needs);
 }
 
 function resultOf(jobs: readonly JobResult[]): string {

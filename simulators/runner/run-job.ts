@@ -10,7 +10,14 @@ import type { Contexts } from "./evaluate-expression.ts";
 import type { Execution, JobResult, JobScope } from "./execution.ts";
 import { jobOutputs } from "./job-outputs.ts";
 import { type ActionResult, runAction } from "./run-action.ts";
-import { concurrencyOf, evaluateAll, filesDeployment, type JobText, type Permissions } from "./workflow-jobs.ts";
+import {
+  concurrencyOf,
+  evaluateAll,
+  filesDeployment,
+  type JobText,
+  type Permissions,
+  runsAlways,
+} from "./workflow-jobs.ts";
 
 interface JobWork {
   readonly text: JobText;
@@ -69,7 +76,8 @@ async function runStep(execution: Execution, work: JobWork & { readonly runner: 
   beginJob(site, job, work.runner);
   const ended = new AbortController();
   const cancel = new AbortController();
-  waitUntil(site.repository, () => site.run.isCancelled, { signal: ended.signal }).then(
+  const isCancelled = () => site.run.isCancelled && !runsAlways(work.text);
+  waitUntil(site.repository, isCancelled, { signal: ended.signal }).then(
     () => cancel.abort(),
     () => {},
   );
@@ -80,7 +88,7 @@ async function runStep(execution: Execution, work: JobWork & { readonly runner: 
     const step = await startAction(execution, { ...work, contexts: { ...work.contexts, secrets } }, cancel.signal);
     const outputs = jobOutputs(work.text, step, Object.values(secrets));
     annotateJob(site, job, step.annotations);
-    completeJob(site, job, site.run.isCancelled ? "cancelled" : step.exitCode === 0 ? "success" : "failure");
+    completeJob(site, job, isCancelled() ? "cancelled" : step.exitCode === 0 ? "success" : "failure");
     return { state: step.exitCode === 0 ? "done" : "failed", step, outputs };
   } finally {
     ended.abort();

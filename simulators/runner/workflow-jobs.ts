@@ -102,3 +102,8 @@ export function evaluateAll(
     ]),
   );
 }
+
+/** Such a job also runs after the run was cancelled, and isn't cancelled with it. */
+export function runsAlways(job: JobText): boolean {
+  return job.if?.includes("always()") === true;
+}

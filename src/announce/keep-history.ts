@@ -3,8 +3,8 @@
 import type { OperationPlan, OperationStart } from "../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../operations/ports/clock.ts";
 import type { HistoryEntry, NodeChange } from "../operations/state/history.ts";
-import { shorten } from "../report/notice/describe-ending.ts";
 import { isLarge } from "../report/text/node-tables.ts";
+import { shorten } from "../report/text/plain-text.ts";
 import { type Announcer, createWriteQueue, type Follower, type Progress } from "./announcer.ts";
 
 /** Adds the entry for an operation that starts, and returns the follower that keeps it up to date. */

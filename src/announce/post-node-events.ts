@@ -4,7 +4,7 @@ import { findKubernetesNode } from "../health/kubernetes-objects.ts";
 import type { OperationPlan, OperationStart } from "../operations/engine/planning/operation-spec.ts";
 import type { NodeEvent } from "../operations/ports/audit-trail.ts";
 import type { StepName } from "../operations/state/operation.ts";
-import { shorten } from "../report/notice/describe-ending.ts";
+import { shorten } from "../report/text/plain-text.ts";
 import { type Announcer, createWriteQueue, type Follower, type Progress } from "./announcer.ts";
 
 type NodeProgress = Progress["nodes"][number];

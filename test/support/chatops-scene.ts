@@ -40,6 +40,8 @@ export interface Answer {
   readonly run: WorkflowRun;
   /** The action's new and edited comments on the pull request, oldest first. */
   readonly comments: readonly string[];
+  /** The new comments that call a person. They aren't among `comments`. */
+  readonly notices: readonly string[];
 }
 
 export interface ChatopsOptions extends Pick<WatchOptions, "violations"> {
@@ -110,10 +112,10 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     );
     const run = given.run ?? [...repository.runs.values()].at(-1);
     if (run === undefined) throw new Error("no run was started");
-    const comments = issue.comments
+    const posted = issue.comments
       .filter(({ id, body, user }) => user.type === "Bot" && before.get(id) !== body)
       .map(({ body }) => body);
-    return { jobs, run, comments };
+    return { jobs, run, comments: posted.filter((body) => !isNotice(body)), notices: posted.filter(isNotice) };
   };
   return {
     ...scene,
@@ -138,3 +140,8 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
 
 /** Path of the workflow. */
 export const path = ".github/workflows/chatops.yaml";
+
+/** Tells a comment that calls a person from those that show a plan or a progress. */
+export function isNotice(body: string): boolean {
+  return body.startsWith("<!-- talos-chatops notice%20");
+}

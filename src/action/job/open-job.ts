@@ -3,7 +3,7 @@
 import type { context } from "@actions/github";
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectToolkit } from "../../adapters/github/connect-toolkit.ts";
-import { isPerson } from "../../report/notice/render-notice.ts";
+import { isPerson } from "../../report/text/markdown.ts";
 import { versionVariable } from "../../shared/workflow-version.ts";
 import type { Connector } from "./connector.ts";
 import { createConnector } from "./connector.ts";

@@ -6,7 +6,7 @@ import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
-import { shortList, singleLine, visibleText } from "../text/plain-text.ts";
+import { shorten, shortList, singleLine, visibleText } from "../text/plain-text.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
 export type Ending =
@@ -107,12 +107,6 @@ function countNodes(ending: Ending): string {
       return names.length === 0 ? [] : [`${label}: ${shortList(names, 4)}.`];
     })
     .join(" ");
-}
-
-/** Makes one line of at most this many characters. */
-export function shorten(text: string, maxLength: number): string {
-  const line = singleLine(visibleText(text));
-  return line.length <= maxLength ? line : `${line.slice(0, maxLength - 1).toWellFormed()}…`;
 }
 
 const maxHintLength = 500;

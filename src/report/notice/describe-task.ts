@@ -2,7 +2,7 @@
 
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
-import { shorten } from "./describe-ending.ts";
+import { shorten } from "../text/plain-text.ts";
 
 export type TaskTopic = Exclude<Notice["topic"], "operation">;
 

@@ -2,7 +2,7 @@
 
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { link } from "../text/markdown.ts";
+import { link, mention } from "../text/markdown.ts";
 
 export interface NoticeContext {
   /** Logins. */
@@ -19,14 +19,4 @@ export function renderNotice({ event, title, text, hint, url }: Notice, { people
   const links = [detailsUrl && link("Steps and logs", detailsUrl), url && link("Workflow run", url)];
   const paragraphs = [headline, hintText(text), hintText(hint ?? ""), links.filter(Boolean).join(" · ")];
   return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
-}
-
-/** Writes `@alice @bob`. It leaves out bots, because `@renovate[bot]` would notify the user `renovate`. */
-export function mention(logins: readonly string[]): string {
-  return [...new Set(logins.filter(isPerson))].map((login) => `@${login}`).join(" ");
-}
-
-/** Checks whether a login can be mentioned. */
-export function isPerson(login: string): boolean {
-  return /^[\w-]{1,60}$/.test(login);
 }

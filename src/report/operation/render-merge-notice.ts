@@ -4,10 +4,9 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
-import { shorten } from "../notice/describe-ending.ts";
-import { isPerson } from "../notice/render-notice.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { codeBlock, footerLine, type ReportContext, tableText } from "../text/markdown.ts";
+import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
+import { shorten } from "../text/plain-text.ts";
 import { reviewText } from "./command-status.ts";
 
 export type MergeNotice =

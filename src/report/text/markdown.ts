@@ -100,3 +100,13 @@ export function safeLink(label: string, url: string | undefined): string {
     ? `[${label}](${url})`
     : label;
 }
+
+/** Writes `@alice @bob`. It leaves out bots, because `@renovate[bot]` would notify the user `renovate`. */
+export function mention(logins: readonly string[]): string {
+  return [...new Set(logins.filter(isPerson))].map((login) => `@${login}`).join(" ");
+}
+
+/** Checks whether a login can be mentioned. */
+export function isPerson(login: string): boolean {
+  return /^[\w-]{1,60}$/.test(login);
+}

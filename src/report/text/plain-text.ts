@@ -89,3 +89,9 @@ export function bytesText(bytes: number): string {
   const amount = bytes / 1024 ** power;
   return `${power === 0 ? amount : amount.toFixed(1)} ${units[power]}`;
 }
+
+/** Makes one line of at most this many characters. */
+export function shorten(text: string, maxLength: number): string {
+  const line = singleLine(visibleText(text));
+  return line.length <= maxLength ? line : `${line.slice(0, maxLength - 1).toWellFormed()}…`;
+}
