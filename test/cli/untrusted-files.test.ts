@@ -101,6 +101,7 @@ describe("the CLI on another branch", () => {
 
   const program = (text: string) => text.replace("store.sh", '-c, ": > ran"');
   const host = (text: string) => text.replace(trusted, "akeyless: { gateway: https://127.0.0.1:1 }");
+  const job = (text: string) => `${text}    jobs: [{ file: store.sh, when: before }]\n`;
   const padded = (text: string) => text + "#".repeat(5_000_000);
   const comment = (text: string) => `${text}# changed\n`;
 
@@ -109,6 +110,7 @@ describe("the CLI on another branch", () => {
     { name: "a program", path: settings, edit: program, line: "diff" },
     { name: "a program", path: settings, edit: program, line: "apply all --yes" },
     { name: "a host", path: settings, edit: host, line: "render talos-m01" },
+    { name: "a Job", path: settings, edit: job, line: "reboot talos-m01 --yes" },
     { name: "a script too large to read", path: "store.sh", edit: padded, line: "render talos-m01" },
     { name: "a helmfile", path: "tools/recipe", edit: comment, line: "bootstrap --dry-run" },
     { name: "a script", path: "store.sh", edit: comment, line: "render talos-m01" },

@@ -77,7 +77,7 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
       "health check 1 in apps/os.yaml. Rewrite it under checks.",
       "health check 3 in apps/os.yaml. Rewrite it under checks.",
       "maintenance in apps/os.yaml. Set windows instead.",
-      "hooks in apps/os.yaml. There is no such setting.",
+      "hooks in apps/os.yaml. Set jobs instead.",
       "policy.stage in apps/os.yaml. There is no such setting.",
       "apps/template.yaml.j2, which isn't a plain tuppr object. Copy its health checks to checks.",
     ]);
