@@ -6,15 +6,20 @@ import type { EventPayload } from "../simulators/github/event-payloads.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../simulators/runner/run-workflow.ts";
 import { type Playground, playgroundStore, readShippedAction } from "./start-playground.ts";
 
+export interface ExampleOptions extends Partial<RunnerOptions> {
+  /** Also runs the jobs that report a lost runner. */
+  readonly closes?: boolean;
+}
+
 export async function runExampleWorkflow(
   name: string,
   event: EventPayload,
   { bundles, cluster, repository, server, world }: Playground & { readonly bundles: string },
-  options?: Partial<RunnerOptions>,
+  { closes = false, ...options }: ExampleOptions = {},
 ): Promise<readonly JobResult[]> {
   const action = await readShippedAction(bundles);
   const workflow = {
-    text: keepMainJobs(readExampleWorkflow(name)),
+    text: keepMainJobs(readExampleWorkflow(name), { closes }),
     path: `.github/workflows/${name}.yaml`,
     secrets: { TALOSCONFIG: cluster.talosconfig, ...playgroundStore },
   };
@@ -27,10 +32,10 @@ export function readExampleWorkflow(name: string): string {
 }
 
 /** Removes the jobs that only admit and report, because each one costs a process. Every author is then admitted. */
-export function keepMainJobs(text: string): string {
+export function keepMainJobs(text: string, { closes = false } = {}): string {
   const { jobs, ...workflow } = parse(text);
   const { admit, watch, close, report, ...main } = jobs;
   if (admit) main.plan.if = main.plan.if.replace("needs.admit.outputs.author == 'admitted'", `(${admit.if})`);
 
-  return stringify({ ...workflow, jobs: main });
+  return stringify({ ...workflow, jobs: closes ? { ...main, close, report } : main });
 }

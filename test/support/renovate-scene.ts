@@ -1,5 +1,5 @@
 /** Renovate's pull request for a Talos update in the playground, and the example workflows that it starts. */
-import { readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
+import { type ExampleOptions, readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
 import type { Playground } from "../../playground/start-playground.ts";
 import {
   commentEvent,
@@ -9,7 +9,6 @@ import {
   workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
 import type { MergeMethod } from "../../simulators/github/merges.ts";
-import type { RunnerOptions } from "../../simulators/runner/run-workflow.ts";
 
 const template = "talos/machineconfig.yaml.j2";
 const oldNode = { version: "v1.11.4", edits: [[":v1.11.5", ":v1.11.4"]] } as const;
@@ -32,19 +31,19 @@ export async function openRenovatePull(playground: Playground, bundles: string, 
   world.push(repository, branch, { [template]: updated }, { author });
   const issue = world.openPullRequest({ base: repository, branch, author, title: "Update Talos to v1.11.5" });
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
-  const run = (name: string, event: EventPayload, options?: Partial<RunnerOptions>) =>
+  const run = (name: string, event: EventPayload, options?: ExampleOptions) =>
     runExampleWorkflow(name, event, { ...playground, bundles }, options);
   return {
     issue,
     plan: () => run("bot", workflowRunEvent(origin, issue)),
-    merge(method: MergeMethod, options?: Partial<RunnerOptions>, by = "bob") {
+    merge(method: MergeMethod, options?: ExampleOptions, by = "bob") {
       const before = head();
       world.mergePullRequest(issue, by, method);
       return run("bot", pushEvent(origin, { branch: "main", before }), options);
     },
-    schedule: () => run("schedule", scheduleEvent(origin)),
+    schedule: (options?: ExampleOptions, cron?: string) => run("schedule", scheduleEvent(origin, cron), options),
     /** Without the bot. */
-    say: (body: string, options?: Partial<RunnerOptions>) =>
+    say: (body: string, options?: ExampleOptions) =>
       run(
         "chatops",
         commentEvent(origin, { issue, comment: world.comment(issue, { author: "alice", body }) }),

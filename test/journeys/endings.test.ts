@@ -1,0 +1,102 @@
+/** Each way in which an operation can end, from each source: one notice if a person is needed, and none otherwise. */
+import { describe, expect, it } from "vitest";
+import type { Notice } from "../../src/operations/ports/notifier.ts";
+import { type NoticeOptions, type NoticeScene, nightly, sources, startNoticeScene } from "../support/notice-scene.ts";
+
+interface Ending extends NoticeOptions {
+  readonly name: string;
+  /** It can go on until the operation has started. */
+  readonly cause: (scene: NoticeScene) => unknown;
+  readonly event?: Notice["event"];
+  readonly says?: RegExp;
+  readonly outcome: string;
+}
+
+const check = (timeout: string) =>
+  `checks: [{ apiVersion: v1, kind: ConfigMap, namespace: default, name: backup, expr: "true", timeout: ${timeout} }]`;
+
+const endings: readonly Ending[] = [
+  { name: "succeeds", cause: () => undefined, outcome: "succeeded" },
+  {
+    name: "loses its node",
+    operations: "installTimeout: 2s, rebootTimeout: 2s",
+    cause: ({ node }) => node.machine.faults.set({ kind: "never-returns" }),
+    event: "failed",
+    says: /talos-m02 stays cordoned/,
+    outcome: "failed",
+  },
+  {
+    name: "is rolled back",
+    cause: ({ node }) => node.machine.faults.set({ kind: "rolled-back" }),
+    event: "failed",
+    says: /v1\.11\.4/,
+    outcome: "failed",
+  },
+  {
+    name: "pauses",
+    settings: [check("1s")],
+    cause: () => undefined,
+    event: "paused",
+    says: /backup/,
+    outcome: "paused",
+  },
+  {
+    name: "is aborted",
+    settings: [check("1h")],
+    cause: ({ untilStarted, cli }) => untilStarted().then(() => cli("abort")),
+    outcome: "cancelled",
+  },
+  {
+    name: "is killed",
+    cause: ({ node, kill }) => node.beforeCall("Upgrade", 1, () => kill("process")),
+    event: "failed",
+    says: /was interrupted/,
+    outcome: "interrupted",
+  },
+  {
+    name: "loses its runner",
+    cause: ({ node, kill }) => node.beforeCall("Upgrade", 1, () => kill("runner")),
+    event: "failed",
+    says: /without a result/,
+    outcome: "interrupted",
+  },
+];
+
+/** Renovate's pull request is merged by bob, who also approves alice's commands. */
+const people = { comment: "@alice @bob", label: "@alice @bob", merge: "@bob", schedule: "@bob" } as const;
+
+describe.concurrent.each(endings)("an operation that $name", ({ cause, event, says = /^/, outcome, ...options }) => {
+  const expected = event === undefined ? [] : [expect.objectContaining({ event, cluster: "main" })];
+
+  it.each(sources.filter((source) => source !== "terminal"))("from a %s", async (source) => {
+    const scene = await startNoticeScene(options);
+    await Promise.all([cause(scene), scene.upgrade(source)]);
+
+    const mention = expect.stringMatching(new RegExp(`${people[source]} \\*\\*.*${says.source}`, "s"));
+    expect(scene.mentions()).toEqual(event === undefined ? [] : [mention]);
+    expect(scene.messages()).toEqual(expected);
+    const headings = scene.pull.issue.comments.flatMap(({ body }) => /^## .*/m.exec(body) ?? []);
+    expect(headings.join("\n")).not.toMatch(/running|starts now|queued|needs approval/);
+
+    scene.expireLock();
+    const { operations } = JSON.parse((await scene.cli("history", "--json")).stdout);
+    expect(operations).toMatchObject([{ state: outcome, approvedBy: ["bob"], url: expect.stringContaining("/runs/") }]);
+    expect(JSON.stringify([scene.server.requests, scene.messages()])).not.toContain("secret-path");
+  });
+
+  it("from a terminal", async () => {
+    const scene = await startNoticeScene(options);
+    await Promise.all([cause(scene), scene.upgrade("terminal")]);
+    scene.expireLock();
+    const { operations } = JSON.parse((await scene.cli("history", "--json")).stdout);
+    expect(operations).toMatchObject([{ state: outcome, approvedBy: [] }]);
+
+    // A process that is killed can't tell anybody, so the next nightly run does.
+    const isKilled = outcome === "interrupted";
+    for (let night = 0; isKilled && night < 2; night++) await scene.pull.schedule(scene.runner, nightly);
+
+    const aboutOperation = scene.messages().filter(({ topic }) => topic === "operation");
+    expect(aboutOperation).toEqual(expected);
+    expect(scene.mentions().filter((body) => body.includes("upgrade talos-m02"))).toHaveLength(isKilled ? 1 : 0);
+  });
+});
