@@ -1,5 +1,5 @@
 /** `npm run playground`: keeps a simulated cluster and its repository running, so that you can try the CLI. */
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { appendFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loopbackFlag } from "../simulators/process/spawn-node.ts";
@@ -25,6 +25,10 @@ const root = await copyExample(join(project, "examples", "talos-v1.11"), join(fo
 });
 const { signal } = new AbortController();
 const { simulated } = await startExampleCluster({ root, secrets, drift: exampleDrift, speed, signal });
+await appendFile(
+  join(root, ".github", "talos-chatops.yaml"),
+  `    maintenanceAddresses: ${JSON.stringify(simulated.maintenanceAddresses)}\n`,
+);
 const talosconfig = join(folder, "talosconfig");
 await writeFile(talosconfig, simulated.talosconfig, { mode: 0o600 });
 

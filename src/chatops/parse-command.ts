@@ -1,10 +1,10 @@
 /** Parses one line from a comment, a label or a terminal into a command, or says which word is wrong. */
 
-import { nearestName } from "../shared/nearest-name.ts";
 import { type Command, type CommandName, type DestroyCommand, type StageName, stageNames } from "./command.ts";
 import type { ArgumentSpec, CommandSpec } from "./command-spec.ts";
-import { commandNames, commandTable, findCommand, namesOf, nameToConfirm } from "./command-table.ts";
+import { commandTable, findCommand, nameToConfirm } from "./command-table.ts";
 import { formatCommand } from "./format-command.ts";
+import { guessCommand } from "./guess-command.ts";
 import {
   catchProblem,
   type ParsedCommand,
@@ -16,6 +16,7 @@ import {
 import { type CommandFields, readFlags, requireCompatibleFlags, sortWords } from "./read-flags.ts";
 import { readFlagValue, valueReaders } from "./read-value.ts";
 import { splitWords, type Word } from "./split-words.ts";
+import { translateRecipe } from "./translate-recipe.ts";
 
 const maxLineLength = 4_000;
 
@@ -44,6 +45,9 @@ function readCommand(all: readonly Word[]): ValidCommand {
   const [first, second] = words;
   if (first === undefined) return { kind: "command", command: { name: "help" }, selectors: [] };
 
+  const recipe = adviseOnRecipe(words.map(({ text }) => text));
+  if (recipe !== undefined) throw recipeName(first, second, recipe);
+
   const subcommand = second && findCommand(`${first.text} ${second.text}`);
   const spec = subcommand ?? findCommand(first.text);
   if (spec === undefined) throw unknownCommand(first, second);
@@ -53,15 +57,30 @@ function readCommand(all: readonly Word[]): ValidCommand {
   return readFields(spec, rest, nameSpan);
 }
 
+/** Writes the hint for a line that names a just recipe. Undefined for any other line. */
+export function adviseOnRecipe(words: readonly string[]): string | undefined {
+  const translation = translateRecipe(words);
+  if (translation?.kind !== "command") return translation?.hint;
+
+  const line = translation.words.map((word) => (/\s/.test(word) ? JSON.stringify(word) : word)).join(" ");
+  return `Run \`${line}\`.`;
+}
+
+function recipeName(first: Word, second: Word | undefined, hint: string): ParseError {
+  const span = spanOf(first, findCommand(first.text) && second);
+  return new ParseError("command_unknown", "This is a just recipe, not a command", span, { hint });
+}
+
 function unknownCommand(first: Word, second: Word | undefined): ParseError {
-  const group = commandNames.filter((name) => name.startsWith(`${first.text} `));
+  const group = commandTable.filter(({ name }) => name.startsWith(`${first.text} `));
   if (group.length > 0) {
-    const nearest = nearestName(second ? `${first.text} ${second.text}` : first.text, group) ?? group[0];
-    return new ParseError("command_unknown", `Use ${group.join(" or ")}`, spanOf(first, second), { nearest });
+    const names = group.map(({ name }) => name);
+    const nearest = guessCommand(second ? `${first.text} ${second.text}` : first.text, group) ?? names[0];
+    return new ParseError("command_unknown", `Use ${names.join(" or ")}`, spanOf(first, second), { nearest });
   }
 
-  const nearest = nearestName(first.text, commandTable.flatMap(namesOf));
-  const advice = nearest ? { nearest } : { hint: "Run /talos help to list the commands." };
+  const nearest = guessCommand(first.text, commandTable);
+  const advice = nearest ? { nearest } : { hint: "Run `help` to list the commands." };
   return new ParseError("command_unknown", "There is no such command", first, advice);
 }
 
@@ -194,7 +213,7 @@ function readTopic(words: readonly Word[], span: Span): CommandName {
   const found = findCommand(typed.replace(/^\/talos /, ""));
   if (found !== undefined) return found.name;
 
-  const nearest = nearestName(typed, commandTable.flatMap(namesOf));
+  const nearest = guessCommand(typed, commandTable);
   throw new ParseError("command_unknown", "There is no such command", span, { nearest });
 }
 

@@ -1,11 +1,11 @@
 /** Converts between pull request labels and commands. */
 
-import { nearestName } from "../shared/nearest-name.ts";
 import type { Command } from "./command.ts";
 import type { CommandSpec } from "./command-spec.ts";
 import { commandTable, namesOf } from "./command-table.ts";
 import { formatCommand, labelForm, labelName, usageOf } from "./format-command.ts";
-import { confirmedLine, parseWords } from "./parse-command.ts";
+import { guessCommand } from "./guess-command.ts";
+import { adviseOnRecipe, confirmedLine, parseWords } from "./parse-command.ts";
 import { type ParsedCommand, spanOf } from "./parsed-command.ts";
 import type { Word } from "./split-words.ts";
 
@@ -20,7 +20,7 @@ export function parseLabel(label: string): ParsedCommand | undefined {
 
   const typed = labelName(name.text.toLowerCase());
   const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed));
-  if (spec === undefined) return suggestCommand(typed, name);
+  if (spec === undefined) return suggestCommand(typed, name, rest);
 
   const parsed = parseWords([...spec.name.split(" ").map((text) => ({ ...name, text })), ...restWords(spec, rest)]);
   if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name);
@@ -32,11 +32,13 @@ function labelNames(specs: readonly CommandSpec[]): readonly string[] {
   return specs.flatMap(namesOf).map(labelName);
 }
 
-function suggestCommand(typed: string, name: Word): ParsedCommand | undefined {
-  const byLabel = commandTable.filter(({ sources }) => sources.includes("label"));
-  const nearest = nearestName(typed, labelNames(byLabel)) ?? nearestName(typed, labelNames(commandTable));
+function suggestCommand(typed: string, name: Word, rest: readonly Word[]): ParsedCommand | undefined {
   const problem = { code: "command_unknown", message: "There is no such command", ...spanOf(name) } as const;
-  return nearest === undefined ? undefined : { kind: "problem", problem: { ...problem, nearest } };
+  const hint = adviseOnRecipe([typed, rest.map(({ text }) => text).join("/")].filter(Boolean));
+  if (hint !== undefined) return { kind: "problem", problem: { ...problem, hint } };
+
+  const guess = guessCommand(typed.replace(/^etcd-/, "etcd "), commandTable);
+  return guess === undefined ? undefined : { kind: "problem", problem: { ...problem, nearest: labelName(guess) } };
 }
 
 function suggestComment(spec: CommandSpec, parsed: ParsedCommand, name: Word): ParsedCommand {

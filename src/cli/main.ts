@@ -2,6 +2,7 @@ import { useProxy } from "../shared/proxy/use-proxy.ts";
 import { type CommandOptions, commandOptions, type ExitCode } from "../terminal/command.ts";
 import { createOutput, type Output } from "../terminal/output.ts";
 import { showError } from "../terminal/show-error.ts";
+import { describeCall } from "./describe-call.ts";
 import { type Interrupts, listenForInterrupts } from "./interrupts.ts";
 import { readCommandLine } from "./program.ts";
 
@@ -37,7 +38,7 @@ async function run(argv: readonly string[], interrupts: Interrupts): Promise<Exi
       return 1;
     }
 
-    output = outputFor(invocation.options);
+    output = outputFor(invocation.options, describeCall(invocation));
     await useProxy(process.env);
     const { run: runCommand } = await invocation.command.load();
     const { args, options } = invocation;
@@ -73,8 +74,8 @@ function earlyOptions(argv: readonly string[]): CommandOptions {
   });
 }
 
-function outputFor(options: CommandOptions): Output {
+function outputFor(options: CommandOptions, call?: Pick<Output, "reader" | "subject">): Output {
   const { stdout, stderr, env: environment } = process;
   const flags = { color: options.flag("color"), json: options.flag("json"), verbose: options.flag("verbose") };
-  return createOutput({ stdout, stderr, environment, ...flags });
+  return createOutput({ stdout, stderr, environment, ...flags, ...call });
 }

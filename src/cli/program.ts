@@ -2,8 +2,10 @@ import { Command, CommanderError, Help, Option } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import type { CommandSpec as ChatCommandSpec } from "../chatops/command-spec.ts";
 import { findCommand as findChatCommand } from "../chatops/command-table.ts";
+import { guessCommand } from "../chatops/guess-command.ts";
+import { translateRecipe } from "../chatops/translate-recipe.ts";
+import { shellLine } from "../report/complete-hint.ts";
 import { UserError } from "../shared/errors.ts";
-import { nearestName } from "../shared/nearest-name.ts";
 import { type CliCommandSpec, type CommandCall, commandOptions, type OptionSpec } from "../terminal/command.ts";
 import { commandGroups } from "./command-groups.ts";
 import { cliCommandTable, globalOptions } from "./command-table.ts";
@@ -22,8 +24,9 @@ export type Invocation =
 export function readCommandLine(given: readonly string[], columns: number): Invocation {
   const nameIndex = findName(given);
   if (given.slice(0, nameIndex).some(isVersionFlag)) return { kind: "help", text: `${packageJson.version}\n` };
+  refuseRecipe(given, nameIndex);
   const argv = joinName(given, nameIndex);
-  refuseUnknownTopic(argv);
+  refuseUnknownName(argv[nameIndex]);
 
   let invocation: Invocation | undefined;
   let failedCommand: Command | undefined;
@@ -82,18 +85,37 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
 
   const second = argv[nameIndex + 1] ?? "";
   const name = `${argv[nameIndex]} ${second.startsWith("-") ? "" : second}`;
-  if (!group.includes(name)) throw usageError(`Unknown command '${name.trim()}'`, nearestName(name, group) ?? group[0]);
+  if (!group.includes(name)) throw usageError(`Unknown command '${name.trim()}'`, guess(name) ?? group[0]);
   return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 
-/** Throws for `help nonsense`, which commander would answer with the general help. */
-function refuseUnknownTopic([first, topic]: readonly string[]): void {
-  const names = ["help", ...cliCommandTable.flatMap(({ name, aliases = [] }) => [name, ...aliases])];
-  const asksForTopic = first === "help" && topic !== undefined && !topic.startsWith("-");
-  if (!asksForTopic || names.includes(topic)) return;
+/** Throws for the name of a just recipe, with the whole command that replaces it. */
+function refuseRecipe(argv: readonly string[], nameIndex: number): void {
+  const translation = translateRecipe(argv.slice(nameIndex));
+  if (translation === undefined) return;
 
-  const nearest = nearestName(topic, names) ?? names.find((name) => name.startsWith(`${topic} `));
-  throw usageError(`Unknown command '${topic}'`, nearest);
+  const options = argv.slice(0, nameIndex);
+  const hint =
+    translation.kind === "none" ? translation.hint : `Run \`${shellLine([...options, ...translation.words])}\`.`;
+  throw new UserError("This is a just recipe, not a command", { code: "input_invalid", hint });
+}
+
+/** Throws before commander can, because it would suggest any similar command, even a destructive one. */
+function refuseUnknownName(name: string | undefined): void {
+  if (name === undefined || cliCommandTable.some((spec) => spec.name === name || spec.aliases?.includes(name))) return;
+
+  const message = `Unknown command '${name}'`;
+  const chatCommand = findChatCommand(name);
+  if (chatCommand === undefined) throw usageError(message, guess(name));
+  if (chatCommand.sources.includes("cli")) throw usageError(message, chatCommand.name);
+  throw new UserError(message, { code: "input_invalid", hint: onlyInComments(chatCommand) });
+}
+
+function guess(name: string): string | undefined {
+  return guessCommand(
+    name,
+    cliCommandTable.map((spec) => ({ ...findChatCommand(spec.name), ...spec })),
+  );
 }
 
 function buildProgram(onCall: (invocation: Invocation) => void): Command {
@@ -158,16 +180,8 @@ function formatExamples({ examples }: CliCommandSpec): string {
 
 function translateError(error: CommanderError, command: string): UserError {
   const [message = "", ...rest] = error.message.replace(/^error: /, "").split("\n");
-  const unknown = /unknown command '([^']*)'/.exec(message)?.[1];
-  const chatCommand = unknown === undefined ? undefined : findChatCommand(unknown);
-  const suggestion =
-    /\(Did you mean (.*)\?\)/.exec(rest.join(" "))?.[1] ??
-    cliCommandTable.find(({ name }) => name.startsWith(`${unknown} `))?.name;
-
-  const sentence = message.charAt(0).toUpperCase() + message.slice(1);
-  const isCommentOnly = chatCommand !== undefined && !chatCommand.sources.includes("cli");
-  if (!isCommentOnly) return usageError(sentence, suggestion, command);
-  return new UserError(sentence, { code: "input_invalid", hint: onlyInComments(chatCommand) });
+  const option = /\(Did you mean (.*)\?\)/.exec(rest.join(" "))?.[1];
+  return usageError(message.charAt(0).toUpperCase() + message.slice(1), option, command);
 }
 
 function usageError(message: string, nearest: string | undefined, command = ""): UserError {

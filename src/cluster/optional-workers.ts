@@ -49,7 +49,7 @@ export function selectWorkers(
 
   throw new UserError(`${source}: Cannot leave out ${controlPlane.name}, which is a control plane node`, {
     code: "input_invalid",
-    hint: "Name only workers. If a control plane node is dead, run `replace <node>`.",
+    hint: `Name only workers. If ${controlPlane.name} is dead, run \`replace ${controlPlane.name}\`.`,
   });
 }
 

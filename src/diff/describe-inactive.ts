@@ -20,7 +20,7 @@ export interface InactiveOptions {
 }
 
 const hints: ReadonlyMap<Trigger, string> = new Map([
-  ["restart", "Run `reboot <node>`. Until then, running services and mounted volumes can keep the old value."],
+  ["restart", "Run `reboot <nodes>`. Until then, running services and mounted volumes can keep the old value."],
   ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete Kubernetes objects that exist."],
   ["upgrade", "Upgrade Talos. Only the installer reads this."],
   ["schematic", "Put it in the schematic instead. `sync` then installs the new image."],
@@ -52,5 +52,17 @@ export function describeInactive(
     const message = `Not yet active after the config is applied: ${[...fields].join(", ")}`;
     const offlineHint = isOffline ? offlineHints.get(trigger) : undefined;
     return [{ code: "change_not_active", severity: "warning", message, hint: offlineHint ?? hint }];
+  });
+}
+
+/** A longer command is too long for a hint. */
+const maxNames = 20;
+
+/** Joins the notes that several nodes share, and puts the names of those nodes in place of `<nodes>`. */
+export function joinInactive(byNode: readonly (readonly [string, readonly InactiveNote[]])[]): readonly InactiveNote[] {
+  const all = byNode.flatMap(([name, notes]) => notes.map((note) => ({ name, note })));
+  return [...Map.groupBy(all, ({ note }) => `${note.message} ${note.hint}`).values()].flatMap((group) => {
+    const names = group.length > maxNames ? "<nodes>" : group.map(({ name }) => name).join(" ");
+    return group.slice(0, 1).map(({ note }) => ({ ...note, hint: note.hint.replace("<nodes>", names) }));
   });
 }

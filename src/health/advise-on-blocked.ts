@@ -15,9 +15,10 @@ export interface DrainedNode {
 export function adviseOnBlocked(blocked: readonly KubernetesPod[], node: DrainedNode): string {
   const exclusions = new Set(blocked.flatMap((pod) => findHoldingExclusions(pod, node)));
   if (exclusions.size > 0) {
+    const [deletions, kept] = ["--drain-delete", "--drain-exclude"].map((flag) => toFlags(flag, exclusions));
     return (
       "Stop excluding pods that use a volume, because the budget stays until their volumes are detached. " +
-      `Repeat the command with ${toFlags([...exclusions])} instead of \`--drain-exclude\` or \`operations.drainExclude\`.`
+      `Remove them from \`operations.drainExclude\` if they are there, and run \`<command> ${deletions} without ${kept}\`.`
     );
   }
 
@@ -53,7 +54,7 @@ export function offerDeletion(blocked: readonly KubernetesPod[], budgets: readon
   }
 
   const selectors = new Set(blocked.map((pod) => selectorOf(pod, budgets)));
-  return `${goal}, repeat the command with ${toFlags([...selectors])}, or set \`operations.drainDelete\`.`;
+  return `${goal}, run \`<command> ${toFlags("--drain-delete", selectors)}\`, or set \`operations.drainDelete\`.`;
 }
 
 /** These labels change with a rollout or an upgrade, so a setting with them would soon match nothing. */
@@ -71,6 +72,6 @@ function selectorOf(pod: KubernetesPod, budgets: readonly DisruptionBudget[]): s
   return selectors.find((selector) => selector !== "") ?? "";
 }
 
-function toFlags(selectors: readonly string[]): string {
-  return `\`${selectors.map((selector) => `--drain-delete ${selector}`).join(" ")}\``;
+function toFlags(flag: string, selectors: ReadonlySet<string>): string {
+  return [...selectors].map((selector) => `${flag} ${selector}`).join(" ");
 }

@@ -12,15 +12,9 @@ export function requireConsent(
   { hint, ...finding }: Omit<GateFinding, "severity">,
   { allow = [] }: Pick<Consents, "allow">,
 ): GateFinding {
-  const flag = `\`--allow ${consent}\``;
-  if (allow.includes(consent)) return { ...finding, consent, severity: "warning", hint: `Accepted with ${flag}.` };
+  const accepted = `Accepted with \`--allow ${consent}\`.`;
+  if (allow.includes(consent)) return { ...finding, consent, severity: "warning", hint: accepted };
 
-  const accept = `To accept the risk, add ${flag}.`;
+  const accept = `To accept the risk, run \`<command> --allow ${consent}\`.`;
   return { ...finding, consent, severity: "error", hint: hint === undefined ? accept : `${hint} ${accept}` };
-}
-
-/** Adds one `--allow` with every name that the findings need to a command that has none. */
-export function withConsents(command: string, findings: readonly GateFinding[]): string {
-  const names = new Set(findings.flatMap(({ consent }) => consent ?? []));
-  return names.size === 0 ? command : `${command} --allow ${[...names].sort().join(",")}`;
 }

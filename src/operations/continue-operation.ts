@@ -14,7 +14,13 @@ import type { Abortable } from "../health/probes.ts";
 import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { UserError } from "../shared/errors.ts";
-import { blockingErrors, executePlan, type OperationContext, openOperation } from "./engine/execute-plan.ts";
+import {
+  blockingErrors,
+  executePlan,
+  isOwnCordon,
+  type OperationContext,
+  openOperation,
+} from "./engine/execute-plan.ts";
 import { invalidJournal } from "./engine/gates/gate-lock.ts";
 import { changedParts, changedSince, planChanged } from "./engine/planning/compare-digests.ts";
 import { type ExecutablePlan, replaceFindings } from "./engine/planning/executable-plan.ts";
@@ -79,11 +85,13 @@ export async function prepareResume(
     const isUnknown = refusal.code === "unreachable";
     throw new UserError(refusal.message, {
       code: isUnknown ? "unreachable" : "plan_changed",
-      hint: isUnknown ? refusal.hint : "Check `status`, then run the original command again.",
+      hint: isUnknown ? refusal.hint : `Check \`status\`, then run \`${record.command}\`.`,
     });
   }
 
-  const findings = plan.prepared.findings.map((finding) => (blocking.includes(finding) ? finding : asWarning(finding)));
+  const findings = plan.prepared.findings
+    .filter((finding) => !isOwnCordon(finding, plan.prepared))
+    .map((finding) => (blocking.includes(finding) ? finding : asWarning(finding)));
   const { prepared } = replaceFindings(plan, findings);
 
   for (const hash of [digest.value, ...Object.values(digest.parts)]) prepared.redactor.allow(hash);
@@ -143,10 +151,10 @@ export async function continueOperation(
   return executePlan(context, held, refusal);
 }
 
-function restoredSince({ id }: OperationRecord): UserError {
+function restoredSince({ id, command }: OperationRecord): UserError {
   return new UserError(`Cannot resume ${id}: etcd was restored from a snapshot since it started`, {
     code: "nothing_to_continue",
-    hint: "Check the cluster with `status`. Run the original command again if you still need it.",
+    hint: `Check the cluster with \`status\`. Run \`${command}\` if you still need it.`,
   });
 }
 

@@ -66,7 +66,7 @@ function invalidAfterUpgrade({ message, location }: Problem): Note {
     code: "patches_outdated",
     severity: "warning",
     message: `The patches don't fit the Talos version in Git: ${message}`,
-    hint: "Fix them before you upgrade. talos-chatops validate lists all problems.",
+    hint: "Fix them before you upgrade. `talos-chatops validate` lists all problems.",
     location,
   };
 }
@@ -76,6 +76,6 @@ function needsUpgrade(version: string): Note {
     code: "patches_need_upgrade",
     severity: "warning",
     message: `The patches fit the Talos version in Git, but not the running ${version}`,
-    hint: "Use sync instead of apply. It upgrades the node first.",
+    hint: "Run `sync` instead. It upgrades the node first.",
   };
 }

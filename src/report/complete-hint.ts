@@ -7,12 +7,24 @@ import { findCommandOfLine, selectorsOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { hasNeighbors } from "../cluster/neighbors.ts";
+import { codeBlock } from "./text/markdown.ts";
 import { shellQuote } from "./text/shell-quote.ts";
 
-/** Where the reader types commands. `options` are those of this call that the next one needs too, such as `--root`. */
-export type Reader = { readonly kind: "comment" } | { readonly kind: "terminal"; readonly options: readonly string[] };
+/** Where the reader types commands. */
+export type Reader =
+  | { readonly kind: "comment" }
+  | {
+      readonly kind: "terminal";
+      /** The options of this call that every next command needs too, such as `--root`. */
+      readonly options: readonly string[];
+      /** The options that only the same command takes again, such as `--kubeconfig`. */
+      readonly ownOptions?: readonly string[];
+    };
 
 export const inComment: Reader = { kind: "comment" };
+export const inTerminal: Reader = { kind: "terminal", options: [] };
 
 /** What a hint is about. An `OperationProgress` has this shape. */
 export interface HintSubject {
@@ -21,6 +33,13 @@ export interface HintSubject {
   readonly cluster?: string;
   /** The repository has other clusters, so each command has to name this one. */
   readonly hasNeighbors?: boolean;
+  /** There is no journal that `continue` could read, so the command itself takes its place. */
+  readonly resumesByRerun?: boolean;
+}
+
+/** Returns the subject of hints about a whole cluster. */
+export function aboutCluster(cluster: Cluster): HintSubject {
+  return { cluster: cluster.name, hasNeighbors: hasNeighbors(cluster) };
 }
 
 /**
@@ -41,6 +60,8 @@ export function completeHint<Text extends string>(hint: Text, subject: HintSubje
     // A hint can quote text from a pull request. None of our own commands has a quote that is left open.
     if (hasOpenQuote(code)) return span;
     if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
+    if (code === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
+
     const line = completeCommand(code, subject, reader);
     return line === undefined ? span : `\`${line}\``;
   });
@@ -70,7 +91,12 @@ export function completeCommand(text: string, subject: HintSubject, reader: Read
   const options = reader.kind === "terminal" ? reader.options : [];
   // The CLI uses the working tree, and takes no `@<commit>`.
   const words = splitWords(scoped).filter(({ text, quoted }) => quoted || !text.startsWith("@"));
-  return ["talos-chatops", ...[...words.map(({ text }) => text), ...options].map(shellWord)].join(" ");
+  return shellLine([...words.map(({ text }) => text), ...options]);
+}
+
+/** Shows commands in a code block, ready to copy into a comment. */
+export function commandBlock(lines: readonly string[], subject: HintSubject): string {
+  return codeBlock(lines.map((line) => completeCommand(line, subject, inComment) ?? `/talos ${line}`).join("\n"));
 }
 
 function repeatCommand(code: string, subject: HintSubject, reader: Reader): string {
@@ -81,11 +107,16 @@ function repeatCommand(code: string, subject: HintSubject, reader: Reader): stri
 
   const current = subject.command === undefined ? undefined : readLine(subject.command);
   const changed = current && changeFlags(current, { add, remove });
-  const line = changed && completeCommand(formatCommand(changed), subject, reader);
+  const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
   if (line !== undefined) return `\`${line}\``;
 
   const changes = [add && `with \`${add}\``, remove && `without \`${remove}\``].filter(Boolean);
   return `the command ${changes.join(" and ") || "again"}`;
+}
+
+function withOwnOptions(reader: Reader): Reader {
+  if (reader.kind === "comment") return reader;
+  return { kind: "terminal", options: [...(reader.ownOptions ?? []), ...reader.options] };
 }
 
 function hasOpenQuote(code: string): boolean {
@@ -103,8 +134,8 @@ function takesCluster({ risk }: CommandSpec): boolean {
 }
 
 /** A command that was refused before its cluster was known may name one itself. */
-function clusterToName({ command, cluster, hasNeighbors }: HintSubject): string | undefined {
-  if (cluster !== undefined) return hasNeighbors ? cluster : undefined;
+function clusterToName({ command, cluster, ...subject }: HintSubject): string | undefined {
+  if (cluster !== undefined) return subject.hasNeighbors ? cluster : undefined;
   const current = command === undefined ? undefined : readLine(command);
   return current && clusterNamedBy(current);
 }
@@ -114,9 +145,18 @@ function clusterNamedBy(command: Command): string | undefined {
   return command.cluster ?? qualified?.split("/")[0];
 }
 
-/** A placeholder stays bare, because the reader replaces it. */
-function shellWord(word: string): string {
-  return /^([\w@%+=:,./-]+|<[a-z]+>)$/.test(word) ? word : shellQuote(word);
+/** Writes a call of the CLI for bash and zsh. A placeholder stays bare, because the reader replaces it. */
+export function shellLine(words: readonly string[]): string {
+  const quoted = words.map((word) => (/^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/.test(word) ? word : shellQuote(word)));
+  return shellLine([...words.map(({ text }) => text), ...options]);
+}
+
+/** Adds the `--allow` names that the findings need to a command, so that one more run is enough. */
+export function withConsents(line: string, findings: readonly { readonly consent?: string }[]): string {
+  const names = findings.flatMap(({ consent }) => consent ?? []);
+  const command = readLine(line);
+  const changed = command && names.length > 0 ? changeFlags(command, { add: `--allow ${names.join()}` }) : undefined;
+  return changed ? formatCommand(changed) : line;
 }
 
 /** The fields that lead to a hint in a plan, a progress, a report or an error. Diffs are large, and have none. */

@@ -1,21 +1,23 @@
 import type { SafeError, SafeText } from "../redaction/redacted.ts";
 import { formatLocation } from "../shared/errors.ts";
+import { completeHint, type HintSubject, inComment } from "./complete-hint.ts";
 import { bold, codeSpan, hintText } from "./text/escape-markdown.ts";
 import { alertBlock, footerLine, link, type ReportContext } from "./text/markdown.ts";
 import { logText } from "./text/plain-text.ts";
 import { paint } from "./text/terminal.ts";
 
 /** Renders an error as Markdown. For a bug, only links to the log: an unknown message may contain a secret. */
-export function renderErrorComment(error: SafeError, context: ReportContext): string {
+export function renderErrorComment(error: SafeError, context: ReportContext, subject: HintSubject = {}): string {
   const run = link("the workflow run", context.runUrl);
   if (error.kind === "bug")
     return `${alertBlock("CAUTION", `**Internal error in talos-chatops.** See the log of ${run}.`)}\n`;
   const place = error.location && `In ${codeSpan(formatLocation(error.location))}`;
-  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(error.hint ?? ""));
+  const hint = completeHint(error.hint ?? "", subject, inComment);
+  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(hint));
   return `${alert}\n\n${footerLine([codeSpan(error.code)], context)}`;
 }
 
-/** Renders an error for a terminal or a log. Has no trailing line feed. */
+/** Renders an error for a workflow's log. Has no trailing line feed. */
 export function renderErrorText(error: SafeError, options: { readonly color: boolean }): string {
   const label = paint("error:", "red", options);
   if (error.kind === "bug") return `${label} Internal error in talos-chatops. See the log.`;
@@ -23,7 +25,8 @@ export function renderErrorText(error: SafeError, options: { readonly color: boo
   const lines = [`${label} ${logText(error.message)}`];
   if (error.location !== undefined)
     lines.push(`  ${paint("at", "dim", options)} ${logText(formatLocation(error.location))}`);
-  if (error.hint !== undefined) lines.push(`  ${paint("hint:", "cyan", options)} ${logText(error.hint)}`);
+  const hint = error.hint && completeHint(error.hint, {}, inComment);
+  if (hint !== undefined) lines.push(`  ${paint("hint:", "cyan", options)} ${logText(hint)}`);
   return lines.join("\n");
 }
 
@@ -37,5 +40,5 @@ export interface RefusedOperation {
 export function renderRefusal({ command, cluster, error }: RefusedOperation, context: ReportContext): string {
   const where = cluster === undefined ? "" : ` on ${codeSpan(cluster)}`;
   const title = `## ${codeSpan(`/talos ${command}`)}${where}: ⛔ not started`;
-  return `${title}\n\nNothing was changed.\n\n${renderErrorComment(error, context)}`;
+  return `${title}\n\nNothing was changed.\n\n${renderErrorComment(error, context, { command })}`;
 }

@@ -17,7 +17,7 @@ export function nearestName(word: string, candidates: readonly string[]): string
 }
 
 /** Counts insertions, deletions, replacements and swapped neighbours, up to `limit`. */
-function editDistance(from: string, to: string, limit: number): number {
+export function editDistance(from: string, to: string, limit: number): number {
   if (Math.abs(from.length - to.length) >= limit) return limit;
 
   let beforePrevious: number[] = [];

@@ -57,6 +57,8 @@ export interface OptionSpec {
 export interface CliCommandSpec {
   readonly name: string;
   readonly aliases?: readonly string[];
+  /** Set it for a command that only the CLI has and that deletes something, so that no typo leads to it. */
+  readonly risk?: "destroy";
   readonly summary: string;
   readonly description: string;
   /** `<node>`, `[nodes...]` */

@@ -1,5 +1,6 @@
 import type { Writable } from "node:stream";
 import type { PlanProgress } from "../plan/plan-changes.ts";
+import { type HintSubject, inTerminal, type Reader } from "../report/complete-hint.ts";
 import type { TerminalOptions } from "../report/text/terminal.ts";
 
 export interface OutputStream extends Writable {
@@ -16,6 +17,9 @@ export interface OutputSettings {
   readonly color: boolean;
   readonly json: boolean;
   readonly verbose: boolean;
+  /** Unknown until the command line is parsed. */
+  readonly reader?: Reader;
+  readonly subject?: HintSubject;
 }
 
 /** Results go to stdout. Progress, notes and errors go to stderr. */
@@ -23,6 +27,9 @@ export interface Output {
   readonly json: boolean;
   readonly verbose: boolean;
   readonly color: { readonly stdout: boolean; readonly stderr: boolean };
+  /** What this call adds to the commands in hints. */
+  readonly reader: Reader;
+  readonly subject: HintSubject;
   /** How to render text for stdout. */
   readonly terminal: TerminalOptions;
   write(text: string): void;
@@ -66,6 +73,8 @@ export function createOutput(settings: OutputSettings): Output {
   return {
     json,
     verbose,
+    reader: settings.reader ?? inTerminal,
+    subject: settings.subject ?? {},
     color: { stdout: wantsColor(stdout, settings), stderr: wantsColor(stderr, settings) },
     // A terminal of unknown size reports 0 columns.
     terminal: { color: wantsColor(stdout, settings), width: (stdout.isTTY && stdout.columns) || 100 },

@@ -16,12 +16,16 @@ export type GivenCommand = Exclude<ParsedCommand, { readonly kind: "problem" }> 
  * @throws UserError `command_invalid`
  */
 export function readCommand(call: CommandCall, name: Command["name"]): GivenCommand {
-  const flags = [...(findCommand(name)?.flags ?? []), clusterFlag].flatMap((flag) => flagWords(flag, call.options));
-  const line = [name, ...call.args.map(quoteWord), ...flags].join(" ");
-
+  const line = commandLine(name, call);
   const parsed = parseCommand(line);
   if (parsed.kind === "problem") throw commandError(call, line, parsed.problem);
   return { ...parsed, line };
+}
+
+/** Writes the call as a comment would have it, without the options that only the CLI has. */
+export function commandLine(name: string, { args, options }: Pick<CommandCall, "args" | "options">): string {
+  const flags = [...(findCommand(name)?.flags ?? []), clusterFlag].flatMap((flag) => flagWords(flag, options));
+  return [name, ...args.map(quoteWord), ...flags].join(" ");
 }
 
 /** Underlines the wrong word on stderr and returns the error to throw. */
@@ -35,7 +39,7 @@ export function commandError({ output }: CommandCall, line: string, problem: Com
   const word = line.slice(offset, offset + length);
   return new UserError(`${message}: ${word}`, {
     code: problem.code === "node_unknown" ? "node_unknown" : "command_invalid",
-    hint: next?.replace("/talos ", "talos-chatops "),
+    hint: next,
   });
 }
 

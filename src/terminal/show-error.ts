@@ -1,3 +1,4 @@
+import { completeHint, completeHints } from "../report/complete-hint.ts";
 import { logText } from "../report/text/plain-text.ts";
 import { paint, severityColors } from "../report/text/terminal.ts";
 import { formatLocation, type Note, UserError } from "../shared/errors.ts";
@@ -8,9 +9,18 @@ import type { Output } from "./output.ts";
  *
  * A bug's message can contain a secret, so only `--verbose` shows it.
  */
-export function showError(error: unknown, output: Output): void {
+export function showError(thrown: unknown, output: Output): void {
+  const error = withWholeCommands(thrown, output);
   if (output.json) output.writeJson({ error: errorObject(error) });
   for (const line of errorLines(error, { color: output.color.stderr, stack: output.verbose })) output.say(line);
+}
+
+function withWholeCommands(error: unknown, { subject, reader }: Output): unknown {
+  if (!(error instanceof UserError) || error.hint === undefined) return error;
+
+  const { message, code, location, cause, stack } = error;
+  const hint = completeHint(error.hint, subject, reader);
+  return Object.assign(new UserError(message, { code, location, cause, hint }), { stack });
 }
 
 /** Converts an error to the data for `--json`. It leaves out a bug's message. */
@@ -51,7 +61,9 @@ function bugMessage(error: unknown): string {
 
 /** Prints each note once, to stderr. */
 export function showNotes(notes: readonly Note[], output: Output): void {
-  const lines = notes.map((note) => formatNote(note, output.color.stderr));
+  const lines = completeHints(notes, output.subject, output.reader).map((note) =>
+    formatNote(note, output.color.stderr),
+  );
   for (const line of new Set(lines)) output.say(line);
 }
 

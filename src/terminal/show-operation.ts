@@ -1,10 +1,12 @@
 /** Shows an operation's progress and outcome. */
+
 import { riskOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import type { OperationPlan, OperationResult, SuggestedChange } from "../operations/operate.ts";
 import type { KeptSnapshot } from "../operations/ports/snapshot-store.ts";
 import type { OperationProgress } from "../operations/state/operation.ts";
 import type { Safe } from "../redaction/redact-data.ts";
+import type { Reader } from "../report/complete-hint.ts";
 import { describeSnapshot } from "../report/operation/describe-snapshot.ts";
 import { operationJson } from "../report/operation/operation-json.ts";
 import {
@@ -13,7 +15,7 @@ import {
   type NextStep,
   type OperationPlanView,
 } from "../report/operation/operation-plan.ts";
-import { progressEvents } from "../report/operation/progress-events.ts";
+import { completeProgress, progressEvents } from "../report/operation/progress-events.ts";
 import { renderTerminalResult } from "../report/operation/render-terminal.ts";
 import { terminalProgress } from "../report/operation/terminal-progress.ts";
 import { isBlocking } from "../report/render-findings.ts";
@@ -72,16 +74,18 @@ function createLiveProgress(output: Output) {
 
 function showResult(output: Output, result: OperationResult): ExitCode {
   const { progress, snapshot: kept, suggestedChange } = result;
+  const { reader } = output;
   if (kept !== undefined && !kept.encrypted) output.say(`warning: ${unencryptedWarning(kept)}`);
 
   if (output.json) {
     const extras = { snapshot: kept, suggestedChange };
-    output.writeJson(operationJson(progress, describeOperation(result.prepared, progress.requester), extras));
+    const plan = describeOperation(result.prepared, progress.requester, reader);
+    output.writeJson(operationJson(completeProgress(progress, reader), plan, extras));
   } else {
     const lines: string[] = [];
     if (kept) lines.push(describeSnapshot(kept));
     if (suggestedChange) lines.push(...suggestionLines(suggestedChange));
-    output.write(renderTerminalResult(progress, { lines }, output.terminal));
+    output.write(renderTerminalResult(progress, { lines, reader }, output.terminal));
   }
 
   if (progress.state === "paused") return 2;
@@ -101,10 +105,10 @@ function suggestionLines({ changes, unplaced }: SuggestedChange): readonly strin
 }
 
 /** Builds the view of a plan, including what happens next in the CLI. */
-export function describeOperation(prepared: OperationPlan, requester: string): OperationPlanView {
+export function describeOperation(prepared: OperationPlan, requester: string, reader: Reader): OperationPlanView {
   const { command } = prepared;
   const details = { commandText: formatCommand(command), requester, risk: riskOf(command), next: nextStep(prepared) };
-  return describePreparation(prepared, details);
+  return describePreparation(prepared, { ...details, reader });
 }
 
 function nextStep(plan: OperationPlan): NextStep {

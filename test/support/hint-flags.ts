@@ -4,7 +4,7 @@ import { findCommand, flagsOf } from "../../src/chatops/command-table.ts";
 /** Finds the flags that a hint names without a command. The reader would add them to the command that they ran. */
 export function looseFlags(hint: string): readonly string[] {
   const withoutCommands = hint
-    .replaceAll(/`[^`]+`/g, (code) => (code.startsWith("`--") ? code : ""))
+    .replaceAll(/`[^`]+`/g, (code) => (/^`(--|<command>)/.test(code) ? code : ""))
     .replaceAll(/talosctl .*/g, "");
   return withoutCommands.match(/(?<![\w-])--[a-z][a-z-]+/g) ?? [];
 }

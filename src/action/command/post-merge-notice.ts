@@ -4,9 +4,10 @@ import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { withConsents } from "../../health/require-consent.ts";
+import { hasNeighbors } from "../../cluster/neighbors.ts";
 import type { Merge } from "../../on-merge/merge-ports.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
+import { withConsents } from "../../report/complete-hint.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import { describeNotice, type MergeNotice, renderMergeNotice } from "../../report/operation/render-merge-notice.ts";
 import { writeSummary } from "../job/outputs.ts";
@@ -36,7 +37,15 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
   const redactor = plan?.redactor ?? publisher.redactor;
   const environment = kind === "asked" ? await findReviewers(cluster, repository) : undefined;
   const command = withConsents(`sync ${cluster.name}/all`, plan?.findings ?? []);
-  const context = { ...links, cluster: cluster.name, mention: pull.by.login, command, environment, redactor };
+  const context = {
+    ...links,
+    cluster: cluster.name,
+    hasNeighbors: hasNeighbors(cluster),
+    mention: pull.by.login,
+    command,
+    environment,
+    redactor,
+  };
   const text = renderMergeNotice(notice, context);
   const result = driftResults[kind];
   const hasEnded = result !== undefined || kind === "succeeded" || kind === "not-active" || kind === "unchanged";

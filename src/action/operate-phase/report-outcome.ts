@@ -3,10 +3,12 @@
 import { riskOf } from "../../chatops/command-table.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import { type JournalApproval, noNextRunCode, timeLimitCode } from "../../operations/state/operation-record.ts";
+import { completeHints, inComment } from "../../report/complete-hint.ts";
 import type { PauseOutlook } from "../../report/operation/describe-outlook.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
+import { completeProgress } from "../../report/operation/progress-events.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { renderRefusal } from "../../report/render-error.ts";
 import { link } from "../../report/text/markdown.ts";
@@ -66,7 +68,7 @@ export async function reportResult(
   }
 
   const extras = { snapshot: snapshot && redactor.data(snapshot), suggestedChange };
-  const json = JSON.stringify(operationJson(progress, view, extras));
+  const json = JSON.stringify(operationJson(completeProgress(progress, inComment), view, extras));
   return {
     state,
     progress,
@@ -109,7 +111,8 @@ export async function reportRefusal(
 /** Sets the outputs `outcome` and `result`, and fails the step if the operation or a post went wrong. */
 export function writeOperateOutputs(outcome: OperateOutcome, { conclude, redactor }: Publisher): void {
   const { state, error, progress, json } = outcome;
-  writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: error && redactor.error(error) }) });
+  const shown = error && completeHints(redactor.error(error), {}, inComment);
+  writeOutputs({ outcome: state, result: json ?? shortJson({ state, error: shown }) });
 
   // A handover has a reason if no run could take over. That is a failure too.
   const isPlannedPause = state === "paused" && progress?.reason?.code !== noNextRunCode;

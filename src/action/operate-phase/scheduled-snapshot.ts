@@ -1,9 +1,11 @@
 /** `mode: snapshot`: saves a snapshot of each cluster. It changes no node, so it needs no approval. */
+
 import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { operate } from "../../operations/operate.ts";
+import { completeHint, inComment } from "../../report/complete-hint.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -80,5 +82,8 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector
 }
 
 function failure({ message, hint = "" }: { readonly message: string; readonly hint?: string }) {
-  return { isSuccess: false, text: `${message}. ${hint}`.trimEnd() };
+  return {
+    isSuccess: false,
+    text: `${message}. ${completeHint(hint, { command: "etcd snapshot" }, inComment)}`.trimEnd(),
+  };
 }

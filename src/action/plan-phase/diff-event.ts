@@ -5,6 +5,7 @@ import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
+import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
 import { differs } from "../../report/plan/summarize-plan.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -142,7 +143,8 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
         const request = { ...selection, cluster, changedPaths, seeksDrift: places.driftIssue !== undefined, onStarted };
         const result = await repository.withinBudget(() => diffCluster(request, repository, connector, publisher.log));
         const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
-        const safe = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
+        const noted = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
+        const safe = completeHints(noted, aboutCluster(cluster), inComment);
 
         const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
         const review = isPlanComment ? await prepareReview(result, request, job) : {};

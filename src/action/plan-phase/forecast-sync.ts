@@ -2,7 +2,6 @@
 
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { withConsents } from "../../health/require-consent.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
@@ -10,6 +9,7 @@ import { writeIds } from "../../operations/state/object-change.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { withConsents } from "../../report/complete-hint.ts";
 import type { SyncForecast } from "../../report/plan/compose-forecast.ts";
 import { isBlocking } from "../../report/render-findings.ts";
 import { UserError } from "../../shared/errors.ts";

@@ -55,7 +55,7 @@ export async function answerLockCommand(
 
     if (command.name === "lock") {
       await lock.lockFor({ name: login, identity: `github-${id}`, url: links.runUrl }, command.reason, { signal });
-      return answer("The cluster is locked: no operation starts until `/talos unlock`.");
+      return answer("The cluster is locked: no operation starts until `unlock`.");
     }
 
     await refuseLaterPush(context);

@@ -13,6 +13,7 @@ import { openFactory, openInspectAccess } from "../../open-cluster.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { answerRights } from "../../report/answers/answer-permission.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
+import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
 import { composeEtcd, composeHealth, composeStatus } from "../../report/health/compose-health.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
@@ -95,7 +96,9 @@ export async function inspect(
   // A pull request's schematic isn't sent anywhere.
   const factory = files.revision === settingsSha ? await openFactory(cluster) : undefined;
   const ports = { openAccess, factory, redactor };
-  return { kind: "pieces", pieces: compose[command.name](await inspectCluster(request, ports, { signal })) };
+  const subject = aboutCluster(cluster);
+  const report = completeHints(await inspectCluster(request, ports, { signal }), subject, inComment);
+  return { kind: "pieces", pieces: compose[command.name](report, subject) };
 }
 
 /**

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { completeHints, inComment } from "../../report/complete-hint.ts";
 import { listRebooting, resultJson } from "../../report/plan/result-json.ts";
 import { writeOutputs } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
@@ -11,7 +12,10 @@ export function writeDiffOutputs(diffs: readonly ClusterDiff[], { log, redactor 
   const results = diffs.flatMap((diff) => (diff.kind === "planned" ? diff.result : []));
   const plans = results.map(({ safe }) => resultJson(safe));
   const failed = diffs.filter((diff) => diff.kind === "failed");
-  const errors = failed.map(({ cluster, error }) => ({ cluster, error: redactor.error(error) }));
+  const errors = failed.map(({ cluster, error }) => ({
+    cluster,
+    error: completeHints(redactor.error(error), {}, inComment),
+  }));
   const json = encodeResult(plans, errors);
   const isClean = log.credentials.isClean(json) && !results.some((result) => result.redactor.hasKey(json));
 

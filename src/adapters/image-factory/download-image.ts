@@ -22,7 +22,7 @@ export interface DownloadedImage {
 }
 
 const maxAttempts = 5;
-const retryHint = "Run the command again. It resumes the download if the server allows it.";
+const retryHint = "Run `<command>`. It resumes the download if the server allows it.";
 
 /**
  * Downloads an image to `path`, and compares its checksum if there is one. Resumes an interrupted download.

@@ -57,7 +57,7 @@ export async function applyFirstConfig(node: Node, { config, fingerprint }: Firs
     if (fingerprintOf(socket) !== fingerprint) {
       throw new UserError(`${cannot} has rebooted, or is another machine than in the plan`, {
         code: "plan_changed",
-        hint: "Run the command again, and compare the new fingerprint with the machine's console.",
+        hint: "Run `<command>`, and compare the new fingerprint with the machine's console.",
       });
     }
 

@@ -27,7 +27,7 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
     const spec = { cluster, openFiles, requester: requesterOf(call), id: record.id };
 
     const prepared = await prepareResume(record, spec, ports, call);
-    const plan = describeOperation(prepared, spec.requester);
+    const plan = describeOperation(prepared, spec.requester, output.reader);
     if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
     if (plan.next.kind === "refused") {
       if (output.json) output.writeJson(plannedJson(plan));
@@ -51,7 +51,7 @@ async function confirmRecord(call: CommandCall, record: OperationRecord): Promis
   if (question.name === undefined) return;
   throw new UserError(`Nothing was changed: ${record.command} is destructive, so --yes is not enough to resume it`, {
     code: "confirmation_missing",
-    hint: `Run continue in a terminal and type ${question.name}, or run the original command again.`,
+    hint: `Run \`continue\` in a terminal and type ${question.name}, or run \`${record.command}\`.`,
   });
 }
 

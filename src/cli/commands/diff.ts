@@ -8,6 +8,7 @@ import type { Revisions } from "../../cluster/repository-files.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
+import { completeHints } from "../../report/complete-hint.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { isBroken, needsUpgrade, summarizePlan } from "../../report/plan/summarize-plan.ts";
@@ -24,10 +25,11 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const revisions = await openRevisions(call, repository);
   const withinBudget = createDiffBudget(readUsage);
-  const plans = await withinBudget(async () =>
+  const planned = await withinBudget(async () =>
     revisions ? planOffline(call, repository, revisions) : [await planLive(call, repository)],
   );
 
+  const plans = completeHints(planned, output.subject, output.reader);
   if (output.json) for (const plan of plans) output.writeJson(resultJson(plan));
   else output.write(plans.map((plan) => renderTerminal(plan, output.terminal)).join("\n"));
 

@@ -1,9 +1,11 @@
 /** `status`, `health` and `etcd status`. They exit with 2 if something is unhealthy. */
+
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import { inspectCluster } from "../../inspect/inspect-cluster.ts";
 import { openFactory, openInspectAccess } from "../../open-cluster.ts";
 import { createRedactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { completeHints } from "../../report/complete-hint.ts";
 import {
   renderEtcdTerminal,
   renderHealthTerminal,
@@ -13,6 +15,7 @@ import { etcdStatusJson, healthJson, statusJson } from "../../report/health/stat
 import type { TerminalOptions } from "../../report/text/terminal.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
+import type { Output } from "../../terminal/output.ts";
 
 /** Prints the version and state of each selected node. */
 export async function runStatus(call: CommandCall): Promise<ExitCode> {
@@ -32,7 +35,11 @@ export async function runEtcdStatus(call: CommandCall): Promise<ExitCode> {
 interface Inspection {
   readonly runsChecks: boolean;
   readonly toJson: (report: Safe<ClusterReport>) => { readonly healthy: boolean };
-  readonly toText: (report: Safe<ClusterReport>, options: TerminalOptions) => string;
+  readonly toText: (
+    report: Safe<ClusterReport>,
+    options: TerminalOptions,
+    call: Pick<Output, "subject" | "reader">,
+  ) => string;
 }
 
 async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspection): Promise<ExitCode> {
@@ -40,7 +47,7 @@ async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspec
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, args);
 
-  const report = await inspectCluster(
+  const observed = await inspectCluster(
     { cluster, files: repository.files, selectors: args.length === 0 ? ["all"] : args, runsChecks },
     {
       openAccess: (nodes) => {
@@ -53,8 +60,9 @@ async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspec
     { signal },
   );
 
+  const report = completeHints(observed, output.subject, output.reader);
   const result = toJson(report);
   if (output.json) output.writeJson(result);
-  else output.write(toText(report, output.terminal));
+  else output.write(toText(report, output.terminal, output));
   return result.healthy ? 0 : 2;
 }

@@ -2,6 +2,7 @@
 
 import { abortOperation, type WatchOptions, watchLock } from "../../operations/engine/watch-lock.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
+import { completeHint } from "../../report/complete-hint.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
@@ -19,7 +20,8 @@ export async function runLock(call: CommandCall): Promise<ExitCode> {
   const reason = command.name === "lock" ? command.reason : undefined;
   return withLock(call, "lock", async (lock) => {
     await lock.lockFor(holderOf(call), reason, call);
-    return { text: "Locked until you run talos-chatops unlock", data: { locked: true, by: requesterOf(call) } };
+    const text = completeHint("Locked until you run `unlock`", call.output.subject, call.output.reader);
+    return { text, data: { locked: true, by: requesterOf(call) } };
   });
 }
 

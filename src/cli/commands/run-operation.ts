@@ -43,7 +43,7 @@ async function planAndExecute(call: CommandCall, given: GivenCommand, session: C
   }
 
   const prepared = await prepareOperation(spec, ports, { signal });
-  const plan = describeOperation(prepared, requester);
+  const plan = describeOperation(prepared, requester, output.reader);
   if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
   if (plan.next.kind !== "starts") {
     if (output.json) output.writeJson(plannedJson(plan));

@@ -28,7 +28,7 @@ export function gateBootEntries(
   const finding = { code: "staged_upgrade", message, evidence: [], node: node.name } as const;
   const stagesAnotherImage = target !== undefined && !disrupts && !isStaged(facts, target);
   if (stagesAnotherImage) {
-    const hint = "Run the command without --stage. It reboots the node before it installs again.";
+    const hint = "Run `<command> without --stage`. It reboots the node before it installs again.";
     const loss = `A second install would delete the running ${facts.version}`;
     return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
   }
@@ -58,7 +58,7 @@ function gateStageEarly(facts: NodeFacts, { node, disrupts, target }: NodeIntent
   if (!stages || (facts.ready && facts.stage === "running")) return [];
 
   const message = `Cannot stage an upgrade on ${node.name} before it is ready`;
-  const hint = "Wait for it, or run the command without --stage.";
+  const hint = "Wait for it, or run `<command> without --stage`.";
   return [{ code: "node_not_ready", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 

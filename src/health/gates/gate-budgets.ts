@@ -56,7 +56,7 @@ function gateBudget(budget: DisruptionBudget, pods: readonly KubernetesPod[], dr
 
   const isOnlyNode = drain.cluster.nodes.length === 1;
   if (isOnlyNode && blocked.filter(({ ready }) => ready).length > budget.disruptionsAllowed) {
-    const hint = `${offerDeletion(blocked, drain.budgets)} No other node can take pods, so you can also add \`--no-drain\`.`;
+    const hint = `${offerDeletion(blocked, drain.budgets)} No other node can take pods, so you can also run \`<command> --no-drain\`.`;
     return [{ ...noDisruption(budget, blocked, drain), severity: "error", hint }];
   }
   return budget.disruptionsAllowed > 0 ? [] : [noDisruption(budget, blocked, drain)];

@@ -60,7 +60,7 @@ function gateDowntime(node: Node, { traits, consents }: OperationIntent): readon
     return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];
 
   const setting = traits.hasDowntimeSetting ? " For every sync, set `acceptDowntime: true` in the settings." : "";
-  const hint = `Add --accept-downtime to proceed.${setting}`;
+  const hint = `To proceed, run \`<command> --accept-downtime\`.${setting}`;
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
 }
 

@@ -97,7 +97,7 @@ export async function checkLive(
   if (Buffer.compare(reading.live.config, live) === 0) return;
   throw new UserError(`Cannot apply to ${node.name}: its config has changed since the plan`, {
     code: "plan_changed",
-    hint: "Run the command again and approve the new plan.",
+    hint: "Run `<command>` and approve the new plan.",
   });
 }
 

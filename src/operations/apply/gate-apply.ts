@@ -1,6 +1,6 @@
 /** The gates that only `apply` has. */
 
-import { describeInactive } from "../../diff/describe-inactive.ts";
+import { describeInactive, joinInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { NodeIntent } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
@@ -22,7 +22,7 @@ export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly
     const message = isRefused
       ? `${name} needs a reboot for this config`
       : `Part of this config takes effect on ${name} only after a reboot`;
-    const hint = "Apply with `--mode auto`. It drains and reboots the node.";
+    const hint = "Run `<command> --mode auto`. It drains and reboots the node.";
     const severity = isRefused ? "error" : "warning";
     return [{ code: "reboot_needed", severity, message, evidence: diff.reboot.paths, hint, node: name }];
   });
@@ -37,16 +37,15 @@ export function gateTry({ node }: NodeIntent, { stagedConfig }: NodeFacts): read
   if (!stagedConfig) return [];
 
   const message = `Cannot try a config on ${node.name}: it has a staged config or a running try`;
-  const hint = "Wait for the try to end, or apply without `--mode try`.";
+  const hint = "Wait for the try to end, or run `<command> without --mode try`.";
   return [{ code: "staged_config", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 
 /** Reports the config changes that `apply` sends, but doesn't activate. */
 export function gateInactiveApply(diffs: BoundPlan["diffs"]): readonly GateFinding[] {
-  return [...diffs.values()].flatMap((diff) => {
-    if (diff.kind !== "changed") return [];
-
-    const notes = describeInactive(diff.documents, { role: diff.node.role, version: diff.image?.liveVersion ?? "" });
-    return notes.map((note) => ({ ...note, evidence: [] }));
+  const changed = [...diffs.values()].filter((diff) => diff.kind === "changed");
+  const notes = changed.map(({ node: { name, role }, documents, image }) => {
+    return [name, describeInactive(documents, { role, version: image?.liveVersion ?? "" })] as const;
   });
+  return joinInactive(notes).map((note) => ({ ...note, evidence: [] }));
 }

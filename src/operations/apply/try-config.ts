@@ -145,7 +145,7 @@ async function requireGates({ node, gate }: NodeContext): Promise<void> {
 function endedEarly(name: string): UserError {
   return new UserError(`The try on ${name} ended before it could be confirmed: the node reverts by itself`, {
     code: "node_failed",
-    hint: "Check the node, then run the command again. If you have set the time of the try, raise it.",
+    hint: "Check the node, then run `<command>`. If you have set the time of the try, raise it.",
   });
 }
 
@@ -153,6 +153,6 @@ function endedEarly(name: string): UserError {
 function stagedAlready(name: string): UserError {
   return new UserError(`Cannot try a config on ${name}: it has a staged config or a running try`, {
     code: "operation_refused",
-    hint: "Wait for the try to end, or apply without `--mode try`.",
+    hint: "Wait for the try to end, or run `<command> without --mode try`.",
   });
 }

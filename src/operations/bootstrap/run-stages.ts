@@ -20,7 +20,7 @@ const earlyStages: readonly StageName[] = ["talos", "kubernetes", "kubeconfig", 
 /** Checks whether a stage can start only with a working Kubernetes API. */
 export const needsApi = (name: StageName): boolean => !earlyStages.includes(name);
 
-const hint = "Run the command again to resume.";
+const hint = "Run `<command>` to resume.";
 
 /** Runs the stages in order, and skips those that are done. A failure or a cancellation becomes the result. */
 export async function runStages(stages: readonly SelectedStage[], execution: Execution): Promise<ExecutionResult> {

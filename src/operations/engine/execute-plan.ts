@@ -1,7 +1,6 @@
 /** Executes a plan under the lock, and always releases the lock. */
 
 import { riskOf } from "../../chatops/command-table.ts";
-import { hasNeighbors } from "../../cluster/neighbors.ts";
 import { isApiDown } from "../../health/api-outage.ts";
 import { leaderIndex } from "../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
@@ -65,7 +64,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
 
   const initial: OperationProgress = {
     ...headerOf(context),
-    hasNeighbors: hasNeighbors(context.spec.cluster) || undefined,
+    hasNeighbors: plan.prepared.hasNeighbors,
     state: "running",
     stages: stages?.map(({ name }) => name),
     steps: [],
@@ -88,8 +87,13 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
  *
  * The outcome names a closed window and our own cordons, if they still exist by then.
  */
-function isLeftToOutcome({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
-  if (code !== "cordoned_by_other") return code === "outside_window";
+function isLeftToOutcome(finding: GateFinding, plan: OperationPlan): boolean {
+  return finding.code === "outside_window" || isOwnCordon(finding, plan);
+}
+
+/** Checks whether a finding is about a cordon that we have set, on a node that this plan returns to service. */
+export function isOwnCordon({ code, node: name }: GateFinding, { nodes, observation }: OperationPlan): boolean {
+  if (code !== "cordoned_by_other") return false;
 
   const observed = observation.nodes.find(({ node }) => node.name === name);
   const ownCordon = observed && findKubernetesNode(observed, observation.kubernetes)?.cordon;

@@ -2,6 +2,7 @@
 
 import type { OperationCommand } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
+import { hasNeighbors } from "../../cluster/neighbors.ts";
 import { errorsFirst } from "../../health/gate.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
@@ -50,7 +51,8 @@ export async function prepare(
   // Only a rollout can wait for what isn't ready at its start.
   const hasStarted = spec.previous !== undefined;
   const findings = hasStarted || plan.passes ? errorsFirst(judgePlan(hinted, { hasStarted })) : hinted;
-  return { ...gated, prepared: { ...gated.prepared, findings: redactFindings({ ...gated.prepared, findings }) } };
+  const prepared = { ...gated.prepared, findings, hasNeighbors: hasNeighbors(spec.cluster) || undefined };
+  return { ...gated, prepared: { ...prepared, findings: redactFindings(prepared) } };
 }
 
 async function readInputs(

@@ -165,6 +165,6 @@ export function parseBootedSystem(text = ""): TalosSystem {
 export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
   return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {
     code: "plan_changed",
-    hint: "Run the command again and approve the new plan.",
+    hint: "Run `<command>` and approve the new plan.",
   });
 }

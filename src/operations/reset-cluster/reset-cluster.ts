@@ -65,7 +65,7 @@ async function hasWipeStarted(context: BasicNodeContext): Promise<boolean> {
 
 async function waitUntilWiped(contexts: readonly BasicNodeContext[], execution: Execution): Promise<void> {
   const wait = async (context: BasicNodeContext) => {
-    await verifyWiped(context, "Then run the command again.");
+    await verifyWiped(context, "Then run `<command>`.");
     setState(context.node, "done", execution);
   };
 

@@ -131,7 +131,7 @@ function isSameBoot({ node, observation }: BasicNodeContext, bootTime: number): 
   return planned !== undefined && !hasRebooted(planned.bootTime, bootTime);
 }
 
-const runAgain = "Check the node's console, then run the command again.";
+const runAgain = "Check the node's console, then run `<command>`.";
 
 async function waitUntilEmpty(context: BasicNodeContext, step: "install" | "reboot"): Promise<void> {
   const { node, ports } = context;
@@ -146,7 +146,7 @@ async function waitUntilEmpty(context: BasicNodeContext, step: "install" | "rebo
     if (start.kind !== "started") return undefined;
     throw new UserError(`${node.name} has etcd data that isn't in the plan`, {
       code: "gate_refused",
-      hint: "Run the command again.",
+      hint: "Run `<command>`.",
     });
   });
 }

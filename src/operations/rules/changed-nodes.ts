@@ -36,7 +36,7 @@ export function describeLate(name: string, symptom: string | undefined): string 
 export function awaitSilent(board: Board): readonly Wait[] {
   return findUnwell(board).map(([name, [symptom]]) => {
     const isWorker = board.members.get(name)?.observed.node.role === "worker";
-    const leaveOut = isWorker ? ` If it is off on purpose, repeat the command with \`--exclude ${name}\`.` : "";
+    const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
     return {
       signal: "no_answer",
       message: `Cannot check ${name}, which was changed: ${symptom?.text}`,

@@ -71,7 +71,7 @@ function cannotRun({ plan, members }: Board): Wait {
 
 /** Turns a failing check into a wait for its timeout. */
 export function toWait({ check, finding, seconds }: FailedCheck): Wait {
-  const accept = "To go on without the checks, repeat the command with `--allow failing-checks`.";
+  const accept = "To go on without the checks, run `<command> --allow failing-checks`.";
   const advice = finding.hint ?? "If the check only needs more time, raise its `timeout`.";
   return {
     signal: signalOf(finding) ?? "check_unreadable",

@@ -59,7 +59,7 @@ export async function bootstrapEtcd(
   const problem = await waitWhile(attempt, execution, execution.cluster.operations.rebootSeconds, detail);
   if (problem === undefined) return isSent;
 
-  const hint = "All control plane nodes must answer and wait for etcd. Fix that, then run the command again.";
+  const hint = "All control plane nodes must answer and wait for etcd. Fix that, then run `<command>`.";
   throw new UserError(`etcd was not bootstrapped: ${problem}`, { code: "node_timeout", hint });
 }
 

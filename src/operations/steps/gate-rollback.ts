@@ -12,8 +12,6 @@ import { runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { Baseline } from "../state/operation-record.ts";
 
-const hint = "Run `upgrade <node> --version <version>` with the version that you need.";
-
 /**
  * Returns an error if the node must not be rolled back.
  * @param config the config that will be on its disk. Findings can quote it, so redact them.
@@ -83,5 +81,6 @@ async function gateConfig(
 
 function refusal({ name }: Node, reason: string): GateFinding {
   const message = `Cannot roll back ${name}: ${reason}`;
+  const hint = `Run \`upgrade ${name} --version <version>\` with the version that you need.`;
   return { code: "rollback_unsafe", severity: "error", message, evidence: [], hint, node: name };
 }

@@ -97,6 +97,6 @@ async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> 
 function sameVersionAgain({ name }: Node, { version }: NodeFacts): UserError {
   return new UserError(`${name} came back with ${version} again: its other boot entry is gone, or does not boot`, {
     code: "rollback_failed",
-    hint: "Run `upgrade <node> --version <version>` with the version that you need.",
+    hint: `Run \`upgrade ${name} --version <version>\` with the version that you need.`,
   });
 }

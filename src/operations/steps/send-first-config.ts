@@ -65,7 +65,7 @@ export async function requireSameMachine({ node, machine }: Install, execution: 
   const why = reading === undefined ? "no longer answers" : "or its disks have changed since the plan";
   throw new UserError(`Cannot set up ${node.name}: the machine at ${machine.endpoint} ${why}`, {
     code: reading === undefined ? "unreachable" : "plan_changed",
-    hint: "Run the command again, and check the new plan.",
+    hint: "Run `<command>`, and check the new plan.",
   });
 }
 

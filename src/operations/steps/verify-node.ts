@@ -76,7 +76,8 @@ export async function waitUntilStable(
   throw unhealthy(node, symptoms);
 }
 
-export const effectHint = "Fix or revert the change. To keep a config that isn't in effect, add `--allow no-effect`.";
+export const effectHint =
+  "Fix or revert the change. To keep a config that isn't in effect, run `<command> --allow no-effect`.";
 
 /** Creates the error for a node whose first symptom hasn't gone away. */
 export function unhealthy(node: Node, symptoms: readonly Symptom[]): UnhealthyNodeError {

@@ -2,6 +2,11 @@ import { UserError } from "../../shared/errors.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { waitWhile } from "../execution/poll.ts";
 
+const silent = "it does not answer";
+
+/** A machine without a config asks DHCP for an address. If that is another one, we would wait until the timeout. */
+const usualSilenceMs = 50_000;
+
 /**
  * Waits until the machine is in maintenance mode. Talos stops its API before it wipes, so silence proves nothing.
  * @param next the last sentence of the hint
@@ -16,10 +21,18 @@ export async function verifyWiped(context: BasicNodeContext, next: string): Prom
         detail("in maintenance mode");
         return undefined;
       }
-      return kind === "configured" ? "it still has its config" : "it does not answer";
+      return kind === "configured" ? "it still has its config" : silent;
     };
 
-    const problem = await waitWhile(findProblem, context, limits.rebootSeconds, detail);
+    const startedAt = context.clock.now();
+    const report = (problem: string) => {
+      const mayHaveMoved = problem === silent && context.clock.now() - startedAt >= usualSilenceMs;
+      detail(
+        mayHaveMoved ? `${problem}. If its console shows another address, add that to maintenanceAddresses` : problem,
+      );
+    };
+
+    const problem = await waitWhile(findProblem, context, limits.rebootSeconds, report);
     if (problem === undefined) return;
 
     throw new UserError(`Cannot confirm that ${node.name} was wiped: ${problem}`, {

@@ -84,7 +84,7 @@ function checkTarget(node: Node, facts: NodeFacts, { target, detail }: BackOptio
     node,
     symptoms: [{ kind: "system", text: `it came back ${found}` }],
     code: "node_rolled_back",
-    hint: "Check the node's console to see why the new image didn't boot.",
+    hint: "Check the node's console to see why the new image didn't boot. To try again, run `<command>`.",
   });
 }
 

@@ -1,14 +1,19 @@
 /** Warns of the changes that an operation applies, but doesn't activate. */
 import type { Trigger } from "../../diff/delayed-changes.ts";
-import { describeInactive } from "../../diff/describe-inactive.ts";
+import { describeInactive, type InactiveNote, joinInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
 /**
- * Reports the config changes that still aren't active after the node's last round.
- * @param forecasts the rounds of one node
+ * Reports the config changes that still aren't active after a node's last round.
+ * @param nodes each node's name, with its rounds
  */
-export function gateInactiveSync(forecasts: readonly Forecast[]): readonly GateFinding[] {
+export function gateInactiveSync(nodes: readonly (readonly [string, readonly Forecast[]])[]): readonly GateFinding[] {
+  const notes = joinInactive(nodes.map(([name, forecasts]) => [name, findInactive(forecasts)]));
+  return notes.map((note) => ({ ...note, evidence: [] }));
+}
+
+function findInactive(forecasts: readonly Forecast[]): readonly InactiveNote[] {
   const applying = forecasts.findLastIndex(({ gap }) => gap.documents.length > 0);
   const [apply, ...later] = applying === -1 ? [] : forecasts.slice(applying);
   if (apply === undefined) return [];
@@ -19,6 +24,5 @@ export function gateInactiveSync(forecasts: readonly Forecast[]): readonly GateF
   if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
 
   const { documents, desired, facts } = apply.gap;
-  const notes = describeInactive(documents, { role: desired.node.role, version: facts.version, planned });
-  return notes.map((note) => ({ ...note, evidence: [] }));
+  return describeInactive(documents, { role: desired.node.role, version: facts.version, planned });
 }

@@ -89,11 +89,17 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
   if (forecasts[0]?.gap.facts.stagedConfig)
     return refuse("it has a staged config or a running try", "Choose another node.");
   if (forecasts.every(({ task }) => task?.unchanged ?? true)) {
-    return refuse("its Talos version and config don't change", "Choose a node that changes, or remove --canary.");
+    return refuse(
+      "its Talos version and config don't change",
+      "Choose a node that changes, or run `<command> without --canary`.",
+    );
   }
 
   if (untilLastTask.some(({ round }) => round.kind === "talos")) {
-    return refuse("Talos can undo only one upgrade", "Sync one minor version at a time, or remove --canary.");
+    return refuse(
+      "Talos can undo only one upgrade",
+      "Sync one minor version at a time, or run `<command> without --canary`.",
+    );
   }
   if (!untilLastTask.some(({ round }) => round.kind === "kubernetes")) return [];
   return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
@@ -111,6 +117,6 @@ export function gateWindow({ windows }: Cluster, now: number) {
   return {
     code: "outside_window",
     message,
-    hint: "Wait for the sync workflow, or run `continue` in that window. To start earlier, repeat the command with `--now`.",
+    hint: "Wait for the sync workflow, or run `continue` in that window. To start earlier, run `<command> --now`.",
   } as const;
 }

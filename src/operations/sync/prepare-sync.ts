@@ -163,7 +163,7 @@ async function gateWork(
   { signal }: Abortable,
 ): Promise<readonly GateFinding[]> {
   return [
-    ...ordered.flatMap(({ name }) => gateInactiveSync(forecastsOf(name, forecasts))),
+    ...gateInactiveSync(ordered.map(({ name }) => [name, forecastsOf(name, forecasts)])),
     ...gateTalosRounds(forecasts, intent, observation),
     ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(spec, steps, observation),

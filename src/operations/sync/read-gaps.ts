@@ -57,7 +57,7 @@ export function requireKnownConfig(name: string, config: Uint8Array, execution: 
 
   throw new UserError(`Cannot sync ${name}: its config has changed since the plan`, {
     code: "plan_changed",
-    hint: "Run the command again and approve the new plan.",
+    hint: "Run `<command>` and approve the new plan.",
   });
 }
 

@@ -130,7 +130,7 @@ function gateProxy(
   const { change, needs } = kept;
   const message = "kube-proxy would keep its old version";
   const evidence = [`${objectTitle(change)}: ${change.detail}`];
-  const hint = `Update or delete its DaemonSet yourself${needs ? `, or add \`--allow ${needs.join()}\`` : ""}.`;
+  const hint = `Update or delete its DaemonSet yourself${needs ? `, or run \`<command> --allow ${needs.join()}\`` : ""}.`;
   return [{ code: "manifest_kept", severity: "error", message, evidence, hint }];
 }
 
@@ -146,7 +146,7 @@ function gateKept(planned: readonly PlannedObject[]): readonly GateFinding[] {
 }
 
 function explainKept(consents: string | undefined): { readonly message: string; readonly hint: string } {
-  const flag = `\`--allow ${consents}\``;
+  const command = `\`<command> --allow ${consents}\``;
   switch (consents) {
     case undefined:
       return {
@@ -156,14 +156,14 @@ function explainKept(consents: string | undefined): { readonly message: string; 
     case "manifest-overwrite":
       return {
         message: "Objects that another manager owns are kept",
-        hint: `Remove their manifest from the config if another tool manages them. To overwrite them, add ${flag}.`,
+        hint: `Remove their manifest from the config if another tool manages them. To overwrite them, run ${command}.`,
       };
     case "manifest-delete":
-      return { message: "Objects that no manifest has any more are kept", hint: `Add ${flag} to delete them.` };
+      return { message: "Objects that no manifest has any more are kept", hint: `To delete them, run ${command}.` };
     default:
       return {
         message: "Objects that went from a manifest to another manager are kept",
-        hint: `Leave them if they are in use. To delete them, add ${flag}.`,
+        hint: `Leave them if they are in use. To delete them, run ${command}.`,
       };
   }
 }

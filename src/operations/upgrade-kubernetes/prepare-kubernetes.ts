@@ -81,9 +81,12 @@ export async function prepareKubernetes(
   ]);
   const changesImages = tasks.some(({ targets }) => targets.some(({ current, image }) => current !== image));
 
+  const prepared = toPrepared(command, bound, { observation, tasks, findings });
   return {
     prepared: {
-      ...toPrepared(command, bound, { observation, tasks, findings }),
+      ...prepared,
+      // The gates treat the restart of an API server like a disruption, but no node goes down.
+      nodes: prepared.nodes.map((node) => ({ ...node, disruptive: false })),
       objects: listed.objects,
       pullsFirst: changesImages,
     },

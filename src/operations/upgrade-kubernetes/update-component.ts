@@ -109,7 +109,7 @@ async function readConfig(node: Node, { execution, configs }: ComponentUpdate): 
 
   throw new UserError(`Cannot upgrade Kubernetes on ${node.name}: its config has changed since the plan`, {
     code: "plan_changed",
-    hint: "Review the change with `diff`, then run the command again.",
+    hint: "Review the change with `diff`, then run `<command>`.",
   });
 }
 

@@ -31,7 +31,7 @@ export function upgradeTarget(
   if (target === undefined) {
     throw new UserError(`Cannot upgrade ${name}: its config has no install image`, {
       code: "config_invalid",
-      hint: "Set machine.install.image, or add a version: --version v1.13.9.",
+      hint: "Set machine.install.image, or run `<command> --version <version>`.",
     });
   }
   return target;

@@ -1,9 +1,11 @@
 /** The reply to a comment's commands. A long reply is split into several comments. */
+
 import type { CommandName } from "../../chatops/command.ts";
 import type { CommandProblem, CommandProblemCode } from "../../chatops/parsed-command.ts";
 import { encodeYaml } from "../../config/tree/encode-yaml.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { SafeError, SafeText, SafeTree } from "../../redaction/redacted.ts";
+import { completeHint, inComment } from "../complete-hint.ts";
 import { renderErrorComment } from "../render-error.ts";
 import { codeSpan, hintText, htmlText } from "../text/escape-markdown.ts";
 import {
@@ -62,7 +64,7 @@ export function renderAnswers(answers: readonly AnsweredCommand[], context: Answ
   const pieces = answers.flatMap(({ command, answer }) =>
     answer.kind === "problem"
       ? [paragraph(problemText(command, answer.problem), "a problem")]
-      : [paragraph(codeSpan(command), "a command"), ...composeAnswer(answer, context)],
+      : [paragraph(codeSpan(command), "a command"), ...composeAnswer(answer, command, context)],
   );
   const { parts, omitted } = packPieces(pieces, commentLimits);
   const facts = context.revision === undefined ? [] : [`Revision ${linkRevision(context.revision, context)}`];
@@ -70,7 +72,11 @@ export function renderAnswers(answers: readonly AnsweredCommand[], context: Answ
   return parts.map((part, index) => (index === parts.length - 1 ? part + end : part));
 }
 
-function composeAnswer(answer: Exclude<SafeAnswer, { kind: "problem" }>, context: AnswerContext): readonly Piece[] {
+function composeAnswer(
+  answer: Exclude<SafeAnswer, { kind: "problem" }>,
+  command: SafeText,
+  context: AnswerContext,
+): readonly Piece[] {
   switch (answer.kind) {
     case "config":
       return composeConfig(answer.node, answer.documents);
@@ -79,16 +85,25 @@ function composeAnswer(answer: Exclude<SafeAnswer, { kind: "problem" }>, context
     case "help":
       return [paragraph(helpText(answer.topic), "help")];
     case "said":
-      return [paragraph(`${hintText(answer.message)} ${hintText(answer.hint ?? "")}`.trimEnd(), "an answer")];
+      return [
+        paragraph(
+          `${adviceText(answer.message, command)} ${adviceText(answer.hint ?? "", command)}`.trimEnd(),
+          "an answer",
+        ),
+      ];
     case "rights":
       return [paragraph(rightsText(answer), "your permissions")];
     case "pieces":
       return answer.pieces;
     case "error":
-      return [paragraph(renderErrorComment(answer.error, context).trimEnd(), "an error")];
+      return [paragraph(renderErrorComment(answer.error, context, { command }).trimEnd(), "an error")];
     default:
       return answer satisfies never;
   }
+}
+
+function adviceText(hint: string, command: SafeText): string {
+  return hintText(completeHint(hint, { command }, inComment));
 }
 
 const maxLineLength = 1_000;
@@ -119,7 +134,7 @@ function schematicText({ schematic, image }: Extract<SafeAnswer, { kind: "schema
 
 function problemText(command: SafeText, { code, message, place, nearest, hint }: SafeProblem): string {
   const line = place === undefined ? visibleText(command) : underlineWord(command, place);
-  const sentences = [`${message}.`, nearest && `Did you mean ${codeSpan(nearest)}?`, hint && hintText(hint)];
+  const sentences = [`${message}.`, nearest && `Did you mean ${codeSpan(nearest)}?`, hint && adviceText(hint, command)];
   return `${codeBlock(line, "text")}\n${sentences.filter(Boolean).join(" ")}\n\n<sub>${codeSpan(code)}</sub>`;
 }
 

@@ -2,6 +2,7 @@
 
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { paragraph, tablePieces } from "../text/markdown.ts";
@@ -23,7 +24,7 @@ type Report = Safe<ClusterReport>;
 const signs: Readonly<Record<Tone, string>> = { good: "🟢", notice: "🟡", bad: "🔴" };
 
 /** Writes the answer to `status`: the nodes, etcd's findings and the lock. */
-export function composeStatus(report: Report): readonly Piece[] {
+export function composeStatus(report: Report, subject: HintSubject = {}): readonly Piece[] {
   const notes: Column<Safe<NodeReport>> = { title: "Notes", text: (node) => node.notes.join("; ") };
   const lock = lockText(report);
   return [
@@ -31,7 +32,9 @@ export function composeStatus(report: Report): readonly Piece[] {
     ...nodeTable([...nodeColumns, notes], report.nodes),
     ...composeFindings(report.findings.filter(isEtcdFinding)),
     ...(lock === undefined ? [] : [paragraph(`🔒 ${escapeMarkdown(lock)}.`, "the lock")]),
-    ...statusRemarks(report, "/talos health").map(({ text }) => paragraph(hintText(text), "the cluster's health")),
+    ...statusRemarks(report).map(({ text }) =>
+      paragraph(hintText(completeHint(text, subject, inComment)), "the cluster's health"),
+    ),
   ];
 }
 

@@ -2,6 +2,7 @@
 
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { completeHint, type HintSubject, inTerminal, type Reader } from "../complete-hint.ts";
 import { terminalFindings } from "../render-findings.ts";
 import { terminalNodeTable } from "../text/node-tables.ts";
 import { logText } from "../text/plain-text.ts";
@@ -32,7 +33,11 @@ const colors: Readonly<Record<Tone, Color>> = { good: "green", notice: "yellow",
 const findingStyle = { errorLabel: "error:", maxEvidence: Number.POSITIVE_INFINITY };
 
 /** Renders `status`: the nodes, etcd's findings and the lock. */
-export function renderStatusTerminal(report: Report, options: TerminalOptions): string {
+export function renderStatusTerminal(
+  report: Report,
+  options: TerminalOptions,
+  { subject = {}, reader = inTerminal }: { readonly subject?: HintSubject; readonly reader?: Reader } = {},
+): string {
   const notes = report.nodes.flatMap(({ name, notes }) =>
     notes.map((note) => (note.startsWith(name) ? note : `${name}: ${note}`)),
   );
@@ -42,8 +47,8 @@ export function renderStatusTerminal(report: Report, options: TerminalOptions): 
     notes.map((note) => wrapText(logLine(note), options.width)).join("\n"),
     ...terminalFindings(report.findings.filter(isEtcdFinding), options, findingStyle),
     wrapText(paint(logLine(lockText(report) ?? ""), "yellow", options), options.width),
-    ...statusRemarks(report, "talos-chatops health").map(({ text, tone }) =>
-      paint(wrapText(logLine(text), options.width), colors[tone], options),
+    ...statusRemarks(report).map(({ text, tone }) =>
+      paint(wrapText(logLine(completeHint(text, subject, reader)), options.width), colors[tone], options),
     ),
   ]);
 }

@@ -38,9 +38,9 @@ function knownProblems(report: Report): Report["findings"] {
 }
 
 /** Lists what `status` says below its table about the cluster as a whole. */
-export function statusRemarks(report: Report, healthCommand: string): readonly Omit<HealthArea, "name">[] {
+export function statusRemarks(report: Report): readonly Omit<HealthArea, "name">[] {
   const unknown = `Unknown: Kubernetes versions, readiness, cordons and the cluster lock. ${report.kubernetes.problem}.`;
-  const unhealthy = `The cluster is ${healthHeadline(report)}. Run \`${healthCommand}\` for details.`;
+  const unhealthy = `The cluster is ${healthHeadline(report)}. Run \`health\` for details.`;
   return [
     ...(lacksKubernetesAccess(report) ? [{ tone: "notice", text: unknown } as const] : []),
     ...(knownProblems(report).length > 0 ? [{ tone: "bad", text: unhealthy } as const] : []),

@@ -60,6 +60,11 @@ function wiped({ partitions, reboot }: Extract<OperationCommand, { name: "reset"
     ...(partitions.includes("STATE")
       ? [`Wiping STATE deletes the machine config: ${name} comes back in maintenance mode, without a role.`]
       : []),
+    ...(partitions.includes("STATE") && reboot
+      ? [
+          `${name} then asks DHCP for an address. If it gets another one, it needs maintenanceAddresses in the settings.`,
+        ]
+      : []),
     ...(reboot ? [] : [`${name} halts afterwards.`]),
   ];
 }

@@ -1,15 +1,21 @@
+import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
+
 /** How an operation goes on after a pause. `approvedUntil` is in Unix milliseconds. */
 export type PauseOutlook =
   | { readonly kind: "scheduled" | "by-command"; readonly approvedUntil: number }
   | { readonly kind: "needs-approval" };
 
 /** Says what happens next, and what the reader can do, as Markdown. */
-export function describeOutlook(outlook: PauseOutlook): string {
-  const cancel = "To cancel, comment `/talos abort`.";
-  const byCommand = "This operation doesn't resume by itself. When the cause is gone, comment `/talos continue`.";
+export function describeOutlook(outlook: PauseOutlook, subject: HintSubject = {}): string {
+  return completeHint(outlookText(outlook), subject, inComment);
+}
+
+function outlookText(outlook: PauseOutlook): string {
+  const cancel = "To cancel, comment `abort`.";
+  const byCommand = "This operation doesn't resume by itself. When the cause is gone, comment `continue`.";
   if (outlook.kind === "needs-approval") return `**Next:** ${byCommand} The rest needs a new approval. ${cancel}`;
 
-  const scheduled = "The next scheduled run tries again. To try now, comment `/talos continue`.";
+  const scheduled = "The next scheduled run tries again. To try now, comment `continue`.";
   const until = new Date(outlook.approvedUntil).toISOString().slice(0, 16).replace("T", " ");
   const next = outlook.kind === "scheduled" ? scheduled : byCommand;
   return `**Next:** ${next} The approval is valid until ${until} UTC. ${cancel}`;

@@ -11,6 +11,7 @@ import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { completeHint, completeHints, inComment, type Reader, withConsents } from "../complete-hint.ts";
 import { type GrantLine, isGrant } from "../render-grants.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 import { describeConsequences } from "./describe-consequences.ts";
@@ -40,6 +41,8 @@ export interface OperationPlanView {
   readonly consequences: readonly SafeText[];
   readonly plan: SafePlan;
   readonly next: NextStep;
+  /** As `HintSubject.hasNeighbors`. */
+  readonly hasNeighbors?: boolean;
 }
 
 export interface PlannedNode {
@@ -74,6 +77,7 @@ export type NextStep =
 /** The parts of the operate journey's plan that are shown. */
 interface UnredactedPlan {
   readonly resumes?: OperationRecord;
+  readonly hasNeighbors?: boolean;
   readonly command: OperationCommand;
   readonly safe: SafePlan;
   readonly observation: ClusterObservation;
@@ -98,18 +102,25 @@ export interface CommandDetails {
   readonly risk: Risk;
   readonly next: NextStep;
   readonly approvalNote?: string;
+  /** Default: a comment. */
+  readonly reader?: Reader;
 }
 
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
 export function describePreparation(
   { redactor, safe, nodes, stages, objects, findings, consequences, command, observation, ...rest }: UnredactedPlan,
-  { commandText, requester, risk, next, approvalNote }: CommandDetails,
+  { commandText, requester, risk, next, approvalNote, reader = inComment }: CommandDetails,
 ): OperationPlanView {
   const planned = nodes.map(({ node: { name, role }, summary, disruptive, unchanged }) => {
     return { name, role, summary, disruptive, unchanged };
   });
+  const { hasNeighbors } = rest;
+  const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
+  const consenting = { ...subject, command: withConsents(subject.command, findings) };
+
   return {
-    command: redactor.text(commandText),
+    command: subject.command,
+    hasNeighbors,
     requester: redactor.text(requester),
     risk,
     nodes: redactor.data(planned),
@@ -119,15 +130,17 @@ export function describePreparation(
     estimate: rest.estimate,
     jobs: rest.jobs,
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
-    approvalNote: redactor.data(approvalNote),
+    approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(rest)),
-    findings: redactor.data(findings),
+    findings: redactor
+      .data(findings)
+      .map((finding) => completeHints(finding, finding.consent ? consenting : subject, reader)),
     consequences: (
       consequences ??
       stages?.flatMap((stage) => stage.consequences) ??
       describeConsequences(command, observation)
     ).map((line) => redactor.text(line)),
-    plan: safe,
+    plan: completeHints(safe, subject, reader),
     next,
   };
 }

@@ -6,6 +6,7 @@ import { isFinal } from "../../operations/state/operation.ts";
 import { waitingCode } from "../../operations/state/operation-record.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
+import { completeHints, type Reader } from "../complete-hint.ts";
 import { durationText, logText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 
@@ -87,6 +88,17 @@ export function resumesByRerun({ command, nodes, findings }: Safe<OperationProgr
   return when === "always" || (when === "until-etcd-runs" && !isRestored);
 }
 
+/** Completes the commands in all hints of an operation. If `continue` can't resume it, they name its own command. */
+export function completeProgress(progress: Progress, reader: Reader): Progress {
+  return completeHints(progress, { ...progress, resumesByRerun: resumesByRerun(progress) }, reader);
+}
+
+/** Returns the command that resumes the operation, in canonical form. Undefined if resuming can't finish it. */
+export function resumeCommand(progress: Progress): string | undefined {
+  if (!canResume(progress)) return undefined;
+  return resumesByRerun(progress) ? progress.command : "continue";
+}
+
 /** Failures that the same command at the same commit would run into again. Their own hint names the next step. */
 const lastingFailures: readonly string[] = [
   "config_invalid",
@@ -107,7 +119,7 @@ export function canResume({ state, reason }: Safe<OperationProgress>): boolean {
 
 /**
  * Removes what the operation's own reason says already: the failed node's reason, the forecast of a blocked drain,
- * and what a pause waits for.
+ * and what a pause waits for. Of a refusal, the errors stay instead, because they have the evidence.
  */
 export function withoutRepeats(progress: Safe<OperationProgress>): Safe<OperationProgress> {
   const { reason, state } = progress;
@@ -122,5 +134,9 @@ export function withoutRepeats(progress: Safe<OperationProgress>): Safe<Operatio
     .filter(({ code }) => !(isOver && code === "budget_blocks_drain"))
     .filter(({ message }) => !isPausedFor(message));
   const steps = progress.steps.filter(({ detail }) => !(detail && isPausedFor(detail)));
-  return { ...progress, nodes, findings, steps };
+
+  const repeatsError = findings.some(
+    ({ severity, message }) => severity === "error" && reason?.message.startsWith(message),
+  );
+  return { ...progress, nodes, findings, steps, reason: state === "refused" && repeatsError ? undefined : reason };
 }

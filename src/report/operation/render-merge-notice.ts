@@ -3,6 +3,7 @@
 import type { GateFinding } from "../../health/gate.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
+import { completeHint, inComment } from "../complete-hint.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, type ReportContext, tableText } from "../text/markdown.ts";
 import { reviewText } from "./command-status.ts";
@@ -23,6 +24,8 @@ export type MergeNotice =
 
 export interface NoticeContext extends ReportContext {
   readonly cluster: string;
+  /** As `HintSubject.hasNeighbors`. */
+  readonly hasNeighbors?: boolean;
   /** The login of the person who merged. */
   readonly mention: string;
   /** The command that syncs this cluster. */
@@ -62,7 +65,9 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
   const { environment, mention, redactor } = context;
   // Mentioning `renovate[bot]` would notify the user `renovate`.
   const person = /^[\w-]+$/.test(mention) ? `@${mention} ` : "";
-  const reason = "reason" in notice && notice.reason ? `${hintText(redactor.text(notice.reason))}.` : "";
+  const advise = (hint: string) => hintText(completeHint(redactor.text(hint), context, inComment));
+  const reason = "reason" in notice && notice.reason ? `${advise(notice.reason)}.` : "";
+  const cancel = advise("To cancel, comment `abort`.");
   const command = codeBlock(`/talos ${context.command}`);
   switch (notice.kind) {
     case "succeeded":
@@ -71,21 +76,21 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
     case "not-active":
       return [
         `${person}The nodes have the configs of the default branch, but not all changes are active yet.`,
-        ...new Set(notice.changes.map(({ message, hint = "" }) => hintText(redactor.text(`${message}. ${hint}`)))),
+        ...new Set(notice.changes.map(({ message, hint = "" }) => advise(`${message}. ${hint}`))),
       ];
     case "partial":
       return [
         "Not all nodes were synced. The others have the configs of the default branch.",
-        ...new Set(notice.findings.map(({ message, hint = "" }) => hintText(redactor.text(`${message}. ${hint}`)))),
-        notice.isOpen ? "Each scheduled run checks again. To cancel, comment `/talos abort`." : undefined,
+        ...new Set(notice.findings.map(({ message, hint = "" }) => advise(`${message}. ${hint}`))),
+        notice.isOpen ? `Each scheduled run checks again. ${cancel}` : undefined,
       ];
     case "superseded":
       return [`#${notice.by} was merged before this sync ended. That pull request shows the result for both.`];
     case "waiting":
-      return [`${reason} The next scheduled run checks again. To cancel, comment \`/talos abort\`.`];
+      return [`${reason} The next scheduled run checks again. ${cancel}`];
     case "held":
       return [
-        `${reason} Each run checks again. To cancel, comment \`/talos abort\`.`,
+        `${reason} Each run checks again. ${cancel}`,
         "To go ahead without waiting, such as for a repair, comment:",
         command,
       ];
@@ -93,9 +98,7 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
       if (notice.needsConsent) {
         return [`${person}A merge can't accept the risks below. Revert the change, or accept them with:`, command];
       }
-      return [
-        `${person}The errors below block the sync. The next scheduled run checks again. To cancel, comment \`/talos abort\`.`,
-      ];
+      return [`${person}The errors below block the sync. The next scheduled run checks again. ${cancel}`];
     case "outdated":
       return [`${person}${reason} To request a new plan, comment:`, command];
     case "asked": {
@@ -112,7 +115,7 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
       return [
         `${person}The sync didn't finish, and won't be retried. ${reason}`,
         rows.length === 0 ? undefined : tableText(["Node", "State"], rows),
-        "Check the cluster with `/talos status`. Then merge a fix or a revert. To try again, comment:",
+        advise("Check the cluster with `status`. Then merge a fix or a revert. To try again, comment:"),
         command,
       ];
     }

@@ -1,5 +1,6 @@
 /** The comment that asks for approval of an operation. */
 
+import { commandBlock } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
@@ -10,7 +11,6 @@ import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdow
 import {
   alertBlock,
   bulletList,
-  codeBlock,
   footerLine,
   link,
   linkRevision,
@@ -73,7 +73,11 @@ const states = {
 const onlyThisPlan =
   "The approval covers only this plan. If the commit, a node or a config changes first, nothing runs and you get a new plan.";
 
-function nextText({ command, next, approvalNote }: OperationPlanView, context: ReportContext): string {
+function nextText(
+  { command, next, approvalNote, plan, hasNeighbors }: OperationPlanView,
+  context: ReportContext,
+): string {
+  const toCopy = (line: string) => commandBlock([line], { cluster: plan.cluster, hasNeighbors });
   const note = approvalNote === undefined ? [] : [hintText(approvalNote)];
   switch (next.kind) {
     case "approval": {
@@ -88,11 +92,11 @@ function nextText({ command, next, approvalNote }: OperationPlanView, context: R
       return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, onlyThisPlan);
     }
     case "dry-run":
-      return `Nothing was changed. To run it, comment:\n\n${codeBlock(`/talos ${command.replace(/ --dry-run\b/, "")}`)}`;
+      return `Nothing was changed. To run it, comment:\n\n${toCopy(command.replace(/ --dry-run\b/, ""))}`;
     case "refused":
       return "Nothing was changed. These errors block the operation:";
     case "changed":
-      return `Nothing was changed: the approved plan is out of date. To request approval for the new plan, comment:\n\n${codeBlock(`/talos ${command}`)}`;
+      return `Nothing was changed: the approved plan is out of date. To request approval for the new plan, comment:\n\n${toCopy(command)}`;
     case "notice":
       return next.text;
     case "starts":

@@ -9,8 +9,9 @@ import type {
 } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
-import { completeHints, inComment } from "../complete-hint.ts";
+import { commandBlock, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
+import { runbookLink } from "../runbook-link.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
   alertBlock,
@@ -21,7 +22,6 @@ import {
   linkRevision,
   paragraph,
   type ReportContext,
-  suggestCommands,
   tablePieces,
 } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
@@ -32,7 +32,7 @@ import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { nodeStates } from "./operation-rows.ts";
-import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
+import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
 
@@ -55,11 +55,11 @@ type Step = Safe<StepProgress>;
 
 /** Renders the progress or the outcome. It always fits in one comment. */
 export function renderProgress(whole: Progress, context: ProgressContext): string {
-  const progress = withIdleNodes(withoutRepeats(completeHints(whole, whole, inComment)));
+  const progress = withIdleNodes(withoutRepeats(completeProgress(whole, inComment)));
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
     ...composeReason(progress),
-    ...composeNextRun(context),
+    ...composeNextRun(progress, context),
     ...composeCounts(progress, context),
     ...(progress.stages
       ? composeStageProgress(progress, context.now)
@@ -114,11 +114,13 @@ function composeReason({ reason, state }: Progress): readonly Piece[] {
   if (reason === undefined) return [];
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
-  return [paragraph(alertBlock(alert, title, hintText(reason.hint ?? "")), "the reason"), ...composeLog(reason.log)];
+  const help = state === "failed" ? runbookLink : undefined;
+  const text = alertBlock(alert, title, hintText(reason.hint ?? ""), help);
+  return [paragraph(text, "the reason"), ...composeLog(reason.log)];
 }
 
-function composeNextRun({ nextRunUrl, outlook }: ProgressContext): readonly Piece[] {
-  if (outlook !== undefined) return [paragraph(describeOutlook(outlook), "the next run")];
+function composeNextRun(progress: Progress, { nextRunUrl, outlook }: ProgressContext): readonly Piece[] {
+  if (outlook !== undefined) return [paragraph(describeOutlook(outlook, progress), "the next run")];
   if (nextRunUrl === undefined) return [];
   return [paragraph(`It continues in ${link("the next run", nextRunUrl)}.`, "the next run")];
 }
@@ -253,10 +255,12 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
   ];
 }
 
-function nextCommands(progress: Progress): readonly string[] {
-  const { state, command } = progress;
-  if (canResume(progress)) return ["/talos status", `/talos ${resumesByRerun(progress) ? command : "continue"}`];
-  return state === "succeeded" || state === "failed" ? ["/talos status"] : [];
+function composeNextCommands(progress: Progress): readonly Piece[] {
+  const resume = resumeCommand(progress);
+  if (resume === undefined && progress.state !== "succeeded" && progress.state !== "failed") return [];
+
+  const commands = commandBlock(resume === undefined ? ["status"] : ["status", resume], progress);
+  return [paragraph(`Next, post a new comment:\n\n${commands}`, "the next commands")];
 }
 
 /** Shown once the operation has ended. */
@@ -269,7 +273,7 @@ function composeEnd(progress: Progress, context: ProgressContext): readonly Piec
     ...(timeline === ""
       ? []
       : [paragraph(`<details><summary>Timeline</summary>\n\n${timeline}\n</details>`, "the timeline")]),
-    ...suggestCommands(context.outlook ? [] : nextCommands(progress)),
+    ...(context.outlook ? [] : composeNextCommands(progress)),
   ];
 }
 

@@ -8,6 +8,7 @@ import type {
   Reason,
 } from "../../operations/state/operation.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
+import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
@@ -27,7 +28,7 @@ import {
 import { describeBatches } from "./describe-batches.ts";
 import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
-import { canResume, resumesByRerun, totalMs, withoutRepeats } from "./progress-events.ts";
+import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
 import { byUrgency } from "./summarize-progress.ts";
 
@@ -80,14 +81,14 @@ const repeated: ReadonlySet<string> = new Set([
 /**
  * Renders how the operation ended, and how to resume it.
  *
- * @param extras lines to print below the nodes, such as the snapshot's path
+ * @param extras.lines lines to print below the nodes, such as the snapshot's path
  */
 export function renderTerminalResult(
   progress: Safe<OperationProgress>,
-  extras: { readonly lines: readonly string[] },
+  { lines, reader = inTerminal }: { readonly lines: readonly string[]; readonly reader?: Reader },
   options: TerminalOptions,
 ): string {
-  const { reason, state, nodes, findings } = withoutRepeats(progress);
+  const { reason, state, nodes, findings } = withoutRepeats(completeProgress(progress, reader));
   // The plan showed all other warnings.
   const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : repeated.has(finding.code)));
   return joinSections([
@@ -96,14 +97,17 @@ export function renderTerminalResult(
     reason === undefined ? "" : reasonText(reason, options),
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
-    extras.lines.map(logText).join("\n"),
-    resumeText(progress),
+    lines.map(logText).join("\n"),
+    resumeText(progress, reason?.hint, reader),
   ]);
 }
 
-function resumeText(progress: Safe<OperationProgress>): string {
-  if (!canResume(progress)) return "";
-  return resumesByRerun(progress) ? "Run the command again to resume." : "Run `talos-chatops continue` to resume.";
+function resumeText(progress: Safe<OperationProgress>, hint: string | undefined, reader: Reader): string {
+  const resume = resumeCommand(progress);
+  if (resume === undefined) return "";
+
+  const command = completeHint(resume === "continue" ? "`continue`" : "`<command>`", progress, reader);
+  return hint?.includes(command) ? "" : logLine(`To resume, run ${command}.`);
 }
 
 const states: Readonly<Record<OperationState, Cell>> = {

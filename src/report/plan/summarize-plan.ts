@@ -4,7 +4,7 @@ import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { controllerCode, isRefusedByTalos } from "../../config/validation/finding.ts";
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
-import { listNames } from "../text/node-tables.ts";
+import { isLarge, listNames } from "../text/node-tables.ts";
 import { plural, shortList } from "../text/plain-text.ts";
 
 export interface PlanSummary {
@@ -194,9 +194,15 @@ export function collectNotes(plan: SafePlan): readonly SharedNote[] {
     const nodes = [...new Set(entries.flatMap((entry) => entry.nodes))];
     const places = entries.flatMap(({ note }) => note.location ?? []);
     const locations = [...new Map(places.map((place) => [formatLocation(place), place])).values()];
-    return entries.slice(0, 1).map(({ note }) => ({ note, nodes, locations }));
+    return entries.slice(0, 1).map(({ note }) => ({ note: withNodeNames(note, nodes), nodes, locations }));
   });
   return shared.sort((a, b) => severities.indexOf(a.note.severity) - severities.indexOf(b.note.severity));
+}
+
+/** Nodes share a note only if it names none of them, so its hint gets their names after the grouping. */
+function withNodeNames(note: SafeNote, nodes: readonly SafeText[]): SafeNote {
+  if (note.hint === undefined || nodes.length === 0 || isLarge(nodes)) return note;
+  return { ...note, hint: note.hint.replace("<nodes>", nodes.join(" ")) as SafeText }; // all parts are redacted
 }
 
 /** Groups the nodes that `describe` gives the same text. Drops those with an empty text. */

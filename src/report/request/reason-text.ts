@@ -15,16 +15,16 @@ type RunCode = "run_deleted";
 
 const plan = "See the plan comment for details.";
 const answer = "See the reply on the pull request for details.";
-const gate = "Fix the errors in the plan, then comment the command again.";
+const gate = "Fix the errors in the plan, then comment `<command>`.";
 const log = "See the workflow run's log for details.";
-const settings = "Fix the settings on the default branch, then comment the command again.";
+const settings = "Fix the settings on the default branch, then comment `<command>`.";
 
 const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   canary_failed: { text: "a node failed with the change and was reverted", next: answer },
   canary_not_reverted: { text: "a node failed with the change and hasn't recovered", next: answer },
   approval_missing: {
     text: "the required approval is missing",
-    next: "Comment the command again, and ask a second person to approve it.",
+    next: "Comment `<command>`, and ask a second person to approve it.",
   },
   approval_unavailable: { text: "nobody can approve it", next: answer },
   cancelled: { text: "it was cancelled", next: "Comment `/talos continue` to resume." },
@@ -32,7 +32,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   command_invalid: { text: "invalid command", next: answer },
   comment_changed: { text: "the comment was edited or deleted", next: retryHint, again: true },
   config_invalid: { text: "a machine config is invalid", next: plan },
-  config_rejected: { text: "a node rejected the config", next: "Fix the config, then comment the command again." },
+  config_rejected: { text: "a node rejected the config", next: "Fix the config, then comment `<command>`." },
   confirmation_missing: { text: "--confirm with the node's name is missing", next: answer },
   credential_invalid: { text: "the runner's credential is invalid", next: log },
   drain_blocked: { text: "a node's drain is blocked", next: answer },
@@ -69,7 +69,7 @@ const reasons: Readonly<Partial<Record<ErrorCode | RunCode, ReasonText>>> = {
   plan_unseen: { text: "its plan wasn't visible in full", next: answer },
   plan_changed: {
     text: "the approved plan is out of date",
-    next: "Review the new plan, then comment the command again.",
+    next: "Review the new plan, then comment `<command>`.",
     again: true,
   },
   ref_refused: { text: "the workflow did not run on the default branch", next: "Let the bot start the workflow." },

@@ -1,9 +1,11 @@
 /** A request's state, and the phrases that its title and summary share. */
+
 import { shortDigest } from "../../chatops/format-command.ts";
 import type { RequestEnd, RequestProgress } from "../../chatops/request-progress.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
-import { bold, codeSpan } from "../text/escape-markdown.ts";
+import { completeHint, inComment } from "../complete-hint.ts";
+import { bold, codeSpan, hintText } from "../text/escape-markdown.ts";
 import { safeLink } from "../text/markdown.ts";
 import { reasonText } from "./reason-text.ts";
 
@@ -56,22 +58,23 @@ export function nextStep({ record, snapshot, progress }: RequestState): string |
       return `someone other than ${bold(login)} with permission for this command reads the plan below, then comments ${codeSpan(`/talos approve ${plan}`)} or ${codeSpan(`/talos reject ${plan}`)}.`;
     }
     case "ended":
-      return afterEnd(progress, run);
+      return afterEnd(progress, run, record.command);
     default:
       return undefined;
   }
 }
 
-function afterEnd({ outcome, code, begun }: RequestEnd, run: string): string | undefined {
+function afterEnd({ outcome, code, begun }: RequestEnd, run: string, command: string): string | undefined {
+  const advise = (hint: string) => hintText(completeHint(hint, { command }, inComment));
   switch (outcome) {
     case "refused":
     case "failed":
-      if (code !== undefined) return lowerFirst(reasonText(code).next);
-      return `see the log of ${run}.${begun ? " If the runner was lost, resume with `/talos continue`." : ""}`;
+      if (code !== undefined) return advise(lowerFirst(reasonText(code).next));
+      return `see the log of ${run}.${begun ? ` ${advise("If the runner was lost, resume with `continue`.")}` : ""}`;
     case "cancelled":
     case "timed-out":
     case "expired":
-      return begun ? "comment `/talos continue` to resume." : "post the command again in a new comment.";
+      return advise(begun ? "comment `continue` to resume." : "post `<command>` in a new comment.");
     case "paused":
       return "see the operation's comment on the pull request. It says what the operation waits for, and how it goes on.";
     case "rejected":

@@ -66,12 +66,6 @@ function rowText(cells: Row): string {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
 
-/** Shows the commands to comment next, ready to copy. */
-export function suggestCommands(commands: readonly string[]): readonly Piece[] {
-  if (commands.length === 0) return [];
-  return [paragraph(`Next, post a new comment:\n\n${codeBlock(commands.join("\n"))}`, "the next commands")];
-}
-
 /** Joins facts into a line of small print. */
 export function footerLine(facts: readonly string[], { runUrl }: ReportContext): string {
   const all = runUrl === undefined ? facts : [...facts, link("workflow run", runUrl)];

@@ -55,7 +55,7 @@ export function alignColumns(rows: readonly (readonly Cell[])[], options: ColorO
   return rows.map((row) => `  ${row.map(cellText).join("  ")}`.trimEnd()).join("\n");
 }
 
-/** Wraps between words and indents the continuation lines. */
+/** Wraps between words and indents the continuation lines. A command stays on one line, so that it can be copied. */
 export function wrapText(text: string, width: number, indent = "  "): string {
   return text
     .split("\n")
@@ -66,7 +66,7 @@ export function wrapText(text: string, width: number, indent = "  "): string {
 function wrapLine(line: string, width: number, indent: string): string {
   const lines: string[] = [];
   let current = "";
-  for (const word of line.split(/(?<=\S) (?=\S)/)) {
+  for (const word of splitForWrapping(line)) {
     const longer = current === "" ? word : `${current} ${word}`;
     if (stripVTControlCharacters(longer).length > width && current !== "") {
       lines.push(current);
@@ -74,4 +74,9 @@ function wrapLine(line: string, width: number, indent: string): string {
     } else current = longer;
   }
   return [...lines, current].join("\n");
+}
+
+function splitForWrapping(line: string): readonly string[] {
+  const protectedLine = line.replace(/`talos-chatops [^`]*`/g, (command) => command.replaceAll(" ", "\0"));
+  return protectedLine.split(/(?<=\S) (?=\S)/).map((word) => word.replaceAll("\0", " "));
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { errorsOf } from "../../../src/health/gate.ts";
-import { withConsents } from "../../../src/health/require-consent.ts";
+import { withConsents } from "../../../src/report/complete-hint.ts";
 import { describeNotice } from "../../../src/report/operation/render-merge-notice.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
 import { syncing, versionedConfig } from "../../support/world/sync-configs.ts";

@@ -60,7 +60,7 @@ function problemOf(response: ApiResponse, message: string): KubernetesProblem {
   if (isTemporary(response)) {
     return { kind: "unreachable", message, hint: "Check the control plane nodes and etcd with `status`." };
   }
-  return { kind: "refused", message, hint: "Fix what Kubernetes reports, then run the command again." };
+  return { kind: "refused", message, hint: "Fix what Kubernetes reports, then run `<command>`." };
 }
 
 /** The API server also answers 500 to these requests, which can never succeed. */

@@ -20,7 +20,9 @@ import { silentPeerCode } from "./session-manager.ts";
 
 /** Explains a failure without a gRPC status from the server, such as a failed dial or a lost connection. */
 export function classifyConnection(error: DialError | ConnectError, attempt: Attempt): CallFailure {
-  if (error instanceof DialError && error.reason !== "failed") return endpointFailure(byReason[error.reason], attempt);
+  if (error instanceof DialError && error.reason === "silent") return endpointFailure(silent, attempt);
+  if (error instanceof DialError && error.reason === "maintenance")
+    return endpointFailure(inMaintenance(attempt), attempt);
 
   const proxy = findProxyError(error);
   if (proxy !== undefined)
@@ -33,7 +35,7 @@ export function classifyConnection(error: DialError | ConnectError, attempt: Att
     return endpointFailure(known, attempt, { lost, unanswered: lost });
   }
 
-  if (error instanceof DialError) return endpointFailure(byReason.failed, attempt);
+  if (error instanceof DialError) return endpointFailure(failedHandshake, attempt);
   return classifyCall(error, attempt);
 }
 
@@ -87,15 +89,16 @@ const closedAfterHandshake = credential(
   `${renewTalosconfig} If the node is shutting down, wait until it is back.`,
 );
 
-const byReason: Readonly<Record<DialError["reason"], NodeProblem>> = {
-  silent: unreachable("doesn't respond"),
-  failed: unreachable("failed the TLS handshake"),
-  maintenance: {
+const silent = unreachable("doesn't respond");
+const failedHandshake = unreachable("failed the TLS handshake");
+
+function inMaintenance({ node }: Attempt): NodeProblem {
+  return {
     kind: "maintenance",
     message: "is in maintenance mode: it has no config yet",
-    hint: "Run `join <node>` to add it to the cluster, or `bootstrap` for a new cluster.",
-  },
-};
+    hint: `Run \`join ${node.name}\` to add it to the cluster, or \`bootstrap\` for a new cluster.`,
+  };
+}
 
 const checkProxy = "Check the node, and the proxy in the talosconfig's proxy-url or in HTTPS_PROXY and NO_PROXY.";
 const checkNetwork = "Check the network between here and the endpoint.";
@@ -115,6 +118,6 @@ const byCode: Readonly<Record<string, NodeProblem>> = {
   EAI_AGAIN: unreachable("cannot be resolved right now", "Check the DNS server."),
   EHOSTUNREACH: unreachable("cannot be reached: no route to host", checkNetwork),
   ENETUNREACH: unreachable("cannot be reached: the network is unreachable", checkNetwork),
-  ETIMEDOUT: byReason.silent,
+  ETIMEDOUT: silent,
   [silentPeerCode]: unreachable("stopped responding, even to pings", "Check the node's power, network and console."),
 };

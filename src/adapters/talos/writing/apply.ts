@@ -63,7 +63,7 @@ const refusals: readonly TalosRefusal[] = [
     text: /immediate mode/i,
     as: "operation_refused",
     message: "needs a reboot for this change",
-    hint: "Use --mode auto, or stage the change and reboot.",
+    hint: "Run `<command> --mode auto`, or stage the change and reboot.",
   },
   {
     code: Code.InvalidArgument,

@@ -26,7 +26,7 @@ export function gateCheck(finding: GateFinding, plan: ExecutablePlan): GateFindi
   const { consents } = plan.intent;
   if (meaningOf("check_false", consents) === "accepted") return requireConsent("failing-checks", finding, consents);
 
-  const effect = `${describeEffect(finding, plan)} To go on without the checks, add \`--allow failing-checks\`.`;
+  const effect = `${describeEffect(finding, plan)} To go on without the checks, run \`<command> --allow failing-checks\`.`;
   return { ...asWarning(finding), hint: finding.hint ? `${finding.hint} ${effect}` : effect };
 }
 

@@ -72,5 +72,5 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
 export function unavailableHint({ lock }: OperationTraits): string {
   const check = "Check that this machine reaches the Kubernetes API.";
   if (lock !== "optional") return check;
-  return `${check} If no one else is changing the cluster, you can add \`--without-lock\`.`;
+  return `${check} If no one else is changing the cluster, you can run \`<command> --without-lock\`.`;
 }

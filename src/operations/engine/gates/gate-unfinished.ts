@@ -55,7 +55,7 @@ function gateLeftovers(
     ...finding,
     severity: "warning",
     message: describe(`This operation takes over from the unfinished operation ${title}`, leftovers),
-    hint: "It replaces that operation. If that one had other nodes or changes, run its command again afterwards.",
+    hint: `It replaces that operation. If that one had other nodes or changes, run \`${command}\` afterwards.`,
   };
 }
 

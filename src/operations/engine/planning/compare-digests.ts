@@ -66,7 +66,7 @@ function differing(before: Readonly<Record<string, string>>, now: Readonly<Recor
 export function planChanged(parts: readonly string[]): Reason | undefined {
   if (parts.length === 0) return undefined;
   const message = `The plan differs from the approved one in ${describeParts(parts)}`;
-  return { code: "plan_changed", message, hint: "Run the command again and approve the new plan." };
+  return { code: "plan_changed", message, hint: "Run `<command>` and approve the new plan." };
 }
 
 const partTitles = new Map([

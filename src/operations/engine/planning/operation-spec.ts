@@ -96,6 +96,8 @@ export interface PreparePorts {
 export interface OperationPlan {
   /** Set in the plan of `continue`. */
   readonly resumes?: OperationRecord;
+  /** As `OperationProgress.hasNeighbors`. */
+  readonly hasNeighbors?: boolean;
   readonly command: OperationCommand;
   /** Has diffs only if the operation uses the desired config. */
   readonly safe: SafePlan;

@@ -102,7 +102,7 @@ function requireWorkers(absent: readonly Absence[], { nodes, kubernetes }: Clust
   if (disguised === undefined) return;
   throw new UserError(`Cannot leave out ${disguised.node.name}: the cluster knows it as a control plane node`, {
     code: "input_invalid",
-    hint: "Correct its role or address in the repository. If it is dead, run `replace <node>`.",
+    hint: `Correct its role or address in the repository. If it is dead, run \`replace ${disguised.node.name}\`.`,
   });
 }
 

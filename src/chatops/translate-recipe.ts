@@ -1,0 +1,79 @@
+/**
+ * Leads from the names of the just recipes that many home-ops repositories have to our commands.
+ *
+ * A recipe's name doesn't run the command, because the command does more. See docs/guides/recipes.md.
+ */
+
+export type Translation =
+  | { readonly kind: "command"; readonly words: readonly string[] }
+  | { readonly kind: "none"; readonly hint: string };
+
+/** The command for each recipe that takes a node, and the flags that make it do the same. */
+const nodeRecipes: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
+  ["apply-node", ["apply"]],
+  ["gen-schematic-id", ["schematic"]],
+  ["machine-controller", ["render"]],
+  ["machine-image", ["schematic"]],
+  ["machine-nvidia", ["render"]],
+  ["machine-worker", ["render"]],
+  ["reboot-node", ["reboot", "--mode", "powercycle"]],
+  ["render-config", ["render"]],
+  ["reset-node", ["reset"]],
+  ["schematic-id", ["schematic"]],
+  ["shutdown-node", ["shutdown"]],
+  ["upgrade-node", ["upgrade", "--mode", "powercycle"]],
+]);
+
+/** Our stages for each of `just bootstrap`. No stage means all of them. */
+const stageRecipes: ReadonlyMap<string, readonly string[]> = new Map([
+  ["base", ["wait", "namespaces", "resources", "crds"]],
+  ["cluster", []],
+  ["default", []],
+  ["k8s", ["kubernetes"]],
+  ["kube", ["kubernetes"]],
+  ["nodes", ["talos"]],
+  ["nodes-ready", ["wait"]],
+]);
+
+const appRecipes: ReadonlyMap<string, string> = new Map([
+  ["cnpg", "Keep that recipe, and run it after the bootstrap. It belongs to one app, so it has no stage."],
+  ["rook-ceph-external", "Move the objects that its script creates to `bootstrap.resources` in the settings."],
+]);
+
+/**
+ * Translates a line that names a recipe. Its other words stay, such as `--dry-run`.
+ *
+ * @param words the line from the command's name on
+ * @returns undefined if the line names no recipe
+ */
+export function translateRecipe([name = "", ...rest]: readonly string[]): Translation | undefined {
+  if (name === "bootstrap") return translateStages(rest);
+
+  const [first = "", ...others] = rest;
+  if (name === "download-image" && /^v\d+\.\d+\.\d+$/.test(first)) return command(name, "--version", first, ...others);
+
+  const isInsecure = name === "apply-node" && rest.includes("--insecure");
+  const recipe = isInsecure ? (["join"] as const) : nodeRecipes.get(name);
+  if (recipe === undefined) return undefined;
+
+  const [ours, ...flags] = recipe;
+  const node = first === "" || first.startsWith("-") ? ["<node>"] : [];
+  const given = rest.filter((word) => !(isInsecure && word === "--insecure"));
+  return command(ours, ...node, ...given, ...(given.some((word) => word.startsWith("--mode")) ? [] : flags));
+}
+
+function translateStages(words: readonly string[]): Translation | undefined {
+  const firstFlag = words.findIndex((word) => /^[-@]/.test(word));
+  const stages = firstFlag === -1 ? words : words.slice(0, firstFlag);
+
+  const [hint] = stages.flatMap((stage) => appRecipes.get(stage) ?? []);
+  if (hint !== undefined) return { kind: "none", hint };
+  if (!stages.some((stage) => stageRecipes.has(stage))) return undefined;
+
+  const ours = stages.flatMap((stage) => stageRecipes.get(stage) ?? [stage]);
+  return command("bootstrap", ...ours, ...words.slice(stages.length));
+}
+
+function command(...words: readonly string[]): Translation {
+  return { kind: "command", words };
+}

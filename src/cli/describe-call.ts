@@ -1,0 +1,26 @@
+import type { HintSubject, Reader } from "../report/complete-hint.ts";
+import type { CommandOptions } from "../terminal/command.ts";
+import { commandLine } from "../terminal/read-command.ts";
+import type { Invocation } from "./program.ts";
+
+/** They decide which cluster a command reaches. `--yes` and `--trust-branch` are consents, so no hint repeats them. */
+const clusterOptions = ["root", "config", "talosconfig", "context"];
+
+/** They decide which files a command writes. */
+const fileOptions = ["output", "kubeconfig", "sha256"];
+
+/** Collects the values of a call that the commands in its hints need. */
+export function describeCall(call: Extract<Invocation, { kind: "run" }>): { reader: Reader; subject: HintSubject } {
+  const { command, options } = call;
+  return {
+    reader: { kind: "terminal", options: wordsOf(clusterOptions, options), ownOptions: wordsOf(fileOptions, options) },
+    subject: { command: commandLine(command.name, call), cluster: options.text("cluster"), hasNeighbors: true },
+  };
+}
+
+function wordsOf(names: readonly string[], options: CommandOptions): readonly string[] {
+  return names.flatMap((name) => {
+    const value = options.text(name);
+    return value === undefined ? [] : [`--${name}`, value];
+  });
+}
