@@ -84,7 +84,8 @@ const lease = {
 
 const labels = { app: "postgres" };
 
-function databaseOn(node: string) {
+/** A database with one pod, which can run only on this node. */
+export function databaseOn(node: string) {
   const spec = { nodeSelector: { "kubernetes.io/hostname": node }, containers: [{ name: "db", image: "postgres:18" }] };
   return {
     apiVersion: "apps/v1",
@@ -94,7 +95,8 @@ function databaseOn(node: string) {
   };
 }
 
-function budget(minAvailable: number) {
+/** The disruption budget of that database. */
+export function budget(minAvailable: number) {
   const spec = { minAvailable, selector: { matchLabels: labels } };
   return { apiVersion: "policy/v1", kind: "PodDisruptionBudget", metadata: { name: "postgres" }, spec };
 }

@@ -123,7 +123,7 @@ function withProgress(
 /** Explains why the lock has no journal to resume. */
 export function noJournal(state: LockState): UserError {
   if (state.kind === "person" || !state.hasInvalidJournal) return nothingToContinue();
-  const hint = `${invalidJournal.hint} Then run the original command again.`;
+  const hint = `${invalidJournal.hint} Then start a new operation.`;
   return new UserError(invalidJournal.message, { code: "nothing_to_continue", hint });
 }
 

@@ -148,7 +148,7 @@ function clusterNamedBy(command: Command): string | undefined {
 /** Writes a call of the CLI for bash and zsh. A placeholder stays bare, because the reader replaces it. */
 export function shellLine(words: readonly string[]): string {
   const quoted = words.map((word) => (/^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/.test(word) ? word : shellQuote(word)));
-  return shellLine([...words.map(({ text }) => text), ...options]);
+  return ["talos-chatops", ...quoted].join(" ");
 }
 
 /** Adds the `--allow` names that the findings need to a command, so that one more run is enough. */

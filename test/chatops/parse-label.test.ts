@@ -33,7 +33,8 @@ describe("parseLabel()", () => {
   it.each([
     { label: "talos/upgrde/talos-m02", code: "command_unknown", at: "upgrde", nearest: "upgrade" },
     { label: "talos/etcd-snapsot", code: "command_unknown", at: "etcd-snapsot", nearest: "etcd-snapshot" },
-    { label: "talos/rest/talos-m02", code: "command_unknown", at: "rest", nearest: "reset" },
+    { label: "talos/rebot/talos-m02", code: "command_unknown", at: "rebot", nearest: "reboot" },
+    { label: "talos/apply-node/m02", code: "command_unknown", at: "apply-node", hint: "Run `apply m02`." },
     { label: "talos/apply", code: "argument_missing", at: "apply", hint: "Write it as talos/apply/<node>." },
     { label: "talos/rollback", code: "argument_missing", at: "rollback", hint: "Write it as talos/rollback/<node>." },
     { label: "talos/rollback/all", code: "value_invalid", at: "all" },

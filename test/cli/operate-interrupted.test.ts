@@ -1,8 +1,9 @@
 import { once } from "node:events";
 import { describe, expect, test } from "vitest";
 import { leaseSchema, viewAs } from "../../simulators/kubernetes/objects/shapes.ts";
-import { start } from "../support/cli-scene.ts";
+import { runCopied, start } from "../support/cli-scene.ts";
 import { startCli } from "../support/run-cli.ts";
+import { copyCommand } from "../support/shown-commands.ts";
 
 describe("talos-chatops, changing a cluster", () => {
   test("stops after the current node on Ctrl-C, and resumes with continue", async () => {
@@ -21,7 +22,7 @@ describe("talos-chatops, changing a cluster", () => {
     expect(stderr).toContain("Stopping after the current node");
     expect(stdout).toMatch(/^ {2}k8s-\d +done/m);
     expect(stdout).toMatch(/^ {2}k8s-\d +not started/m);
-    const rest = await run("continue", "--yes");
+    const rest = await runCopied(copyCommand(stdout, "continue"));
     expect(rest).toMatchObject({ code: 0, stdout: expect.stringMatching(/reboot k8s-1 k8s-2 on main: done/) });
     expect(cluster.writes().filter(({ method }) => method.endsWith("Reboot"))).toHaveLength(2);
     expect(await run("continue", "--yes", "--json")).toMatchObject({
@@ -59,10 +60,9 @@ describe("talos-chatops, changing a cluster", () => {
       return run(...args);
     };
     const countdown = { code: 0, stderr: expect.stringContaining("expires within 10 s") };
-    expect(await runAfterKill("abort")).toMatchObject({
-      code: 1,
-      stderr: expect.stringMatching(/No process received/),
-    });
+    const abort = await runAfterKill("abort");
+    expect(abort).toMatchObject({ code: 1, stderr: expect.stringMatching(/No process received/) });
+    expect(copyCommand(abort.stderr, "continue")).toBe(`talos-chatops continue ${reach.join(" ")}`);
     expect(await runAfterKill("unlock", "--yes")).toMatchObject(countdown);
     expect(await runAfterKill("continue", "--yes")).toMatchObject(countdown);
   });

@@ -2,8 +2,9 @@ import { execFileSync } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { base, raise, start } from "../support/cli-scene.ts";
+import { base, raise, runCopied, start } from "../support/cli-scene.ts";
 import { editFile } from "../support/example-repository.ts";
+import { copyCommand } from "../support/shown-commands.ts";
 
 describe("talos-chatops, changing a cluster", () => {
   test("shows and applies the diff, then has nothing to do", async () => {
@@ -73,9 +74,10 @@ describe("talos-chatops, changing a cluster", () => {
     const refused = await run("reboot", "gpu-1", "--yes", "--json");
     expect(refused.code).toBe(1);
     expect(JSON.parse(refused.stdout)).toMatchObject({ state: "refused", reason: { code: "lock_held" } });
-    const unlocked = await run("unlock", "--yes");
+    const unlocked = await runCopied(copyCommand(JSON.parse(refused.stdout).findings[0].hint, "unlock"));
     expect(unlocked).toMatchObject({ code: 0, stderr: expect.stringMatching(/switch is being replaced/) });
     expect(await run("abort")).toMatchObject({ code: 1, stderr: expect.stringMatching(/No operation is running/) });
+    expect(await run("reboot", "gpu-1", "--yes")).toMatchObject({ code: 0 });
   });
 
   test("names the commit if the working tree is clean", async () => {

@@ -1,4 +1,5 @@
 /** Finds every command and flag that a text in src/ suggests, and parses it. */
+
 import { globSync, readFileSync } from "node:fs";
 import ts from "typescript";
 import { expect, it } from "vitest";
@@ -7,6 +8,7 @@ import { shortDigest } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { cliCommandTable, globalOptions } from "../../src/cli/command-table.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
+import { completeHint, inComment } from "../../src/report/complete-hint.ts";
 import { isConsentName } from "../../src/shared/consents.ts";
 import { looseFlags } from "../support/hint-flags.ts";
 
@@ -55,6 +57,26 @@ function parses(line: string): boolean {
   }
 }
 
+/** Finds each `<command> --flag` whose flags no command takes. */
+function unusableChanges(text: string): readonly string[] {
+  const isUsable = (span: string) =>
+    ["sync", "apply m1", "upgrade m1"].some((command) =>
+      [...examples, "--drain-delete a=b"].some((value) => {
+        const filled = span.replaceAll(/<(?!command>)[^>]+>/g, value);
+        return completeHint(filled, { command }, inComment).startsWith("`/talos ");
+      }),
+    );
+  return (text.match(/`<command>[^`]+`/g) ?? []).filter((span) => !isUsable(span));
+}
+
+/** Finds what would leave the reader to put the command together. */
+function partialCommands(text: string): readonly string[] {
+  const inWords = /\b(run|repeat) (the|this)( original| same)? command( again| with\b| without\b)/gi;
+  const looseFlag = /\badd `?--[a-z-]+/gi;
+  const withoutBackticks = new RegExp(`\\b(run|use) (${commandNames.join("|")})\\b(?! [a-z]+s\\b)(?=.*\\.$)`, "gi");
+  return [inWords, looseFlag, withoutBackticks, /`[^`]* <node>[^`]*`/g].flatMap((pattern) => text.match(pattern) ?? []);
+}
+
 function problemsIn(text: string): readonly string[] {
   const commands = commandsIn(text).filter(
     (line) => !examples.some((value) => parses(line.replaceAll(/<[^>]+>/g, value))),
@@ -62,7 +84,7 @@ function problemsIn(text: string): readonly string[] {
   const isSentence = /^[A-Z<].* .*\.$/.test(text);
   const flags = isSentence ? looseFlags(text).filter((flag) => !knownFlags.includes(flag)) : [];
   const consents = text.match(/(?<=`--allow )[a-z-]+/g)?.filter((name) => !isConsentName(name)) ?? [];
-  return [...commands, ...flags, ...consents];
+  return [...commands, ...flags, ...consents, ...unusableChanges(text)];
 }
 
 it.each([
@@ -71,6 +93,7 @@ it.each([
   "Use `sync --force`.",
   "Comment `/talos synk`.",
   "Add --no-such-flag.",
+  "Run `<command> --mode quick`.",
   "Add `--allow nothing`.",
   "Run talos-chatops valid first.",
 ])("the search finds the mistake in: %s", (text) => {
@@ -80,6 +103,23 @@ it.each([
 it("every command and flag that src/ suggests parses", { timeout: 120_000 }, () => {
   const problems = globSync("src/**/*.ts").flatMap((file) =>
     textsIn(file).flatMap((text) => problemsIn(text).map((problem) => `${file}: ${problem} in: ${text}`)),
+  );
+  expect(problems).toEqual([]);
+});
+
+it.each([
+  "Run the command again.",
+  "Repeat the command with `--now`.",
+  "Add `--now`.",
+  "Run sync.",
+  "Run `join <node>`.",
+])("the search finds the partial command in: %s", (text) => {
+  expect(partialCommands(text)).toHaveLength(1);
+});
+
+it("every hint about an operation names a whole command", { timeout: 120_000 }, () => {
+  const problems = globSync("src/{health,on-merge,operations}/**/*.ts").flatMap((file) =>
+    textsIn(file).flatMap((text) => partialCommands(text).map((problem) => `${file}: ${problem} in: ${text}`)),
   );
   expect(problems).toEqual([]);
 });

@@ -19,7 +19,7 @@ describe("adviseOnBlocked()", () => {
   ])("selects $name, with flags that can be copied", ({ blocked, budget = {}, exclude, selectors }) => {
     const budgets = [budgetFor("guard", budget)];
     const hint = adviseOnBlocked(blocked, { pods: [db, queue, manager], budgets, exclude });
-    const line = `reboot m1 ${/`(--drain-delete .*?)`/.exec(hint)?.[1]}`;
+    const line = `reboot m1 ${/`<command> (--drain-delete .*?)( without .*)?`/.exec(hint)?.[1]}`;
     const parsed = parseCommand(`/talos ${line}`);
 
     expect(parsed).toMatchObject({ command: { drainDelete: selectors } });

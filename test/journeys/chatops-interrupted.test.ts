@@ -1,7 +1,10 @@
 /** Runs that are cancelled, killed, aborted or handed over. No progress is lost. */
+
 import { describe, expect, it } from "vitest";
+import { budget, databaseOn } from "../../playground/demo/accidents.ts";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { copyCommand } from "../support/shown-commands.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const outputs = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs ?? {};
@@ -55,11 +58,27 @@ describe.concurrent("an interrupted operation", () => {
     expect(answer.comments.at(-1)).toContain("interrupted");
     expect(answer.comments.at(-1)).toContain("/talos continue");
     expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
-    const after = await scene.answer(scene.say("/talos continue"));
+    const after = await scene.answer(scene.say(copyCommand(answer.comments.join(), "continue")));
     expect(after.comments[1]).toMatch(/done, approved by.*#issuecomment-.*This resumes operation/s);
     expect(states(after)).toEqual(["plan done", "operate done"]);
     // It updates the same comment.
     expect(scene.issue.comments.filter(({ body }) => body.includes("Operation `"))).toHaveLength(1);
+  });
+
+  it("gets past a blocked drain with the command from its hint, and links to the runbook", async () => {
+    const scene = await startChatops({ settings: (text) => text.replace("stabilization:", "drainTimeout: 1s, $&") });
+    const { kubernetes } = scene.cluster;
+    kubernetes.apply(databaseOn("talos-m02"));
+    kubernetes.apply(budget(1));
+    kubernetes.settle();
+
+    const failure = (await scene.answer(scene.say("/talos reboot talos-m02"))).comments.join();
+    expect(failure).toMatch(/❌ failed.*\/blob\/[^/]+\/docs\/guides\/recovery.md#my-operation-failed\)/s);
+    const copied = copyCommand(failure, "reboot");
+    expect(copied).toBe("/talos reboot talos-m02 --drain-delete app=postgres");
+
+    expect(outputs(await scene.answer(scene.say(copied)))).toMatchObject({ outcome: "succeeded" });
+    expect((await scene.answer(scene.say("/talos status"))).comments.join()).toMatch(/all 3 nodes are healthy/i);
   });
 
   it("hands over when the runner's node is next, and the new run resumes only this operation", async () => {

@@ -2,6 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { onTestFinished } from "vitest";
 import { type Drift, startExampleCluster } from "../../playground/example-cluster.ts";
+import { splitWords } from "../../src/chatops/split-words.ts";
 import { exampleRepository } from "./example-repository.ts";
 import { runCli } from "./run-cli.ts";
 import { watchCluster } from "./watch-cluster.ts";
@@ -25,3 +26,9 @@ export async function start(options: { readonly drift?: Readonly<Record<string, 
 
 export const raise = (text: string) => text.replace('net.core.rmem_max: "67108864"', 'net.core.rmem_max: "33554432"');
 export const base = "kubernetes/talos/machineconfig.yaml.j2";
+
+/** Runs a command that was copied from the CLI's output, and answers its question with `--yes`. */
+export function runCopied(line: string) {
+  const [, ...args] = splitWords(line).map(({ text }) => text);
+  return runCli([...args, "--yes"]);
+}

@@ -45,7 +45,8 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
   const teams = inputs.teamToken === undefined ? undefined : connect(inputs.teamToken);
   const run = readCurrentRun({ context, environment });
   const repositoryUrl = `${serverUrl}/${name}`;
-  const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}` };
+  const docsUrl = run.action && `${serverUrl}/${run.action.replace("@", "/blob/")}/docs`;
+  const links = { repositoryUrl, runUrl: `${repositoryUrl}/actions/runs/${run.id}`, docsUrl };
   const openArtifacts = async () => (await import("../../adapters/github/artifacts.ts")).openArtifacts(github, links);
   const workflow = { isPublic: async () => (await readDefaultBranch(github, { signal })).isPublic };
   const isPublished = payload.repository?.["private"] !== true;

@@ -12,7 +12,7 @@ import type { RunLog } from "./run-log.ts";
 export interface Publisher {
   readonly log: RunLog;
   readonly redactor: Redactor;
-  readonly links: { readonly repositoryUrl: string; readonly runUrl: string };
+  readonly links: { readonly repositoryUrl: string; readonly runUrl: string; readonly docsUrl?: string };
   /** The posts that failed, in order. */
   readonly problems: readonly UserError[];
   /** @returns undefined after a `UserError` */
@@ -84,7 +84,7 @@ export function createPublisher(github: GitHub, links: Publisher["links"], optio
     },
     finalSignal: () => AbortSignal.timeout(options.signal.aborted ? 2_000 : 60_000),
     isClean(texts, planRedactor) {
-      const except = [links.runUrl, links.repositoryUrl];
+      const except = [links.docsUrl ?? "", links.runUrl, links.repositoryUrl];
       const isClean = texts.every((text) => log.credentials.isClean(text, { except }) && !planRedactor?.hasKey(text));
       if (!isClean) log.warn("A result is omitted because its secrets couldn't be redacted. Please report this.");
       return isClean;

@@ -77,7 +77,7 @@ export async function waitUntilStable(
 }
 
 export const effectHint =
-  "Fix or revert the change. To keep a config that isn't in effect, run `<command> --allow no-effect`.";
+  "Fix or revert the change, then run `<command>`. To keep a config that isn't in effect, run `<command> --allow no-effect`.";
 
 /** Creates the error for a node whose first symptom hasn't gone away. */
 export function unhealthy(node: Node, symptoms: readonly Symptom[]): UnhealthyNodeError {

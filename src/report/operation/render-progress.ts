@@ -11,7 +11,6 @@ import type { Safe } from "../../redaction/redact-data.ts";
 import type { SafeText } from "../../redaction/redacted.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
-import { runbookLink } from "../runbook-link.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
   alertBlock,
@@ -22,6 +21,7 @@ import {
   linkRevision,
   paragraph,
   type ReportContext,
+  runbookText,
   tablePieces,
 } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
@@ -58,7 +58,7 @@ export function renderProgress(whole: Progress, context: ProgressContext): strin
   const progress = withIdleNodes(withoutRepeats(completeProgress(whole, inComment)));
   const pieces = [
     paragraph(leadText(progress, context), "the introduction"),
-    ...composeReason(progress),
+    ...composeReason(progress, context),
     ...composeNextRun(progress, context),
     ...composeCounts(progress, context),
     ...(progress.stages
@@ -110,11 +110,11 @@ function leadText(progress: Progress, context: ProgressContext): string {
   return `Requested by ${bold(requester)} at ${linkRevision(revision, context)}${approval && `, ${approval}`}. ${time}.`;
 }
 
-function composeReason({ reason, state }: Progress): readonly Piece[] {
+function composeReason({ reason, state }: Progress, context: ProgressContext): readonly Piece[] {
   if (reason === undefined) return [];
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
-  const help = state === "failed" ? runbookLink : undefined;
+  const help = state === "failed" ? runbookText(context) : undefined;
   const text = alertBlock(alert, title, hintText(reason.hint ?? ""), help);
   return [paragraph(text, "the reason"), ...composeLog(reason.log)];
 }

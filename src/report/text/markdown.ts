@@ -7,6 +7,8 @@ export interface ReportContext {
   /** `https://github.com/owner/name`, for links to lines and commits. */
   readonly repositoryUrl?: string;
   readonly runUrl?: string;
+  /** The folder `docs` of the action's own version. */
+  readonly docsUrl?: string;
 }
 
 /** Makes a piece from finished Markdown. `name` is what the reader is told if it has to be omitted. */
@@ -64,6 +66,12 @@ export function tablePieces(header: Row, rows: readonly Row[]): readonly Piece[]
 /** A pipe ends the cell even inside code, unless it is escaped. */
 function rowText(cells: Row): string {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
+}
+
+/** Leads to the runbook's entry for a failed operation. Undefined if the place of the docs is unknown. */
+export function runbookText({ docsUrl }: ReportContext): string | undefined {
+  if (docsUrl === undefined) return undefined;
+  return `For more help, see ${link("My operation failed", `${docsUrl}/guides/recovery.md#my-operation-failed`)}.`;
 }
 
 /** Joins facts into a line of small print. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import { renderAnswers } from "../../../src/report/answers/render-answers.ts";
+import { completeHints, inComment, inTerminal } from "../../../src/report/complete-hint.ts";
 import { composeEtcd, composeHealth, composeStatus } from "../../../src/report/health/compose-health.ts";
 import {
   renderEtcdTerminal,
@@ -20,7 +21,8 @@ describe.each([
   { name: "well", observation: well },
   { name: "ailing", observation: ailing },
 ])("a cluster that is $name", ({ name, observation }) => {
-  const told = report(observation);
+  const told = completeHints(report(observation), {}, inTerminal);
+  const commented = completeHints(report(observation), {}, inComment);
 
   test("renderStatusTerminal(), renderHealthTerminal(), renderEtcdTerminal()", () => {
     const texts = [
@@ -35,7 +37,7 @@ describe.each([
     const commands = ["status", "health", "etcd status"] as const;
     const answers = commands.map((command) => ({
       command: redactor.text(`/talos ${command}`),
-      answer: { kind: "pieces" as const, pieces: composers[command](told) },
+      answer: { kind: "pieces" as const, pieces: composers[command](commented) },
     }));
     expectGolden(`health-${name}.md`, renderAnswers(answers, context).join("\n"));
   });

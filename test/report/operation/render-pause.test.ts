@@ -23,6 +23,6 @@ describe("a pause for a check", () => {
 
   it("names the command that resumes it in a terminal", () => {
     const text = renderTerminalResult(paused, { lines: [] }, { color: false, width: 100 });
-    expect(text).toContain("Run `talos-chatops continue` to resume.");
+    expect(text).toContain("To resume, run `talos-chatops continue`.");
   });
 });

@@ -49,7 +49,7 @@ interface Revert {
 }
 
 const fixHint =
-  "Fix or revert the change before you try again. If the node was only slow, raise `operations.restartTimeout`.";
+  "Fix or revert the change, then run `<command>`. If the node was only slow, raise `operations.restartTimeout`.";
 
 /** A node can end a try later than announced. */
 const graceSeconds = 30;
