@@ -53,7 +53,7 @@ const sendersOf = ({ nodes }: Awaited<ReturnType<typeof start>>["cluster"]) =>
 test("a lost quorum is named, and etcd snapshot reads from the survivor", async () => {
   const simulation = await start();
   await powerOff(simulation, m1, m3);
-  expect(await simulation.run("etcd", "status")).toMatch(/^exit 2: main: quorum lost.*hint: Run `etcd snapshot`/);
+  expect(await simulation.run("etcd", "status")).toMatch(/^exit 2: main: quorum lost.*hint: Run `talos-chatops etcd snapshot/);
   expect(await simulation.snapshot()).toMatch(/^exit 0: .*lost its quorum/);
   expect(await simulation.files()).toHaveLength(1);
   expect(sendersOf(simulation.cluster)).toEqual([m2]);
@@ -71,7 +71,7 @@ test("etcd snapshot tries the next member when one sends a damaged snapshot", as
 test("a new cluster is not bootstrapped, then joining", async () => {
   const simulation = await start();
   await wipeEtcd(simulation, m1, m2, m3);
-  expect(await simulation.run("status")).toMatch(/^exit 2: .*etcd is not bootstrapped.*run `bootstrap`/);
+  expect(await simulation.run("status")).toMatch(/^exit 2: .*etcd is not bootstrapped.*run `talos-chatops bootstrap/);
   expect(simulation.etcdCalls()).toEqual([]);
   await simulation.bootstrap(m1);
   simulation.clock.advance(10_000);

@@ -32,7 +32,7 @@ import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { nodeStates } from "./operation-rows.ts";
-import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
+import { canResume, completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
 import { byUrgency, countStates, isActive, timeLeftText, withIdleNodes } from "./summarize-progress.ts";
 
@@ -110,11 +110,12 @@ function leadText(progress: Progress, context: ProgressContext): string {
   return `Requested by ${bold(requester)} at ${linkRevision(revision, context)}${approval && `, ${approval}`}. ${time}.`;
 }
 
-function composeReason({ reason, state }: Progress, context: ProgressContext): readonly Piece[] {
+function composeReason(progress: Progress, context: ProgressContext): readonly Piece[] {
+  const { reason, state } = progress;
   if (reason === undefined) return [];
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
-  const help = state === "failed" ? runbookText(context) : undefined;
+  const help = state === "failed" || canResume(progress) ? runbookText(context) : undefined;
   const text = alertBlock(alert, title, hintText(reason.hint ?? ""), help);
   return [paragraph(text, "the reason"), ...composeLog(reason.log)];
 }

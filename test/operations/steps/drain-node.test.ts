@@ -135,7 +135,7 @@ describe("drainNode()", () => {
       code: "drain_blocked",
       message:
         "Cannot drain talos-w01, because no pod has left for 60 s: media/db is blocked by its disruption budget; media/slow is still terminating",
-      hint: expect.stringContaining("`--drain-delete app=db`"),
+      hint: expect.stringContaining("`<command> --drain-delete app=db"),
     });
     expect(fake.deletions).toEqual([]);
   });

@@ -121,7 +121,7 @@ describe("operate() with Longhorn and a database that has one instance", () => {
 
   it.each(["", "--drain-exclude app=db"])("names the flag that gets through after `reboot %s`", async (flags) => {
     const scene = await withLonghorn();
-    const hint = expect.stringContaining("`--drain-delete app=db`");
+    const hint = expect.stringContaining("`<command> --drain-delete app=db");
     const blocked = await scene.reboot(flags);
     expect(drainFindings(blocked?.prepared).filter(({ code }) => code === "budget_blocks_drain")).toMatchObject([
       { hint },
