@@ -44,7 +44,7 @@ const slack: Format = (notice) => {
   return { body: { text: lines.filter(Boolean).join("\n"), unfurl_links: false } };
 };
 
-const webhook: Format = (notice) => ({ body: { version: 1, ...notice } });
+const webhook: Format = ({ isRepeat: _, ...notice }) => ({ body: { version: 1, ...notice } });
 
 const formats: Readonly<Record<MessageService, Format>> = { ntfy, discord, slack, webhook };
 
