@@ -30,7 +30,7 @@ const cordonNote = "talos-chatops/cordon";
 
 /** Talos methods that are read-only, or that run before a lock can exist. */
 const freeMethods = ["EtcdSnapshot", "Bootstrap", "EtcdRecover"];
-const freeResources = ["leases.coordination.k8s.io", "events"];
+const freeResources = ["leases.coordination.k8s.io", "events", "pods/proxy"];
 
 /** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMap or namespace. */
 export function changesCluster(request: RecordedRequest): boolean {

@@ -33,6 +33,7 @@ export interface SimulatedKubernetesParts {
   readonly faults: ApiFaults;
   readonly log: RequestLog;
   readonly readers: Set<string>;
+  readonly podUrls: Map<string, string>;
   readonly servers: readonly PlacedServer[];
   readonly endpoint: VirtualEndpoint | undefined;
   readonly stop: () => Promise<void>;
@@ -52,6 +53,8 @@ export class SimulatedKubernetes {
   readonly log: RequestLog;
   /** Names of users outside `system:masters` who may read everything. */
   readonly readers: Set<string>;
+  /** The URL of the server that the pod proxy reaches for each `namespace/pod:port`. */
+  readonly podUrls: Map<string, string>;
   readonly #parts: SimulatedKubernetesParts;
 
   constructor(parts: SimulatedKubernetesParts) {
@@ -59,6 +62,7 @@ export class SimulatedKubernetes {
     this.api = parts.api;
     this.log = parts.log;
     this.readers = parts.readers;
+    this.podUrls = parts.podUrls;
   }
 
   /** Signs servers and clients. */

@@ -53,7 +53,12 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   const store = new ObjectStore();
   const api: ApiState = { store, kinds: createKindRegistry(store), clock };
   const machines = options.machines.map(({ machine }) => machine);
-  const shared = { faults: new ApiFaults(), log: new RequestLog(), readers: new Set<string>() };
+  const shared = {
+    faults: new ApiFaults(),
+    log: new RequestLog(),
+    readers: new Set<string>(),
+    podUrls: new Map<string, string>(),
+  };
   const servers = await placeServers(options, api, (machine) => ({
     ...shared,
     machines,
@@ -93,7 +98,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   });
 }
 
-type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "machines" | "version">;
+type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "podUrls" | "machines" | "version">;
 
 async function placeServers(
   options: KubernetesOptions,

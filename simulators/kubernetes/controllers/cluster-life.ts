@@ -9,6 +9,7 @@ import { collectGarbage, emptyNamespace } from "./collect-garbage.ts";
 import { countBudgets } from "./count-budgets.ts";
 import { Kubelet } from "./kubelet.ts";
 import type { MachineView } from "./machine-view.ts";
+import { publishEndpoints } from "./publish-endpoints.ts";
 import { runWorkloads } from "./run-workloads.ts";
 import { schedulePods } from "./schedule-pods.ts";
 import type { PodStatus } from "./static-pods.ts";
@@ -148,6 +149,7 @@ export class ClusterLife {
     runWorkloads(api, (replicaSet) => this.#isDue(replicaSet, this.#options.timing.replicaSetMs));
     schedulePods(api);
     countBudgets(api);
+    publishEndpoints(api);
   }
 
   #emptyNamespaces(): void {

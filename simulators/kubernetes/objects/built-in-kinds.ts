@@ -61,6 +61,22 @@ export const quotaKind = describeKind({
   hasGeneration: false,
 });
 
+export const serviceKind = describeKind({
+  ...core,
+  hasGeneration: false,
+  kind: "Service",
+  plural: "services",
+  defaults: defaultService,
+});
+
+export const endpointSliceKind = describeKind({
+  group: "discovery.k8s.io",
+  version: "v1",
+  kind: "EndpointSlice",
+  plural: "endpointslices",
+  hasStatus: false,
+});
+
 const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
 
 export const deploymentKind = describeKind({
@@ -127,13 +143,6 @@ const others: readonly KindDescription[] = [
   { ...core, ...plain, kind: "ServiceAccount", plural: "serviceaccounts" },
   {
     ...core,
-    hasGeneration: false,
-    kind: "Service",
-    plural: "services",
-    defaults: defaultService,
-  },
-  {
-    ...core,
     ...cluster,
     hasGeneration: false,
     kind: "PersistentVolume",
@@ -174,6 +183,8 @@ export const builtInKinds: readonly ResourceKind[] = [
   nodeKind,
   namespaceKind,
   quotaKind,
+  serviceKind,
+  endpointSliceKind,
   eventKind,
   deploymentKind,
   replicaSetKind,

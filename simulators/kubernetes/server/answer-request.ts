@@ -2,7 +2,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
-import type { ApiState } from "../api/api-state.ts";
 import type { MachineView } from "../controllers/machine-view.ts";
 import { asObject, asText } from "../objects/json.ts";
 import {
@@ -17,14 +16,14 @@ import { answerResource, type Content } from "./answer-resource.ts";
 import { discover } from "./discovery.ts";
 import type { ApiFault, ApiFaults } from "./faults.ts";
 import { authorize, identifyUser, type User } from "./identify-user.ts";
-import { isKubeletProxy, type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-request.ts";
+import { isKubeletProxy, isPodProxy, type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-request.ts";
 import { proxyKubelet } from "./proxy-kubelet.ts";
+import { type ProxiedPods, proxyPod } from "./proxy-pod.ts";
 import { readContent } from "./read-content.ts";
 import type { RecordedRequest, RequestLog } from "./request-log.ts";
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 
-export interface ServingOptions {
-  readonly api: ApiState;
+export interface ServingOptions extends ProxiedPods {
   readonly machines: readonly MachineView[];
   /** The clock for connections. The cluster's clock may run faster. */
   readonly networkClock: Clock;
@@ -127,6 +126,7 @@ function describe(
 }
 
 function nameResource({ kind, subresource }: ResourceRequest): string {
+  if (isPodProxy(kind, subresource)) return "pods/proxy";
   const name = subresource === "" ? kind.plural : `${kind.plural}/${subresource}`;
   return kind.group === "" ? name : `${name}.${kind.group}`;
 }
@@ -179,13 +179,15 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   if (parsed.kind === "method") throw methodNotAllowed();
   authorize(exchange.user, options.readers, parsed.request);
   await reachEtcd(options);
-  const reply = prepareReply(exchange, parsed.request);
+  const reply = await prepareReply(exchange, parsed.request);
   options.log.answered(record, reply.code);
   if (isLost) request.socket.destroy();
   else reply.send(response);
 }
 
-function prepareReply({ options, request, url, content }: Exchange, asked: ResourceRequest): Reply {
+async function prepareReply({ options, request, url, content }: Exchange, asked: ResourceRequest): Promise<Reply> {
+  if (isPodProxy(asked.kind, asked.subresource))
+    return proxyPod(options, asked, { ...content, method: request.method });
   if (isKubeletProxy(asked.subresource)) return { code: 200, send: proxyKubelet(options, asked) };
 
   const userAgent = request.headers["user-agent"] ?? "";

@@ -56,6 +56,7 @@ function readPlace(parts: readonly string[]): ResourcePath {
 function isServed(kind: ResourceKind, { namespace, name, subresource }: ResourcePath): boolean {
   if (namespace !== "" && !kind.namespaced) return false;
   if (namespace === "" && kind.namespaced && name !== "") return false;
+  if (isPodProxy(kind, subresource)) return true;
   if (isKubeletProxy(subresource)) return kind.plural === "nodes" && kind.group === "";
   return subresource === "" || subresources(kind).includes(subresource);
 }
@@ -63,11 +64,18 @@ function isServed(kind: ResourceKind, { namespace, name, subresource }: Resource
 /** Whether the API server passes this subresource of a Node on to the kubelet. */
 export const isKubeletProxy = (subresource: string): boolean => ["proxy/healthz", "proxy/pods"].includes(subresource);
 
+/** Whether the API server passes the request on to a pod. */
+export const isPodProxy = ({ plural }: Pick<ResourceKind, "plural">, subresource: string): boolean =>
+  plural === "pods" && subresource.startsWith("proxy/");
+
 export function subresources(kind: ResourceKind): readonly string[] {
   return [...(kind.hasStatus ? ["status"] : []), ...(kind.plural === "pods" && kind.group === "" ? ["eviction"] : [])];
 }
 
-function verbOf(method: string, { name, subresource }: ResourcePath, query: URLSearchParams): Verb | undefined {
+const proxyVerbs: Readonly<Record<string, Verb>> = { GET: "get", POST: "create", DELETE: "delete" };
+
+function verbOf(method: string, { plural, name, subresource }: ResourcePath, query: URLSearchParams): Verb | undefined {
+  if (isPodProxy({ plural }, subresource)) return proxyVerbs[method];
   if (subresource === "eviction") return method === "POST" ? "create" : undefined;
   if (isKubeletProxy(subresource)) return method === "GET" ? "get" : undefined;
   if (name === "") return collectionVerb(method, query);

@@ -1,0 +1,42 @@
+/** Passes `pods/<name>:<port>/proxy/…` on to the server that stands for the pod. */
+import { once } from "node:events";
+import { type IncomingMessage, request, type ServerResponse } from "node:http";
+import { type ApiState, getObject } from "../api/api-state.ts";
+import { podKind } from "../objects/built-in-kinds.ts";
+import { isReady, podSchema, viewAs } from "../objects/shapes.ts";
+import { serviceUnavailable } from "../objects/status-error.ts";
+import type { Content } from "./answer-resource.ts";
+import type { ResourceRequest } from "./parse-request.ts";
+
+export interface ProxiedPods {
+  readonly api: ApiState;
+  /** The URL of the server behind each `namespace/pod:port`. */
+  readonly podUrls: ReadonlyMap<string, string>;
+}
+
+/**
+ * Asks the pod, and returns its status with a function that sends its answer.
+ *
+ * @throws StatusError 404 for an unknown pod, 503 if nothing listens on the port
+ */
+export async function proxyPod(
+  { api, podUrls }: ProxiedPods,
+  { namespace, name, subresource }: ResourceRequest,
+  { method, type, body }: Content & { readonly method?: string },
+) {
+  const [podName = ""] = name.split(":");
+  const pod = viewAs(podSchema, getObject(api, podKind, { namespace, name: podName }));
+  const url = podUrls.get(`${namespace}/${name}`);
+  const refused = serviceUnavailable("error trying to reach service: connect: connection refused");
+  if (url === undefined || !isReady(pod)) throw refused;
+
+  const headers = type === "" ? {} : { "content-type": type };
+  const outgoing = request(url + subresource.slice("proxy".length), { method, headers, agent: false });
+  outgoing.end(body === null ? undefined : JSON.stringify(body));
+  const [answer]: IncomingMessage[] = await once(outgoing, "response").catch(() => []);
+  if (answer === undefined) throw refused;
+
+  const { statusCode: code = 0, headers: { "content-type": contentType = "text/plain" } = {} } = answer;
+  const bytes = Buffer.concat(await answer.toArray());
+  return { code, send: (to: ServerResponse) => void to.writeHead(code, { "content-type": contentType }).end(bytes) };
+}
