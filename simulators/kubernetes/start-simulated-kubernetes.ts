@@ -59,6 +59,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
     log: new RequestLog(),
     readers: new Set<string>(),
     logOf: (pod: KubeObject) => life.programs.logOf(pod),
+    podUrls: new Map<string, string>(),
   };
   const servers = await placeServers(options, api, (machine) => ({
     ...shared,
@@ -99,7 +100,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   });
 }
 
-type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "logOf" | "machines" | "version">;
+type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "logOf" | "podUrls" | "machines" | "version">;
 
 async function placeServers(
   options: KubernetesOptions,

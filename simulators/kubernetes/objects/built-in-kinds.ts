@@ -62,6 +62,21 @@ export const quotaKind = describeKind({
 });
 
 export const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
+export const serviceKind = describeKind({
+  ...core,
+  hasGeneration: false,
+  kind: "Service",
+  plural: "services",
+  defaults: defaultService,
+});
+
+export const endpointSliceKind = describeKind({
+  group: "discovery.k8s.io",
+  version: "v1",
+  kind: "EndpointSlice",
+  plural: "endpointslices",
+  hasStatus: false,
+});
 
 export const deploymentKind = describeKind({
   ...apps,
@@ -129,13 +144,6 @@ const others: readonly KindDescription[] = [
   { ...core, ...plain, kind: "ServiceAccount", plural: "serviceaccounts" },
   {
     ...core,
-    hasGeneration: false,
-    kind: "Service",
-    plural: "services",
-    defaults: defaultService,
-  },
-  {
-    ...core,
     ...cluster,
     hasGeneration: false,
     kind: "PersistentVolume",
@@ -175,6 +183,8 @@ export const builtInKinds: readonly ResourceKind[] = [
   nodeKind,
   namespaceKind,
   quotaKind,
+  serviceKind,
+  endpointSliceKind,
   eventKind,
   deploymentKind,
   replicaSetKind,
