@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 /** Lists the whole commands in a comment or in the CLI's output, in the order in which a person reads them. */
 export function shownCommands(text: string): readonly string[] {
   // The heading repeats the command that was given, and the folded plan is history.
-  const body = text.replace(/^## .*/, "").replace(/<details><summary>Plan.*/s, "");
+  const body = text.replace(/^## .*/gm, "").replace(/<details><summary>Plan.*/s, "");
   const pattern = /`((?:\/talos|talos-chatops) [^`\n]+)`|^(\/talos .+)$/gm;
   return [...body.matchAll(pattern)].map(([, inline, inBlock]) => inline ?? inBlock ?? "");
 }
