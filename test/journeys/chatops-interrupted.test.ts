@@ -78,7 +78,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(copied).toBe("/talos reboot talos-m02 --drain-delete app=postgres");
 
     expect(outputs(await scene.answer(scene.say(copied)))).toMatchObject({ outcome: "succeeded" });
-    expect((await scene.answer(scene.say("/talos status"))).comments.join()).toMatch(/all 3 nodes are healthy/i);
+    expect((await scene.answer(scene.say("/talos status"))).comments.join()).toContain("**main**: 3 nodes are healthy");
   });
 
   it("hands over when the runner's node is next, and the new run resumes only this operation", async () => {
