@@ -59,7 +59,7 @@ function listManifests(replicas: number): readonly JsonObject[] {
       apiVersion: "v1",
       kind: "Service",
       metadata: { namespace, name: serviceName },
-      spec: { clusterIP: "None", selector: labels, ports },
+      spec: { clusterIP: "None", publishNotReadyAddresses: true, selector: labels, ports },
     },
     {
       apiVersion: "apps/v1",

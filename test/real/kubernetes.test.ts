@@ -1,13 +1,23 @@
-import { beforeAll } from "vitest";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
 import { describeContract } from "../adapters/kubernetes/contract/describe-contract.ts";
+import { abortable, openScene } from "../adapters/kubernetes/contract/open-scene.ts";
+import { addNode } from "../adapters/kubernetes/contract/play-kubelets.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+import { runAlertmanager } from "./support/run-alertmanager.ts";
+import { outputOf } from "./support/run-program.ts";
 import { type ControlPlane, startControlPlane } from "./support/start-control-plane.ts";
+import { startPodNetwork } from "./support/start-pod-network.ts";
 
 let controlPlane: ControlPlane;
+let podNetwork: Awaited<ReturnType<typeof startPodNetwork>>;
 
 beforeAll(async () => {
+  podNetwork = await startPodNetwork();
   controlPlane = await startControlPlane({
     controllers: ["kube-controller-manager", "kube-scheduler"],
     flags: {
+      "kube-apiserver": podNetwork.flags,
       "kube-controller-manager": {
         // The tests' nodes send no heartbeats.
         "node-monitor-grace-period": "1h",
@@ -18,4 +28,25 @@ beforeAll(async () => {
   });
 });
 
-describeContract(async () => ({ kubeconfig: controlPlane.kubeconfig, compact: controlPlane.etcd.compact }));
+const openServer = async () => ({ kubeconfig: controlPlane.kubeconfig, compact: controlPlane.etcd.compact });
+
+describeContract(async () => ({
+  ...(await openServer()),
+  route({ address, port }, url) {
+    if (url === undefined) podNetwork.routes.delete(`${address}:${port}`);
+    else podNetwork.routes.set(`${address}:${port}`, url);
+  },
+  startReplicas: () => runAlertmanager({ replicas: 2 }),
+}));
+
+test("kubectl describe node shows our Events", async () => {
+  const scene = await openScene(openServer);
+  const node = await addNode(scene);
+  const event = { node, type: "Normal", reason: "TalosCordon", message: "Started the step cordon" } as const;
+  await scene.audit.postEvent({ ...event, at: Date.now() }, abortable);
+
+  const folder = await temporaryFolder({ kubeconfig: controlPlane.kubeconfig() });
+  const environment = { KUBECONFIG: join(folder, "kubeconfig"), HOME: folder };
+  const text = await outputOf("kubectl", ["describe", "node", node], { environment });
+  expect(text).toMatch(/Normal +TalosCordon +\d\w+ +talos-chatops +Started the step cordon/);
+});

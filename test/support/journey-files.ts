@@ -12,7 +12,7 @@ export const journeyFiles = [
   "action/operate-phase/verify-operation",
   "action/plan-phase/read-commands",
   "adapters/github/!(app-credentials)",
-  "adapters/{image-factory,kubernetes,talos}/*",
+  "adapters/{image-factory,kubernetes,notifications,talos}/*",
   "adapters/secret-stores/{akeyless,create-secret-stores,onepassword}",
   "adapters/{snapshots/open-snapshots,workspace/open-revision}",
   "bot/{start-bot,http/*,deliveries/sweep-deliveries}",

@@ -12,11 +12,12 @@ const write = { manager: "kube-controller-manager", dryRun: false, subresource: 
 export function publishEndpoints(api: ApiState): void {
   for (const service of api.store.list(serviceKind)) {
     const { namespace = "", name, uid, deletionTimestamp } = service.metadata;
-    const { selector, ports } = asObject(service["spec"]);
+    const { selector, ports, publishNotReadyAddresses } = asObject(service["spec"]);
     if (selector === undefined || deletionTimestamp !== undefined || isTerminating(api, namespace)) continue;
 
     const pods = api.store.list(podKind, namespace).filter((pod) => isSelected(pod, asObject(selector)));
-    const content = { endpoints: pods.flatMap(toEndpoint), ports: asList(ports).map(asObject).map(toPort) };
+    const endpoints = pods.flatMap((pod) => toEndpoint(pod, publishNotReadyAddresses === true));
+    const content = { endpoints, ports: asList(ports).map(asObject).map(toPort) };
     const place = { namespace, name: `${name}-${uid.slice(0, 5)}` };
     const old = api.store.get(endpointSliceKind, place);
     if (equalJson(old?.["endpoints"], content.endpoints) && equalJson(old?.["ports"], content.ports)) continue;
@@ -31,14 +32,14 @@ function isSelected({ metadata }: KubeObject, selector: JsonObject): boolean {
   return Object.entries(selector).every(([name, value]) => metadata.labels?.[name] === value);
 }
 
-function toEndpoint(object: KubeObject): readonly JsonObject[] {
+function toEndpoint(object: KubeObject, isAlwaysReady: boolean): readonly JsonObject[] {
   const address = asText(asObject(object["status"])["podIP"]);
   if (address === "") return [];
 
   const pod = viewAs(podSchema, object);
   const { namespace, name, uid, deletionTimestamp } = pod.metadata;
   const [serving, terminating] = [isReady(pod), deletionTimestamp !== undefined];
-  const conditions = { ready: serving && !terminating, serving, terminating };
+  const conditions = { ready: isAlwaysReady || (serving && !terminating), serving, terminating };
   return [{ addresses: [address], conditions, targetRef: { kind: "Pod", namespace, name, uid } }];
 }
 

@@ -32,12 +32,14 @@ const clockSkewMs = 5 * 60_000;
 export async function postAlerts(call: CallService, notice: Notice, abortable: Abortable): Promise<void> {
   const { event, topic, cluster, title, url } = notice;
   const now = Date.now();
-  const endsAt = now + (event === "test" ? clockSkewMs : firingMs);
+  // Without a start, Alertmanager would take the end for it.
+  const firing = { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? clockSkewMs : firingMs)) };
+  const resolved = { endsAt: new Date(now - clockSkewMs) };
 
   const body = rulesFor(notice).map(({ firesOn, ...labels }) => ({
     labels: { ...labels, topic, cluster },
     annotations: { summary: title, description: bodyOf(notice) },
-    endsAt: new Date(firesOn === event ? endsAt : now - clockSkewMs).toISOString(),
+    ...(firesOn === event ? firing : resolved),
     generatorURL: url,
   }));
   requireSuccess(await call({ method: "POST", path: "/api/v2/alerts", body }, abortable));
@@ -57,10 +59,17 @@ interface Silences {
 const createdBy = "talos-chatops";
 const commentFor = (cluster: string) => `An operation takes down nodes of the cluster ${cluster}.`;
 
-/** Creates each silence, or moves its end. It keeps no ids, because Alertmanager may lose its data with its node. */
-export async function holdSilences(call: CallService, { cluster, matchers, seconds }: Silences, abortable: Abortable) {
-  const existing = await listSilences(call, cluster, abortable);
+/**
+ * Creates each silence, or moves its end. It keeps no ids, because Alertmanager may lose its data with its node.
+ *
+ * The replicas share their silences, so it uses the first that responds. Another may be on a node that is down.
+ */
+export async function holdSilences(replicas: readonly CallService[], silences: Silences, abortable: Abortable) {
+  const { cluster, matchers, seconds } = silences;
+  const lists = replicas.map(async (call) => ({ call, existing: await listSilences(call, cluster, abortable) }));
+  const { call, existing } = await Promise.any(lists).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
   const now = Date.now();
+  const refused: string[] = [];
 
   for (const labels of matchers) {
     const found = existing.find((silence) => isDeepStrictEqual(labelsOf(silence), { ...labels }));
@@ -73,8 +82,13 @@ export async function holdSilences(call: CallService, { cluster, matchers, secon
       createdBy,
       comment: commentFor(cluster),
     };
-    requireSuccess(await call({ method: "POST", path: "/api/v2/silences", body }, abortable));
+    const response = await call({ method: "POST", path: "/api/v2/silences", body }, abortable);
+    if (response.status === 400) refused.push(JSON.stringify(labels));
+    else requireSuccess(response);
   }
+
+  const rule = "Check that Go accepts the regular expressions, and write .+ instead of .*";
+  if (refused.length > 0) throw deliveryFailed(`it refused the silence ${refused.join(" and ")}. ${rule}`);
 }
 
 /** Ends our silences for the cluster. */

@@ -23,9 +23,6 @@ export function createNotifier(
   options: NotifierOptions,
 ): Notifier {
   const silencing = notifications.filter(({ silence }) => silence.length > 0);
-  // The replicas of Alertmanager share their silences.
-  const reachOne = async (target: NotificationTarget, abortable: Abortable) =>
-    (await reach(target, options, abortable)).slice(0, 1);
 
   return {
     send(notice) {
@@ -35,11 +32,11 @@ export function createNotifier(
     holdSilences: (seconds) =>
       deliver(silencing, async (target, abortable) => {
         const silences = { cluster: name, matchers: target.silence, seconds };
-        for (const call of await reachOne(target, abortable)) await holdSilences(call, silences, abortable);
+        await holdSilences(await reach(target, options, abortable), silences, abortable);
       }),
     endSilences: () =>
       deliver(silencing, async (target, abortable) => {
-        for (const call of await reachOne(target, abortable)) await endSilences(call, name, abortable);
+        await callEach(await reach(target, options, abortable), (call) => endSilences(call, name, abortable));
       }),
   };
 }
@@ -53,14 +50,15 @@ function wants({ type, also }: NotificationTarget, { event, isRepeat }: Notice):
 
 async function send(notice: Notice, target: NotificationTarget, options: NotifierOptions, abortable: Abortable) {
   const { type } = target;
-  const calls = await reach(target, options, abortable);
-  const sendWith = async (call: CallService) => {
+  await callEach(await reach(target, options, abortable), async (call) => {
     if (type === "alertmanager") return postAlerts(call, notice, abortable);
     requireSuccess(await call(formatMessage(type, notice), abortable));
-  };
+  });
+}
 
-  // The replicas of Alertmanager don't share their alerts, so each one has to get them.
-  const results = await Promise.allSettled(calls.map(sendWith));
+/** The replicas of Alertmanager don't share their alerts, and share the end of a silence only after a delay. */
+async function callEach(replicas: readonly CallService[], work: (call: CallService) => Promise<void>): Promise<void> {
+  const results = await Promise.allSettled(replicas.map(work));
   for (const result of results) if (result.status === "rejected") throw result.reason;
 }
 

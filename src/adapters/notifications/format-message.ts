@@ -1,4 +1,4 @@
-/** Puts a notice into the format of each service. Text from a cluster can't become a mention or a link there. */
+/** Puts a notice into the format of each service. Text from a cluster can't become a mention or a disguised link there. */
 
 import type { NotificationTarget } from "../../cluster/cluster.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
@@ -26,6 +26,8 @@ const ntfy: Format = (notice) => ({
   query: { title: titleOf(notice), priority: priorities[notice.event] ?? "3", ...linkFor("click", notice) },
 });
 
+const suppressEmbeds = 1 << 2;
+
 /** https://discord.com/developers/docs/resources/webhook#execute-webhook */
 const discord: Format = (notice) => {
   // A push notification shows only the content.
@@ -34,14 +36,16 @@ const discord: Format = (notice) => {
     escapeDiscord(bodyOf(notice)),
     notice.url && `<${notice.url}>`,
   ];
-  return { body: { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] } } };
+  const body = { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] }, flags: suppressEmbeds };
+  // Without `wait`, Discord also reports success for a message that it doesn't save.
+  return { body, query: { wait: "true" } };
 };
 
 /** https://docs.slack.dev/messaging/sending-messages-using-incoming-webhooks */
 const slack: Format = (notice) => {
   const link = notice.url && `<${notice.url}|Open the run>`;
   const lines = [`*${escapeSlack(titleOf(notice))}*`, escapeSlack(bodyOf(notice)), link];
-  return { body: { text: lines.filter(Boolean).join("\n"), unfurl_links: false } };
+  return { body: { text: lines.filter(Boolean).join("\n"), unfurl_links: false, unfurl_media: false } };
 };
 
 const webhook: Format = ({ isRepeat: _, ...notice }) => ({ body: { version: 1, ...notice } });

@@ -1,5 +1,6 @@
 /** Calls a URL that is a secret. No error has any part of it. */
 
+import { unescape as decodeLeniently } from "node:querystring";
 import type { CallService, ServiceRequest } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";
 import { describeFailure, fetchRetrying, readText } from "../../shared/network.ts";
@@ -47,7 +48,8 @@ function toUrl(base: URL, { path, query = {} }: UrlRequest): URL {
 
 function toRequestInit({ username, password }: URL, { method, body, text }: UrlRequest): RequestInit {
   const headers = new Headers({ "content-type": text === undefined ? "application/json" : "text/plain" });
-  const login = Buffer.from(decodeURIComponent(`${username}:${password}`)).toString("base64");
+  // People paste a password with a % as it is.
+  const login = Buffer.from(decodeLeniently(`${username}:${password}`)).toString("base64");
   if (username || password) headers.set("authorization", `Basic ${login}`);
 
   // A redirect would turn the message into a GET, which seems to succeed.

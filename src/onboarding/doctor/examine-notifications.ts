@@ -38,10 +38,12 @@ async function sendTest(call: CommandCall, cluster: Cluster, repository: Reposit
     text,
   };
   const needsCluster = cluster.notifications?.some(({ address }) => "service" in address);
-  if (!needsCluster) return (await openNotifier(cluster, call)).send(notice);
+  const open = async () => openCluster(cluster, repository.files, clusterOptions(call, repository));
+  // The check of the talosconfig says why the cluster can't be opened. The other targets don't need it.
+  const opened = needsCluster ? await open().catch(() => undefined) : undefined;
 
-  const { notifier, close } = await openCluster(cluster, repository.files, clusterOptions(call, repository));
-  return notifier.send(notice).finally(close);
+  const notifier = opened?.notifier ?? (await openNotifier(cluster, call));
+  return notifier.send(notice).finally(opened?.close);
 }
 
 function toFinding({ target, problem }: Delivery): Finding {

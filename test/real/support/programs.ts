@@ -13,12 +13,13 @@ export const packages = {
     "kubernetes-helm=4.2.0",
     "kubernetes-server=1.34.3",
     "minio-server=2025.01.20.14.49.07",
+    "ntfy=2.21.0",
     "runc=1.4.1",
     "talosctl=1.12.6",
     "zizmor=1.23.1",
   ],
   // The release of Debian or Ubuntu decides their versions: it withdraws a version as soon as it has a fix for it.
-  debian: ["busybox-static", "containerd"],
+  debian: ["busybox-static", "containerd", "prometheus-alertmanager"],
   // The version whose output our templates promise.
   python: ["minijinja==2.24.0"],
 } as const;

@@ -1,5 +1,6 @@
 /** Runs a real server as a child process, and waits for what it should do. */
 import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { setTimeout } from "node:timers/promises";
@@ -66,6 +67,14 @@ export function runServer(
     },
   };
 }
+
+/** Checks whether a GET request succeeds. */
+export async function respondsOk(url: string): Promise<boolean> {
+  return (await fetch(url).catch(() => undefined))?.ok === true;
+}
+
+/** Picks a loopback address. Nothing else uses it, so its free ports stay free. */
+export const randomHost = (): string => `127.${randomInt(1, 250)}.${randomInt(250)}.${randomInt(2, 250)}`;
 
 /** Finds different ports that are free on `host`. */
 export async function findFreePorts(host: string, count: number): Promise<number[]> {

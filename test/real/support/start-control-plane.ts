@@ -1,5 +1,5 @@
 /** Starts a real Kubernetes control plane on one loopback address. */
-import { generateKeyPairSync, randomInt } from "node:crypto";
+import { generateKeyPairSync } from "node:crypto";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { get } from "node:https";
 import { tmpdir } from "node:os";
@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { type Authority, createAuthority } from "../../../simulators/certificates/authority.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { prepareEtcd, type RealEtcd } from "./real-etcd.ts";
-import { findFreePorts, type RunningServer, runServer } from "./run-server.ts";
+import { findFreePorts, type RunningServer, randomHost, runServer } from "./run-server.ts";
 
 type Controller = "kube-controller-manager" | "kube-scheduler";
 type Flags = Parameters<typeof runServer>[1];
@@ -93,9 +93,6 @@ export async function prepareControlPlane(options: ControlPlaneOptions = {}): Pr
   const log = () => servers.map((server) => server.log()).join("\n");
   return { host, port, url, authority, etcd, kubeconfig, start, stop, log };
 }
-
-/** Nothing else uses such an address, so its free ports stay free. */
-const randomHost = (): string => `127.${randomInt(1, 250)}.${randomInt(250)}.${randomInt(2, 250)}`;
 
 /** Returns a kubeconfig with a new client certificate. */
 export function writeKubeconfig(server: string, authority: Authority, { name, groups }: KubernetesUser): string {

@@ -27,8 +27,9 @@ export function createServiceProxy(call: CallApi): ReachService {
 /** Lists the ready pods as `name:port`. */
 function listReady({ ports, endpoints }: V1EndpointSlice, preferredPort: number): readonly string[] {
   const { port } = ports?.find((one) => one.port === preferredPort) ?? ports?.[0] ?? {};
-  return (endpoints ?? []).flatMap(({ targetRef, conditions }) => {
-    const isReady = targetRef?.kind === "Pod" && conditions?.ready !== false && port !== undefined;
+  return (endpoints ?? []).flatMap(({ targetRef, conditions: { serving = true, terminating = false } = {} }) => {
+    // `ready` is always true with `publishNotReadyAddresses`, which the Prometheus operator sets.
+    const isReady = targetRef?.kind === "Pod" && serving && !terminating && port !== undefined;
     return isReady ? [`${encodeURIComponent(targetRef.name ?? "")}:${port}`] : [];
   });
 }

@@ -1,17 +1,20 @@
 import { describeApi } from "./describe-api.ts";
+import { describeAudit } from "./describe-audit.ts";
 import { describeLock } from "./describe-lock.ts";
 import { describeManifests } from "./describe-manifests.ts";
 import { describeNodes } from "./describe-nodes.ts";
-import type { OpenServer } from "./open-scene.ts";
+import { describeService, type ServerWithPods } from "./describe-service.ts";
 
 /**
  * Declares the tests that both the simulator and a real control plane must pass.
  *
  * They reach the server only through its API. A test that needs an injected fault doesn't belong here.
  */
-export function describeContract(openServer: OpenServer): void {
+export function describeContract(openServer: () => Promise<ServerWithPods>): void {
   describeApi(openServer);
   describeLock(openServer);
   describeNodes(openServer);
   describeManifests(openServer);
+  describeAudit(openServer);
+  describeService(openServer);
 }
