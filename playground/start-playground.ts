@@ -61,6 +61,9 @@ export const playgroundStore = {
   AKEYLESS_ACCESS_KEY: "playground-access-key-5b1e90c2",
 } as const;
 
+/** The default variables of the runners. */
+export const runnerEnvironment = { PATH: [simulatedHelmPath, process.env["PATH"]].join(delimiter) };
+
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
   const folder = await mkdtemp(join(tmpdir(), "talos-playground-"));
   try {
@@ -97,7 +100,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
     action: { ...action, onSpawn: options.onSpawn },
     labels: ["talos"],
     atOnce: options.atOnce ?? 2,
-    environment: environments.runner ?? { PATH: [simulatedHelmPath, process.env["PATH"]].join(delimiter) },
+    environment: environments.runner ?? runnerEnvironment,
     ...(options.cancelTimes && { cancelTimes: options.cancelTimes }),
   });
   const bot = await startBotProcess({

@@ -35,8 +35,14 @@ export function describeScene(scene: Scene, labels: readonly string[]): PageMode
     nodes: cluster.nodes.map(({ name, machine }) => describeNode(machine, jobs.stepsOf(name))),
     stages: isEmpty ? stageNames.map(jobs.stage) : [],
     guide: suggestNext(scene),
+    phone: describePhone(scene),
     accidents: [badFlag, ...Object.entries(accidents).map(([name, { title }]) => ({ name, title }))],
   };
+}
+
+function describePhone({ ntfy }: Scene): PageModel["phone"] {
+  const message = ntfy.requests.at(-1);
+  return message && { title: message.query.get("title") ?? "", text: message.text };
 }
 
 /** Jobs are shown with their runs. */

@@ -1,3 +1,4 @@
+import type { HttpService } from "../../simulators/services/start-http-service.ts";
 import type { SimulatedNode } from "../../simulators/talos/simulated-node.ts";
 import type { Playground } from "../start-playground.ts";
 import type { Jobs } from "./watch-jobs.ts";
@@ -10,6 +11,8 @@ export interface Scene extends Playground {
   /** The node that runs an older version. */
   readonly node: SimulatedNode;
   readonly jobs: Jobs;
+  /** Gets the messages for the phone. */
+  readonly ntfy: HttpService;
   /** Makes these time limits short enough to watch. The others get their defaults. */
   shortenTimeouts(...names: readonly string[]): void;
   merge(person: string): void;

@@ -3,10 +3,11 @@
 import { workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
+import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { quickOperations } from "../copy-example.ts";
 import { exampleDrift } from "../example-drift.ts";
 import { runExampleWorkflow } from "../example-workflow.ts";
-import { type Playground, type PlaygroundOptions, startPlayground } from "../start-playground.ts";
+import { type Playground, type PlaygroundOptions, runnerEnvironment, startPlayground } from "../start-playground.ts";
 import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
 import type { Accident, Scene } from "./scene.ts";
 import { watchJobs } from "./watch-jobs.ts";
@@ -16,6 +17,7 @@ export type SceneOptions = Pick<PlaygroundOptions, "bundles" | "speed">;
 
 const settingsFile = ".github/talos-chatops.yaml";
 const syncFile = ".github/workflows/talos-chatops.yaml";
+const demoSettings = "    onMerge: sync\n    notifications: [{ type: ntfy, also: [succeeded] }]\n";
 /** A snapshot could exceed the shortened `installTimeout`. */
 const accidentSettings = "    snapshots: { beforeControlPlanes: false }\n";
 
@@ -38,6 +40,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
   const drift = hasWorkers ? workerDrift : exampleDrift;
   const jobs = watchJobs();
   const { signal } = new AbortController();
+  const ntfy = await startHttpService(() => ({ status: 200 }));
   const playground = await startPlayground({
     ...options,
     empty: isEmpty,
@@ -45,13 +48,18 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     editExample: hasWorkers ? addWorkers : undefined,
     change: hasBadFlag ? addBadFlag : undefined,
     settings: (text) =>
-      `${hasBadFlag ? withShortTimeouts(text, ["rebootTimeout"]) : text}    onMerge: sync\n${accident ? accidentSettings : ""}`,
+      `${hasBadFlag ? withShortTimeouts(text, ["rebootTimeout"]) : text}${demoSettings}${accident ? accidentSettings : ""}`,
+    environments: { runner: { ...runnerEnvironment, TALOS_NTFY_URL: `${ntfy.url}/talos` } },
     onSpawn: jobs.onSpawn,
     cancelTimes: { terminateMs: 100, killMs: 200 },
     signal,
+  }).catch(async (error: unknown) => {
+    await ntfy.close();
+    throw error;
   });
   const scene: Scene = {
-    ...{ ...playground, isEmpty, hasBadFlag, hasWorkers, accident, jobs },
+    ...{ ...playground, isEmpty, hasBadFlag, hasWorkers, accident, jobs, ntfy },
+    stop: () => playground.stop().finally(ntfy.close),
     node: playground.cluster.node("talos-m02"),
     shortenTimeouts: (...names) => setTimeouts(playground, names),
     merge: (person) => merge(playground, person),

@@ -8,6 +8,7 @@ export interface Suggestion extends PageGuide {
   readonly act?: () => string | undefined;
 }
 
+const historyCommand = "/talos history talos-m02";
 const upgrade = { button: "Upgrade talos-m02", act: () => upgradeCommand };
 
 export function suggestNext(scene: Scene): Suggestion {
@@ -85,6 +86,10 @@ function suggestChange(scene: Scene): Suggestion {
   if (scene.issue.pull?.merge) {
     const text = "A merge syncs the cluster with the default branch. A new diff shows if anything is left.";
     return { title: "Merged", text, button: "Compare Git and the nodes", act: () => "/talos diff" };
+  }
+  if (isUpgraded(scene) && scene.accident && !scene.issue.comments.some(({ body }) => body === historyCommand)) {
+    const text = "The cluster keeps a record of each operation that has started, and of how it ended.";
+    return { title: "talos-m02 is upgraded", text, button: "Show its history", act: () => historyCommand };
   }
   if (isUpgraded(scene)) {
     return { title: "talos-m02 is upgraded", text: "Merge to apply the config changes, or try an accident." };

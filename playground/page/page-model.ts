@@ -15,6 +15,8 @@ export interface PageModel {
   /** The stages of `bootstrap`, if the demo began with empty machines. */
   readonly stages: readonly PageStep[];
   readonly guide: PageGuide;
+  /** The last message that ntfy has got. */
+  readonly phone?: { readonly title: string; readonly text: string };
   readonly accidents: readonly { readonly name: string; readonly title: string }[];
 }
 

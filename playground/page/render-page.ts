@@ -32,6 +32,7 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <details class="menu"><summary>Add a label</summary>${labels.map((label) => button(label, "/labels", { label })).join("")}</details>
 <details class="menu"><summary>Start over</summary>${button("With a running cluster", "/restart", { scenario: "plan" })}${button("With three empty machines", "/restart", { scenario: "empty" })}${button("With 18 workers in three zones", "/restart", { scenario: "workers" })}</details>
 </section>
+<div id="phone" aria-live="polite">${parts.phone}</div>
 <section id="checks" aria-label="Checks and runs" tabindex="-1">${parts.checks}</section>
 </div>
 <section id="conversation" aria-label="Conversation" tabindex="-1">${parts.conversation}</section>
@@ -47,6 +48,7 @@ export function renderParts(model: PageModel) {
   return {
     cluster: renderCluster(model),
     guide: renderGuide(model),
+    phone: renderPhone(model),
     checks: renderChecks(model),
     conversation: renderConversation(model),
   };
@@ -56,6 +58,11 @@ function renderGuide({ guide, pull }: PageModel): string {
   const next = guide.button === undefined ? "" : button(guide.button, "/next", {}, "primary");
   return `<h2>${escapeHtml(guide.title)}</h2><p>${escapeHtml(guide.text)}</p>
 <div class="row">${next}${pull.isMerged ? "" : button("Merge", "/merge", {})}</div>`;
+}
+
+function renderPhone({ phone }: PageModel): string {
+  if (phone === undefined) return "";
+  return `<figure><figcaption class="quiet">Last message on your phone · ntfy</figcaption><b>${escapeHtml(phone.title)}</b><p>${escapeHtml(phone.text)}</p></figure>`;
 }
 
 function renderChecks({ checks, runs, url }: PageModel): string {

@@ -53,7 +53,9 @@ const sendersOf = ({ nodes }: Awaited<ReturnType<typeof start>>["cluster"]) =>
 test("a lost quorum is named, and etcd snapshot reads from the survivor", async () => {
   const simulation = await start();
   await powerOff(simulation, m1, m3);
-  expect(await simulation.run("etcd", "status")).toMatch(/^exit 2: main: quorum lost.*hint: Run `talos-chatops etcd snapshot/);
+  expect(await simulation.run("etcd", "status")).toMatch(
+    /^exit 2: main: quorum lost.*hint: Run `talos-chatops etcd snapshot/,
+  );
   expect(await simulation.snapshot()).toMatch(/^exit 0: .*lost its quorum/);
   expect(await simulation.files()).toHaveLength(1);
   expect(sendersOf(simulation.cluster)).toEqual([m2]);

@@ -6,12 +6,13 @@ import { bundles } from "../../support/bundles.ts";
 
 describe.concurrent("the demo's accidents", () => {
   it.for([
-    { scenario: "runner-killed", shows: /talos continue/, failed: ["upgrade"] },
-    { scenario: "budget", shows: /default\/postgres/, failed: ["drain"] },
-    { scenario: "node-down", shows: /cordoned.*node_timeout/, failed: ["wait"] },
-    { scenario: "rollback", shows: /node_rolled_back/, failed: ["wait"] },
-    { scenario: "manual-change", shows: /plan_changed/, failed: [] },
-  ])("$scenario stops the upgrade, and its repair finishes it", async ({ scenario, shows, failed }, { expect }) => {
+    { scenario: "runner-killed", shows: /talos continue/, failed: ["upgrade"], ending: "was interrupted" },
+    { scenario: "budget", shows: /default\/postgres/, failed: ["drain"], ending: "is paused" },
+    { scenario: "node-down", shows: /cordoned.*node_timeout/, failed: ["wait"], ending: "failed" },
+    { scenario: "rollback", shows: /node_rolled_back/, failed: ["wait"], ending: "failed" },
+    { scenario: "manual-change", shows: /plan_changed/, failed: [], ending: "didn't start" },
+  ])("$scenario stops the upgrade, and its repair finishes it", async (accident, { expect }) => {
+    const { scenario, shows, failed, ending } = accident;
     const demo = await startDemo({ bundles, speed: 100, scenario, port: 0 });
     atEnd(demo.close);
     const scene = demo.scene();
@@ -29,7 +30,12 @@ describe.concurrent("the demo's accidents", () => {
     await approve();
     await expect.poll(() => suggestNext(scene).button).toBe(scene.accident?.repairLabel);
     const checks = [...repository.checkRuns.values()].map(({ output }) => output.summary);
-    expect([issue.comments.at(-1)?.body, ...checks].join()).toMatch(shows);
+    const [progress, notice] = issue.comments.slice(-2).map(({ body }) => body);
+    expect([progress, ...checks].join()).toMatch(shows);
+    expect(notice).toContain(`@alice @bob **upgrade talos-m02 on main ${ending}.**`);
+    expect(await (await fetch(demo.url)).text()).toMatch(
+      new RegExp(`<figure>.*on main ${ending.replace("'", ".+")}</b>`),
+    );
     expect(jobs.stepsOf(node.name).flatMap(({ name, state }) => (state === "done" ? [] : [name]))).toEqual(failed);
 
     await post("/next", { author: "alice" });
@@ -37,6 +43,10 @@ describe.concurrent("the demo's accidents", () => {
     if (scenario !== "budget") await approve();
     await expect.poll(() => suggestNext(scene).title).toBe("talos-m02 is upgraded");
     expect(node.machine).toMatchObject({ version: "v1.11.5", isUp: true, unschedulable: false });
+    if (scenario !== "node-down") return;
+
+    await post("/next", { author: "alice" });
+    await expect.poll(() => issue.comments.at(-1)?.body).toMatch(/continue: upgrade talos-m02.*✅ done.*\n.*❌ failed/);
   });
 
   it("a merged bad flag reaches one node, which goes back", async ({ expect }) => {

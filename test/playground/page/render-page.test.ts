@@ -22,6 +22,7 @@ const model: PageModel = {
   },
   people: [{ login: hostile, role: hostile }],
   labels: [hostile],
+  phone: { title: hostile, text: hostile },
   checks: [
     {
       ...{ id: 8, name: hostile, status: hostile, conclusion: null },
