@@ -22,7 +22,7 @@ const allowed = {
   report: ["chatops", "cluster", "config", "diff", "health", "redaction", ...operationData],
 };
 
-const shared = "^src/shared/(blob-id|consents|diff-budget|errors|memoize|nearest-name)\\.ts$";
+const shared = "^src/shared/(blob-id|consents|diff-budget|errors|memoize|nearest-name|renewal)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 
@@ -60,8 +60,8 @@ export default {
     {
       name: "only-the-cli-uses-the-terminal",
       severity: "error",
-      from: { path: "^src/", pathNot: "^src/(cli\\.ts$|(cli|terminal|onboarding/(doctor|setup))/)" },
-      to: { path: folder(["terminal", "onboarding/(doctor|setup)"]) },
+      from: { path: "^src/", pathNot: "^src/(cli\\.ts$|(cli|terminal|onboarding/(doctor|renew|setup))/)" },
+      to: { path: folder(["terminal", "onboarding/(doctor|renew|setup)"]) },
     },
     {
       name: "jinja-has-one-entry-point",

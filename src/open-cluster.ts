@@ -168,6 +168,13 @@ export async function openTalos(
   return connectTalos({ talosconfig, context, maintenanceAddresses, environment, now: () => new Date() });
 }
 
+/** Describes the talosconfig's certificate for the cluster, also if it has expired. It calls no node. */
+export async function readClientCertificate({ context }: Cluster, { talosconfig }: ClusterOptions) {
+  const { readContext } = await import("./adapters/talos/connect-talos.ts");
+  const { readCertificate } = await import("./adapters/talos/talosconfig/read-credential.ts");
+  return readCertificate(await readContext(talosconfig, context), new Date());
+}
+
 /** Asks a control plane node for a new talosconfig. */
 export async function issueTalosconfig(
   cluster: Cluster,

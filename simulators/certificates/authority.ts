@@ -1,7 +1,7 @@
 /** A Talos certificate authority. It issues server certificates for nodes and client certificates with roles. */
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from "node:crypto";
+import { objectIdentifier, readElements } from "../../src/shared/der.ts";
 import { buildCertificate, type CertificateDescription } from "./certificate.ts";
-import { objectIdentifier, readElements } from "./der.ts";
 
 /** A certificate with its private key, both PEM. */
 export interface CertificatePair {

@@ -14,7 +14,7 @@ import {
   set,
   time,
   utf8String,
-} from "./der.ts";
+} from "../../src/shared/der.ts";
 
 export interface Subject {
   readonly commonName?: string;

@@ -7,5 +7,5 @@ export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   "Control operations": ["continue", "abort", "lock", "unlock"],
   "Build or recover a cluster": ["bootstrap", "join", "replace", "restore", "reset-cluster"],
   "Back up etcd": ["etcd snapshot", "etcd snapshots"],
-  "Get credentials and images": ["kubeconfig", "talosconfig", "download-image"],
+  "Get credentials and images": ["kubeconfig", "talosconfig", "renew", "download-image"],
 };

@@ -228,6 +228,22 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
   },
   ...operationCommands,
   {
+    name: "renew",
+    summary: "renew the talosconfig of the workflows, and your own",
+    description:
+      "Signs a certificate with the Talos CA from the repository's secrets, so it also works after the expiry.\nExit code: 0 on success, 1 for an error, 2 with --dry-run or if a step is left for you.",
+    options: [
+      ...githubOptions,
+      { flags: "--dry-run", description: "show the steps without changing anything" },
+      { flags: "-y, --yes", description: "skip the confirmation prompt" },
+    ],
+    examples: [
+      { line: "renew", does: "replace the secret TALOSCONFIG in every environment" },
+      { line: "renew --dry-run", does: "only try whether a node accepts a new certificate" },
+    ],
+    load: () => import("./commands/renew.ts"),
+  },
+  {
     name: "doctor",
     summary: "check the setup: settings, workflow, environments, runners, App, talosconfig",
     description:

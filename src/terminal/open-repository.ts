@@ -64,14 +64,10 @@ export async function openContext({ signal }: CommandCall, cluster: Cluster, { f
 }
 
 /** Collects what the adapters need to open a cluster: the talosconfig's location, folders and variables. */
-export function clusterOptions(
-  { options, environment, directory, signal }: CommandCall,
-  { root, trustedFiles }: Repository,
-): ClusterOptions {
-  const { TALOSCONFIG, TALOS_HOME, HOME } = environment;
-  const talosconfig = { path: options.text("talosconfig"), TALOSCONFIG, TALOS_HOME, home: HOME };
+export function clusterOptions(call: CommandCall, { root, trustedFiles }: Repository): ClusterOptions {
+  const { environment, directory, signal } = call;
   return {
-    talosconfig,
+    talosconfig: talosconfigSearch(call),
     environment,
     root,
     trustedFiles,
@@ -79,4 +75,10 @@ export function clusterOptions(
     temporaryFolder: join(tmpdir(), "talos-chatops"),
     signal,
   };
+}
+
+/** Says where to look for the user's talosconfig. */
+export function talosconfigSearch({ options, environment }: CommandCall) {
+  const { TALOSCONFIG, TALOS_HOME, HOME } = environment;
+  return { path: options.text("talosconfig"), TALOSCONFIG, TALOS_HOME, home: HOME };
 }

@@ -40,6 +40,7 @@ export const situations: readonly Situation[] = [
   { when: /^(export|render|validate|schematic|patch|redact|download-image)\b/ },
   { when: /^init\b/, given: ({ path }) => rm(path(settingsPath)), exitCode: 0 },
   { when: /^setup\b/, given: (reader) => onGitHub(reader).then(() => reader.startCluster()), exitCode: 0 },
+  { when: /^renew\b/, given: withOwnAuthority },
   { when: /^migrate\b/, given: withTalhelper },
   { when: /^doctor\b/, given: afterSetup },
   { when: /^diff --(base|offline)/, given: (reader) => reader.run(commitAll) },
@@ -165,6 +166,18 @@ async function withTalhelper(reader: Reader): Promise<void> {
   reader.terminal.directory = await temporaryFolder(files);
   reader.terminal.environment = { HOME: reader.clone, SOPS_AGE_KEY_FILE: resolve("examples/secrets/age.txt") };
   await onGitHub(reader, files);
+}
+
+/** The simulated nodes have a new CA, so the repository's secrets must get it. */
+async function withOwnAuthority(reader: Reader): Promise<void> {
+  const { authority } = await reader.startCluster();
+  const secrets = JSON.parse(await readFile(reader.path("talos.json"), "utf8"));
+  const ca = { MACHINE_CA_CRT: btoa(authority.certificate), MACHINE_CA_KEY: btoa(authority.talosKey) };
+  await writeFile(reader.path("talos.json"), JSON.stringify({ ...secrets, ...ca }));
+
+  const { world, repository } = await onGitHub(reader);
+  await runFirst(reader, "setup --mode solo --backups none");
+  for (const pull of repository.issues.values()) world.mergePullRequest(pull, "ann");
 }
 
 async function afterSetup(reader: Reader): Promise<void> {

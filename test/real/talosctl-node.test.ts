@@ -1,14 +1,16 @@
 /** The simulated nodes must look like Talos to its own client too, and not only to ours. */
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
+import { readAuthority } from "../../src/adapters/talos/talosconfig/read-authority.ts";
+import { signCertificate } from "../../src/adapters/talos/talosconfig/sign-certificate.ts";
 import { chooseClusterProxy } from "../../src/shared/proxy/choose-proxy.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { startProxy } from "../support/start-proxy.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
-import { runProgram } from "./support/run-program.ts";
+import { outputOf, runProgram } from "./support/run-program.ts";
 import { talosctlVersion as version } from "./support/talosctl.ts";
 
 const controlPlanes = ["m1", "m2", "m3"];
@@ -138,4 +140,40 @@ test.each([
   expect(code === 0, stderr).toBe(isUsed);
   expect(stderr.includes(`dial tcp ${address}:50000`), stderr).toBe(!isUsed);
   expect(chooseClusterProxy({ host: address, port: 50_000 }, { environment }) === proxy.url).toBe(isUsed);
+});
+
+test("talosctl signs in with a certificate that we signed", async () => {
+  const { cluster, directory, run } = await start();
+  const { certificate, talosKey } = cluster.authority;
+  const authority = readAuthority({ crt: btoa(certificate), key: btoa(talosKey) }, { node: "m1", now: new Date() });
+  const client = signCertificate(authority, { roles: ["os:admin"], hours: 8760, now: new Date() });
+  const talosconfig = parse(cluster.talosconfig);
+  Object.assign(talosconfig.contexts.main, { crt: btoa(client.certificate), key: btoa(client.key) });
+  await writeFile(join(directory, "renewed"), JSON.stringify(talosconfig));
+
+  const { address } = cluster.node("m1");
+  const { stdout } = await run("config info", address, "renewed");
+  expect(stdout).toMatch(new RegExp(`Roles: +os:admin\\n.*${client.expires.toISOString().slice(0, 10)}`));
+  expect(await run("get machineconfig", address, "renewed")).toMatchObject({ code: 0 });
+});
+
+test.each([
+  { type: "Ed25519", name: "os" },
+  { type: "ECDSA", name: "k8s" },
+  { type: "RSA", name: "rsa" },
+])("OpenSSL accepts a client that we sign with talosctl's $type CA", async ({ name }) => {
+  const directory = await temporaryFolder();
+  await outputOf("talosctl", ["gen", "secrets"], { directory });
+  await outputOf("talosctl", ["gen", "ca", "--rsa", "--organization", "rsa"], { directory });
+  const read = (file: string) => readFile(join(directory, file), "latin1");
+  const { certs } = parse(await read("secrets.yaml"));
+  const values = certs[name] ?? { crt: btoa(await read("rsa.crt")), key: btoa(await read("rsa.key")) };
+
+  const authority = readAuthority(values, { node: "m1", now: new Date() });
+  const client = signCertificate(authority, { roles: ["os:reader", "os:etcd:backup"], hours: 1, now: new Date() });
+
+  await writeFile(join(directory, "ca.pem"), atob(values.crt));
+  await writeFile(join(directory, "client.pem"), client.certificate);
+  const verify = ["verify", "-purpose", "sslclient", "-CAfile", "ca.pem", "client.pem"];
+  expect(await outputOf("openssl", verify, { directory })).toContain("client.pem: OK");
 });

@@ -1,6 +1,7 @@
 import { UserError } from "../../shared/errors.ts";
 import { workflowVersion } from "../../shared/workflow-version.ts";
 import type { CurrentRun } from "./repository.ts";
+import { terminalCommand } from "./terminal-command.ts";
 
 /**
  * Refuses a workflow that `setup` wrote for another version of the action. Its jobs could fail halfway through a change.
@@ -15,9 +16,7 @@ export function requireCurrentWorkflow({
   if (found === undefined || Number(found) === workflowVersion) return;
 
   const age = Number(found) > workflowVersion ? "an older" : "a newer";
-  const command = action
-    ? `npx --allow-git=all github:${action.replace("@", "#")} setup --action ${action}`
-    : "talos-chatops setup";
+  const command = terminalCommand({ action }, action ? `setup --action ${action}` : "setup");
   throw new UserError(`Nothing was started: this version of talos-chatops needs ${age} version of ${workflow}`, {
     code: "workflow_outdated",
     hint: `Run \`${command}\` in a clone of this repository, and merge its pull request. It keeps your runners, paths and secrets.`,

@@ -14,6 +14,7 @@ import { writeSummary } from "../job/outputs.ts";
 import type { JobRepository, PullRequestCommits, Selection, Target } from "../job/repository.ts";
 import { pullRequestTarget } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
+import { announceExpiry } from "./announce-expiry.ts";
 import type { CommandResult } from "./command-result.ts";
 import { diffCluster } from "./diff-cluster.ts";
 import type { ForecastRequest } from "./forecast-sync.ts";
@@ -58,6 +59,7 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   try {
     const options = { mayDetect: task.kind === "pull-request" };
     const selection = await repository.withinBudget(() => repository.select(target, inputs.selectors, options));
+    if (isDrift) for (const cluster of selection.clusters) await announceExpiry(cluster, job);
     diffs = await diffClusters(selection, placesOf, job);
     const oldFailure = placesOf().comment;
     if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));

@@ -10,6 +10,8 @@ export interface DriftIssue {
   readonly title: string;
   /** Markdown; undefined means that there is no drift. */
   readonly body: string | undefined;
+  /** The comment that closes the issue (default: the one for drift). */
+  readonly farewell?: string;
 }
 
 export interface PublishedIssue {
@@ -34,7 +36,7 @@ async function publish(github: GitHub, drift: DriftIssue, options: GitHubCallOpt
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
   const issue = await findIssue(github, drift.key, options);
   const isOpen = issue?.state === "open";
-  if (drift.body === undefined) return isOpen ? close(github, issue.number, options) : { action: "untouched" };
+  if (drift.body === undefined) return isOpen ? close(github, issue.number, drift, options) : { action: "untouched" };
 
   const text = { title: drift.title, body: `${marker(drift.key)}\n${drift.body}` };
   if (issue === undefined) {
@@ -60,10 +62,15 @@ async function findIssue(github: GitHub, key: string, options: GitHubCallOptions
     .find(({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(marker(key)));
 }
 
-async function close(github: GitHub, number: number, options: GitHubCallOptions): Promise<PublishedIssue> {
+async function close(
+  github: GitHub,
+  number: number,
+  { farewell = "The nodes match the repository again." }: DriftIssue,
+  options: GitHubCallOptions,
+): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
   const issue = { issue_number: number };
-  await rest.issues.createComment({ ...repoWithoutRetry, ...issue, body: "The nodes match the repository again." });
+  await rest.issues.createComment({ ...repoWithoutRetry, ...issue, body: farewell });
   const { data } = await rest.issues.update({ ...repo, ...issue, state: "closed", state_reason: "completed" });
   return { action: "closed", number, url: data.html_url };
 }

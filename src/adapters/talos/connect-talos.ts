@@ -186,7 +186,8 @@ function maintenanceEndpoint(
   return parseEndpoint(configured ?? listed ?? address);
 }
 
-async function readContext(talosconfig: TalosOptions["talosconfig"], context?: string): Promise<TalosContext> {
+/** Reads one context of the talosconfig (default: the current one). */
+export async function readContext(talosconfig: TalosOptions["talosconfig"], context?: string): Promise<TalosContext> {
   if ("text" in talosconfig) return parseTalosconfig(talosconfig.text, { file: "the talosconfig", context });
 
   const { text, path } = await findTalosconfig(talosconfig);

@@ -1,6 +1,5 @@
 /** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
 
-import { isRefused } from "../../adapters/github/github-error.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
@@ -9,6 +8,7 @@ import { renderFindings } from "../../onboarding/doctor/finding.ts";
 import { openGitHub } from "../../onboarding/doctor/open-github.ts";
 import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
 import { withSettings } from "../../onboarding/init/propose-settings.ts";
+import { applySteps, formatSteps, withUserTokenHint } from "../../onboarding/setup/apply-steps.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../../onboarding/setup/choose.ts";
 import { editSettings } from "../../onboarding/setup/edit-settings.ts";
 import { findAction } from "../../onboarding/setup/find-action.ts";
@@ -22,7 +22,6 @@ import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
 import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
 import { logText } from "../../report/text/plain-text.ts";
 import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
-import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";
@@ -45,7 +44,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     if (call.options.flag("dryRun")) return report(call, steps, {});
     if (changes.length > 0 && !call.options.flag("yes")) await confirm(call, {});
 
-    await applySteps(call, changes);
+    await applySteps(call, changes, "setup");
     return await checkSetup(call, state, { steps, start });
   } catch (error) {
     throw withUserTokenHint(error);
@@ -113,19 +112,6 @@ function describeRepository({ clients: { repository }, remote }: SetupState): st
   return `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
 }
 
-async function applySteps(call: CommandCall, steps: readonly SetupStep[]): Promise<void> {
-  for (const [index, { title, apply }] of steps.entries()) {
-    try {
-      await apply?.();
-      call.output.say(`done: ${logLine(title)}`);
-    } catch (error) {
-      const rest = steps.slice(index).map(({ title, manual }) => ({ title, manual }));
-      call.output.say(formatSteps(call, "Not done. Run setup again, or do it by hand:", rest));
-      throw error;
-    }
-  }
-}
-
 /** Runs `doctor` as if the pull request were merged. */
 async function checkSetup(
   call: CommandCall,
@@ -159,25 +145,4 @@ function report(call: CommandCall, steps: readonly SetupStep[], result: object):
   if (call.output.json) call.output.writeJson({ version: 1, kind: "setup", changes, todo, ...result });
   else call.output.write(formatSteps(call, "Left for you:", todo));
   return 0;
-}
-
-function formatSteps({ output: { terminal } }: CommandCall, heading: string, steps: readonly SetupStep[]): string {
-  if (steps.length === 0) return "";
-
-  const indent = "     ";
-  const lines = steps.flatMap(({ title, details = [], manual, apply }, index) => [
-    `${String(index + 1).padStart(3)}. ${logLine(title)}`,
-    ...(apply ? details : [...details, manual]).map((line) => `${indent}${logLine(line)}`),
-  ]);
-
-  return `${paint(heading, "bold", terminal)}\n${wrapText(lines.join("\n"), terminal.width, indent)}\n`;
-}
-
-/** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */
-function withUserTokenHint(error: unknown): unknown {
-  if (!(error instanceof UserError) || error.code !== "github_failed" || !isRefused(error)) return error;
-
-  const hint =
-    "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
-  return new UserError(error.message, { code: error.code, hint, cause: error.cause });
 }

@@ -72,6 +72,12 @@ export function scalarAt(root: ConfigNode | undefined, path: string): ScalarNode
   return found?.kind === "scalar" && found.text !== "" ? found : undefined;
 }
 
+/** Reads the text at a path. It reveals a secret, so never show the result. */
+export function revealTextAt(root: ConfigNode | undefined, path: string): string | undefined {
+  const scalar = scalarAt(root, path);
+  return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
+}
+
 /** Lists a node's children, each with its map key or list position. */
 export function childrenOf(node: ConfigNode): Iterable<readonly [string | number, ConfigNode]> {
   if (node.kind === "scalar") return [];

@@ -1,9 +1,7 @@
+import { isDueForRenewal, renewHint } from "../../shared/renewal.ts";
 import type { GateFinding } from "../gate.ts";
 import type { OperationTraits } from "../intent.ts";
 import type { ObservedNode, TalosAccess } from "../observation.ts";
-
-/** Warn early, so that the certificate doesn't expire during an operation. */
-const warnDays = 14;
 
 /** Every operation observes the nodes first. */
 const readingRoles = ["os:admin", "os:operator", "os:reader"];
@@ -34,7 +32,7 @@ export function gateAccess(
   nodes: readonly ObservedNode[],
 ): readonly GateFinding[] {
   const findings: GateFinding[] = [];
-  if (daysLeft < warnDays && shortLived !== true) findings.push(expiring(daysLeft));
+  if (isDueForRenewal({ daysLeft, shortLived })) findings.push(expiring(daysLeft));
 
   const virtual = virtualEndpoints(endpoints, nodes);
   if (virtual.length > 0) findings.push(virtualAddress(virtual, virtual.length === endpoints.length));
@@ -48,7 +46,7 @@ function expiring(daysLeft: number): GateFinding {
     severity: "warning",
     message: `The talosconfig's certificate expires ${when}`,
     evidence: [`${daysLeft} days left`],
-    hint: "Run `talosctl config new` before it expires.",
+    hint: renewHint,
   };
 }
 

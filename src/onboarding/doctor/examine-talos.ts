@@ -4,6 +4,7 @@ import type { Cluster, Node } from "../../cluster/cluster.ts";
 import { identifyNodes } from "../../config/identify-nodes.ts";
 import type { TalosAccess } from "../../health/observation.ts";
 import { openTalos } from "../../open-cluster.ts";
+import { isDueForRenewal, renewCommand } from "../../shared/renewal.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { clusterOptions, openContext, type Repository } from "../../terminal/open-repository.ts";
 import { type Finding, type Findings, findingsOf, tryCheck } from "./finding.ts";
@@ -74,16 +75,15 @@ function checkRole(cluster: string, context: string, roles: readonly string[]): 
   return [error("role_insufficient", `${subject} has no usable role (${roles.join(", ") || "none"})`, fix)];
 }
 
-const soonDays = 30;
 const dueDays = 7;
 
 function checkExpiry(cluster: string, { daysLeft, shortLived = false }: TalosAccess): readonly Finding[] {
   if (shortLived) return [ok("certificate_renewed", `The certificate for ${cluster} is short-lived and renewed`)];
 
   const message = `The certificate for ${cluster} expires in ${daysLeft} days`;
-  const fix = "Run talosctl config new, and update the secret TALOSCONFIG.";
+  const fix = `Run ${renewCommand}.`;
   if (daysLeft < dueDays) return [error("certificate_due", message, fix)];
-  if (daysLeft < soonDays) return [warning("certificate_soon", message, fix)];
+  if (isDueForRenewal({ daysLeft })) return [warning("certificate_soon", message, fix)];
   return [ok("certificate_valid", `The certificate for ${cluster} is valid for ${daysLeft} days`)];
 }
 

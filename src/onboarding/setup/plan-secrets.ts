@@ -1,4 +1,4 @@
-/** The secrets that the workflows need, in each environment. An existing secret is never replaced. */
+/** The secrets that the workflows need, in each environment. `setup` never replaces an existing secret. */
 import { parse } from "yaml";
 import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adapters/github/configure-repository.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
@@ -22,16 +22,17 @@ interface Place {
   readonly existing: readonly string[] | undefined;
 }
 
-/** A secret that some places lack. */
-interface MissingSecret {
-  readonly title: string;
+/** How to store a secret in some places. */
+interface SecretTarget {
+  /** The names of the places. */
+  readonly where: string;
   readonly page: string;
   /** Undefined if only you can store it. */
   readonly store: ((value: string) => Promise<void>) | undefined;
 }
 
-/** No lesser role can read a machine config. */
-const access = { roles: ["os:admin"], hours: 365 * 24 } as const;
+/** The certificate of the workflows. No lesser role can read a machine config. */
+export const workflowAccess = { roles: ["os:admin"], hours: 365 * 24 } as const;
 
 /** Lists the names of the secrets that the settings need. */
 export function neededSecrets({ clusters, usesSops }: SetupLayout): readonly string[] {
@@ -48,21 +49,29 @@ export async function planSecrets(
 ): Promise<readonly SetupStep[]> {
   if (call.options.isOff("secrets")) return [];
 
-  const environments = hasEnvironments(state) ? environmentsOf(layout) : [undefined];
-  const places = await Promise.all(
-    environments.map(async (environment) => ({ environment, existing: await listExisting(call, state, environment) })),
-  );
-
+  const places = await listPlaces(call, state, layout);
   const steps: SetupStep[] = [];
   for (const name of neededSecrets(layout)) {
     const lacking = places.filter(({ existing }) => !existing?.includes(name));
     if (lacking.length === 0) continue;
 
-    const secret = describeMissing(call, state, name, lacking);
+    const secret = describeSecret(call, state, name, lacking);
     if (name === "TALOSCONFIG") steps.push(await planTalosconfig(call, state.local, layout.clusters, secret));
     else steps.push(planCredential(name, call.environment[name], secret));
   }
   return [...steps, ...planRunnerNeeds(layout.clusters)];
+}
+
+/** Lists the places for secrets, with the names of the secrets that each has. */
+export function listPlaces(
+  call: CommandCall,
+  state: SetupState,
+  layout: Pick<SetupLayout, "clusters">,
+): Promise<readonly Place[]> {
+  const environments = hasEnvironments(state) ? environmentsOf(layout) : [undefined];
+  return Promise.all(
+    environments.map(async (environment) => ({ environment, existing: await listExisting(call, state, environment) })),
+  );
 }
 
 async function listExisting(call: CommandCall, { remote }: SetupState, environment: string | undefined) {
@@ -79,20 +88,21 @@ async function listExisting(call: CommandCall, { remote }: SetupState, environme
   return listed.kind === "found" ? listed.value : undefined;
 }
 
-function describeMissing(
+/** Describes how to store a secret in these places. */
+export function describeSecret(
   call: CommandCall,
   { remote }: SetupState,
   name: string,
   places: readonly Place[],
-): MissingSecret {
-  const title = `Create the secret ${name} in ${places.map(({ environment }) => environment ?? "the repository").join(" and ")}`;
+): SecretTarget {
+  const where = places.map(({ environment }) => environment ?? "the repository").join(" and ");
   const page = places[0]?.environment ? "Settings, Environments" : "Settings, Secrets and variables, Actions";
-  if (remote === undefined || places.some(({ existing }) => !existing)) return { title, page, store: undefined };
+  if (remote === undefined || places.some(({ existing }) => !existing)) return { where, page, store: undefined };
 
   const store = async (value: string) => {
     for (const { environment } of places) await writeSecret(remote.github, { name, value, environment }, call);
   };
-  return { title, page, store };
+  return { where, page, store };
 }
 
 function credentialsOf({
@@ -112,8 +122,8 @@ function credentialsOf({
   return Object.entries(needs).flatMap(([name, isNeeded]) => (isNeeded ? [name] : []));
 }
 
-function planCredential(name: string, value: string | undefined, { title, page, store }: MissingSecret): SetupStep {
-  const step = { title, manual: `Open ${page}.` };
+function planCredential(name: string, value: string | undefined, { where, page, store }: SecretTarget): SetupStep {
+  const step = { title: `Create the secret ${name} in ${where}`, manual: `Open ${page}.` };
   if (!store) return step;
   if (!value) return { ...step, manual: `Set $${name} and run setup again, or open ${page}.` };
   return { ...step, title: `${step.title} from $${name}`, apply: () => store(value) };
@@ -135,30 +145,23 @@ async function planTalosconfig(
   call: CommandCall,
   local: Repository,
   clusters: readonly Cluster[],
-  { title, page, store }: MissingSecret,
+  { where, page, store }: SecretTarget,
 ): Promise<SetupStep> {
   const step = {
-    title,
-    manual: `Run talos-chatops talosconfig --role os:admin --hours ${access.hours}, and paste that file into ${page}.`,
+    title: `Create the secret TALOSCONFIG in ${where}`,
+    manual: `Run talos-chatops talosconfig --role os:admin --hours ${workflowAccess.hours}, and paste that file into ${page}.`,
   };
   if (!store) return step;
-  if (clusters.length > 1 && clusters.some(({ context }) => context === undefined)) {
-    return { ...step, manual: "Give each cluster a context in the settings, then run setup again." };
-  }
-  if (clusters.length > 1 && call.options.text("context")) {
-    return { ...step, manual: "Run setup again without --context, so that each cluster uses its own." };
-  }
+
+  const manual = whyNoContexts(call, clusters, "setup");
+  if (manual) return { ...step, manual };
 
   try {
     const issuers = await Promise.all(clusters.map((cluster) => findIssuer(call, local, cluster)));
     const details = [
       "A new certificate, valid for one year. Its role is os:admin: no lesser role can read a machine config.",
     ];
-    const apply = async () => {
-      const contexts = await Promise.all(issuers.map((issue) => issue()));
-      // One line, because the runner masks each line of a secret in all logs, also `endpoints:`.
-      await store(JSON.stringify({ context: contexts[0]?.[0], contexts: Object.fromEntries(contexts) }));
-    };
+    const apply = async () => store(formatContexts(await Promise.all(issuers.map((issue) => issue()))));
     return { ...step, details, apply };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -166,10 +169,30 @@ async function planTalosconfig(
   }
 }
 
+/** Says what to do if the clusters can't share one talosconfig. Returns undefined if they can. */
+export function whyNoContexts(call: CommandCall, clusters: readonly Cluster[], command: string): string | undefined {
+  if (clusters.length <= 1) return undefined;
+  if (clusters.some(({ context }) => context === undefined)) {
+    return `Give each cluster a context in the settings, then run ${command} again.`;
+  }
+  if (call.options.text("context")) return `Run ${command} again without --context, so that each cluster uses its own.`;
+  return undefined;
+}
+
+/**
+ * Writes the value of the secret TALOSCONFIG, with each cluster's context under the name that the settings use.
+ *
+ * It is one line, because the runner masks each line of a secret in all logs, also `endpoints:`.
+ */
+export function formatContexts(entries: readonly (readonly [Cluster, object])[]): string {
+  const contexts = entries.map(([cluster, entry]) => [cluster.context ?? cluster.name, entry] as const);
+  return JSON.stringify({ context: contexts[0]?.[0], contexts: Object.fromEntries(contexts) });
+}
+
 /**
  * Finds a reachable control plane node that can issue a talosconfig.
  *
- * @returns a function that issues the cluster's context, under the name that the settings use
+ * @returns a function that issues the cluster's context
  */
 async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster) {
   const context = call.options.text("context");
@@ -187,8 +210,8 @@ async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster
     throw new UserError(`No control plane node of ${cluster.name} is reachable from here`, { code: "unreachable" });
 
   return async () => {
-    const { text } = await withTalos((talos) => talos.issueTalosconfig(node, access, call));
+    const { text } = await withTalos((talos) => talos.issueTalosconfig(node, workflowAccess, call));
     const issued = parse(text);
-    return [cluster.context ?? cluster.name, issued.contexts[issued.context]] as const;
+    return [cluster, issued.contexts[issued.context]] as const;
   };
 }

@@ -39,9 +39,9 @@ export interface RemoteState {
 }
 
 /** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
-export async function readSetupState(call: CommandCall): Promise<SetupState> {
+export async function readSetupState(call: CommandCall, command = "setup"): Promise<SetupState> {
   const local = await openRepository(call);
-  requireUsualPlaces(call, local);
+  requireUsualPlaces(call, local, command);
 
   const clients = await openGitHub(call, local.root);
   const remote = clients.github && (await readRemote(clients.github, call));
@@ -57,17 +57,17 @@ export function hasEnvironments({ remote }: SetupState): boolean {
   return remote?.rules.kind !== "unavailable";
 }
 
-function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
+function requireUsualPlaces(call: CommandCall, { root }: Repository, command: string): void {
   if (!existsSync(join(root, ".git"))) {
-    const hint = "Run setup in a clone of the repository with your machine configs.";
-    throw new UserError(`Cannot set up ${root}: it isn't the root of a Git repository`, {
+    const hint = `Run ${command} in a clone of the repository with your machine configs.`;
+    throw new UserError(`Cannot run ${command} in ${root}: it isn't the root of a Git repository`, {
       code: "input_invalid",
       hint,
     });
   }
 
   if (settingsPath(call, root) !== defaultSettingsPath || call.options.text("cluster") !== undefined) {
-    const message = `Cannot use --config or --cluster: setup covers all clusters in ${defaultSettingsPath}`;
+    const message = `Cannot use --config or --cluster: ${command} covers all clusters in ${defaultSettingsPath}`;
     throw new UserError(message, { code: "input_invalid", hint: "Remove the option." });
   }
 }

@@ -25,8 +25,8 @@ describe("gateAccess()", () => {
 
   test.each([
     [0, ["warning credential_expiring"]],
-    [13, ["warning credential_expiring"]],
-    [14, []],
+    [29, ["warning credential_expiring"]],
+    [30, []],
   ])("with %i days left", (days, expected) => {
     expect(judge([], days)).toEqual(expected);
   });

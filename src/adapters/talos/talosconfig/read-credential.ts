@@ -2,14 +2,16 @@
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { UserError } from "../../../shared/errors.ts";
+import { renewHint } from "../../../shared/renewal.ts";
 import type { TalosContext } from "./parse-talosconfig.ts";
 
 /** The facts about the client certificate that are safe to show. */
 export interface ClientCertificate {
   /** `os:admin`, `os:reader` …: the certificate's organizations. */
   readonly roles: readonly string[];
+  readonly begins: Date;
   readonly expires: Date;
-  /** Whole days left. */
+  /** Whole days left. Negative after the expiry. */
   readonly daysLeft: number;
   /** Valid for a day at most. Talos issues such certificates to pods and renews them every few hours. */
   readonly shortLived: boolean;
@@ -28,22 +30,13 @@ const dayMs = 86_400_000;
  * @throws UserError `credential_invalid` (expired, not yet valid) or `talosconfig_invalid` (unreadable)
  */
 export function readCredential(context: TalosContext, { now }: { readonly now: Date }): Credential {
-  const certificate = describeCertificate(context, now);
-  return { secureContext: secureContextOf(context), certificate };
-}
-
-function describeCertificate(context: TalosContext, now: Date): ClientCertificate {
-  const parsed = attempt(context, "crt", () => new X509Certificate(context.certificate));
-  const expires = parsed.validToDate;
-  const begins = parsed.validFromDate;
+  const certificate = readCertificate(context, now);
+  const { begins, expires } = certificate;
 
   if (expires <= now) {
     throw new UserError(
       `Cannot sign in with the context ${context.name}: its client certificate expired on ${dateOf(expires)} (days ago: ${daysBetween(expires, now)})`,
-      {
-        code: "credential_invalid",
-        hint: "Create a new one from the cluster's secrets: `talosctl gen config <cluster> <endpoint> --with-secrets secrets.yaml --output-types talosconfig`. To get that file from a control plane config, run `talosctl gen secrets --from-controlplane-config <file>`.",
-      },
+      { code: "credential_invalid", hint: renewHint },
     );
   }
   if (begins > now) {
@@ -52,9 +45,19 @@ function describeCertificate(context: TalosContext, now: Date): ClientCertificat
       { code: "credential_invalid", hint: "Check this machine's clock." },
     );
   }
+  return { secureContext: secureContextOf(context), certificate };
+}
 
+/**
+ * Describes the client certificate, also if it has expired.
+ *
+ * @throws UserError `talosconfig_invalid` if it is unreadable
+ */
+export function readCertificate(context: TalosContext, now: Date): ClientCertificate {
+  const parsed = attempt(context, "crt", () => new X509Certificate(context.certificate));
+  const { validFromDate: begins, validToDate: expires } = parsed;
   const shortLived = daysBetween(begins, expires) <= 1;
-  return { roles: rolesOf(parsed), expires, daysLeft: daysBetween(now, expires), shortLived };
+  return { roles: rolesOf(parsed), begins, expires, daysLeft: daysBetween(now, expires), shortLived };
 }
 
 function secureContextOf({ authorities, ...context }: TalosContext): SecureContext {

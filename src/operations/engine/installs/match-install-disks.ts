@@ -3,9 +3,8 @@ import { Environment } from "@marcbachmann/cel-js";
 import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
 import { matchGlob } from "../../../chatops/select-nodes.ts";
 import { parseByteSize } from "../../../config/fields/parse-scalar.ts";
-import { type ConfigNode, nodeAt, scalarAt } from "../../../config/tree/config-node.ts";
+import { type ConfigNode, nodeAt, revealTextAt } from "../../../config/tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
-import { Secret } from "../../../config/tree/secret.ts";
 import type { DiskSpec, MachineDisk } from "../../../health/bare-machine.ts";
 import { UserError } from "../../../shared/errors.ts";
 
@@ -27,12 +26,6 @@ export function matchInstallDisks(config: MachineConfig, disks: readonly Machine
     if (selector !== undefined) return matchesSelector(selector, spec);
     return path !== undefined && [spec.dev_path, ...spec.symlinks].includes(path);
   });
-}
-
-/** Reads the text at a path. It reveals a secret, so never show the result. */
-export function revealTextAt(root: ConfigNode | undefined, path: string): string | undefined {
-  const scalar = scalarAt(root, path);
-  return scalar?.value instanceof Secret ? scalar.value.reveal() : scalar?.text;
 }
 
 function matchesSelector(selector: ConfigNode, disk: DiskSpec): boolean {

@@ -21,6 +21,7 @@ describe("readCredential()", () => {
   test("readCredential() returns the roles, the expiry and the days left", () => {
     expect(readCredential(context, during).certificate).toEqual({
       roles: ["os:operator", "os:etcd:backup"],
+      begins: validity.notBefore,
       expires: validity.notAfter,
       daysLeft: 1,
       shortLived: expect.any(Boolean),

@@ -1,0 +1,45 @@
+/** Keeps an issue open while a cluster's talosconfig is due for renewal. */
+
+import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
+import type { ClientCertificate } from "../../adapters/talos/talosconfig/read-credential.ts";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { readClientCertificate } from "../../open-cluster.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
+import { isDueForRenewal } from "../../shared/renewal.ts";
+import type { Job } from "../job/open-job.ts";
+import { terminalCommand } from "../job/terminal-command.ts";
+
+/**
+ * Opens the issue 30 days before the certificate expires, and closes it after the renewal. It contacts no node.
+ *
+ * A talosconfig that can't be read neither opens nor closes the issue. The drift check reports it.
+ */
+export async function announceExpiry(cluster: Cluster, { connector, publisher, repository }: Job): Promise<void> {
+  if (!connector.hasTalosconfig) return;
+  const certificate = await readClientCertificate(cluster, connector.optionsFor(cluster)).catch(ignoreUserError);
+  if (certificate === undefined) return;
+
+  const day = certificate.expires.toISOString().slice(0, 10);
+  const isDue = isDueForRenewal(certificate);
+  const command = terminalCommand(repository.run, "renew");
+  const issue = {
+    key: `talosconfig of ${cluster.name}`,
+    title: `The talosconfig of ${cluster.name} ${certificate.daysLeft < 0 ? "expired" : "expires"} on ${day}`,
+    body: isDue ? explainRenewal(certificate, day, command) : undefined,
+    farewell: "The talosconfig was renewed.",
+  };
+
+  const posted = await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
+  if (isDue) publisher.log.warn(`${issue.title}. Run ${command}.${posted?.url ? ` See ${posted.url}` : ""}`);
+}
+
+function explainRenewal({ daysLeft }: ClientCertificate, day: string, command: string): string {
+  const outage = daysLeft < 0 ? `Since ${day}, the workflows can't` : `From ${day} on, the workflows won't be able to`;
+  return [
+    `${outage} reach the nodes, so diffs, operations and etcd backups fail. The cluster itself keeps running.`,
+    "To renew the certificate in every environment, run this as a repository admin, in a clone on a machine that reaches the nodes:",
+    `\`\`\`sh\n${command}\n\`\`\``,
+    "The command signs with the Talos CA from this repository's secrets, so it also works after the expiry. It asks before it changes anything.",
+    "The next drift check after the renewal closes this issue.",
+  ].join("\n\n");
+}

@@ -1,0 +1,31 @@
+import { planRenewal } from "../../onboarding/renew/plan-renewal.ts";
+import { applySteps, formatSteps, withUserTokenHint } from "../../onboarding/setup/apply-steps.ts";
+import { readSetupState } from "../../onboarding/setup/setup-state.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirm } from "../../terminal/confirm.ts";
+
+/** Renews the talosconfig after one confirmation. Exits with 2 if a step is left for the user. */
+export async function run(call: CommandCall): Promise<ExitCode> {
+  try {
+    return await renew(call);
+  } catch (error) {
+    throw withUserTokenHint(error);
+  }
+}
+
+async function renew(call: CommandCall): Promise<ExitCode> {
+  const { options, output } = call;
+  const steps = await planRenewal(call, await readSetupState(call, "renew"));
+  const { changes = [], todo = [] } = Object.groupBy(steps, ({ apply }) => (apply ? "changes" : "todo"));
+  output.say(formatSteps(call, "renew will:", changes) || "renew can change nothing.\n");
+
+  const isDryRun = options.flag("dryRun");
+  if (changes.length > 0 && !isDryRun) {
+    if (!options.flag("yes")) await confirm(call, {});
+    await applySteps(call, changes, "renew");
+  }
+
+  if (output.json) output.writeJson({ version: 1, kind: "renew", changes, todo });
+  else output.write(formatSteps(call, "Left for you:", todo));
+  return isDryRun || todo.length > 0 ? 2 : 0;
+}

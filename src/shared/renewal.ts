@@ -1,0 +1,16 @@
+/** When the talosconfig's certificate is due for renewal, and how. `health`, `doctor` and the nightly run all say the same. */
+
+export const renewCommand = "talos-chatops renew";
+
+export const renewHint = `Run \`${renewCommand}\` in a clone of the repository. It also works after the expiry.`;
+
+const renewalDays = 30;
+
+/**
+ * Tells whether a certificate expires within 30 days, or has expired.
+ *
+ * A short-lived certificate is never due, because its issuer renews it.
+ */
+export function isDueForRenewal(certificate: { readonly daysLeft: number; readonly shortLived?: boolean }): boolean {
+  return certificate.daysLeft < renewalDays && certificate.shortLived !== true;
+}

@@ -1,0 +1,170 @@
+/** The talosconfig's last month: the nightly run announces the expiry, and `renew` replaces the certificate. */
+
+import { X509Certificate } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { parse, stringify } from "yaml";
+import { type Authority, createAuthority } from "../../simulators/certificates/authority.ts";
+import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { startAkeyless } from "../../simulators/services/start-akeyless.ts";
+import { storeEnvironment } from "../support/action-scene.ts";
+import { atEnd } from "../support/at-end.ts";
+import { type Scene, settings, start } from "../support/drive-action.ts";
+import { runCli } from "../support/run-cli.ts";
+import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
+
+const dayMs = 86_400_000;
+const environments = ["talos-main", "talos-chatops"];
+
+const withDaysLeft = ({ cluster }: Scene, days: number, roles = ["os:admin"]) =>
+  cluster.createTalosconfig({
+    roles,
+    notBefore: new Date(Date.now() - 300 * dayMs),
+    notAfter: new Date(Date.now() + days * dayMs),
+  });
+
+const certificateOf = (talosconfig: string) => new X509Certificate(atob(parse(talosconfig).contexts.main.crt));
+const lastDayOf = (talosconfig: string) => certificateOf(talosconfig).validToDate.toISOString().slice(0, 10);
+const daysLeftOf = (talosconfig: string) =>
+  Math.round((certificateOf(talosconfig).validToDate.getTime() - Date.now()) / dayMs);
+
+function runNightly(scene: Scene, talosconfig: string) {
+  const permissions = { contents: "read", issues: "write" } as const;
+  const inputs = { mode: "drift", check: "false", "fail-on-unreachable": "true", talosconfig };
+  const environment = { GITHUB_ACTION_REPOSITORY: "tools/talos-chatops", GITHUB_ACTION_REF: "v1" };
+  return scene.run(scheduleEvent(scene.from), { permissions, inputs, environment });
+}
+
+const expiryIssues = ({ repository }: Scene) =>
+  [...repository.issues.values()].filter(({ title }) => title.includes("talosconfig"));
+
+/** Lets the repository's secrets have this CA. */
+async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority): Promise<void> {
+  const example = JSON.parse(readFileSync("examples/secrets/talos.json", "utf8"));
+  const values = { ...example, MACHINE_CA_CRT: btoa(certificate), MACHINE_CA_KEY: btoa(talosKey) };
+  const gateway = await startAkeyless({
+    items: Object.fromEntries(Object.entries<string>(values).map(([name, value]) => [`/talos/${name}`, value])),
+    accessId: storeEnvironment.AKEYLESS_ACCESS_ID,
+    accessKey: storeEnvironment.AKEYLESS_ACCESS_KEY,
+  });
+  atEnd(() => gateway.close());
+
+  const text = textsOf(scene.repository)[settings] ?? "";
+  scene.world.push(scene.repository, "main", { [settings]: text.replace(scene.gateway.url, gateway.url) });
+}
+
+/** Runs `setup`, and lets the time pass until the secrets have this many days left. */
+async function startAged(days: number, authority?: Authority) {
+  const scene = await start();
+  await storeAuthority(scene, authority ?? scene.cluster.authority);
+  const clone = await cloneForSetup(scene);
+  await clone.write(".talos/config", scene.cluster.talosconfig);
+  await clone.setup("--mode approval --backups none --reviewers alice --yes", storeEnvironment);
+  clone.merge();
+
+  const old = withDaysLeft(scene, days);
+  const secretsOf = (name: string) => scene.repository.environments.get(name)?.secrets ?? {};
+  for (const name of environments) Object.assign(secretsOf(name), { TALOSCONFIG: old });
+  await clone.write(".talos/config", old);
+
+  const cli = (line: string, variables = {}) =>
+    runCli([...line.split(" "), "--trust-branch"], {
+      directory: clone.root,
+      environment: { ...clone.environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "", ...variables },
+    });
+  const stored = () => environments.map((name) => secretsOf(name)["TALOSCONFIG"] ?? "");
+  const own = () => readFileSync(join(clone.root, ".talos/config"), "utf8");
+  return { scene, old, cli, stored, own, secretsOf, write: clone.write };
+}
+
+describe.concurrent("the nightly run", () => {
+  test("opens one issue 30 days before the expiry, with the date and the command", async () => {
+    const scene = await start();
+    await runNightly(scene, withDaysLeft(scene, 30.5));
+    expect(scene.repository.issues.size).toBe(0);
+
+    const talosconfig = withDaysLeft(scene, 29.5);
+    const runs = [await runNightly(scene, talosconfig), await runNightly(scene, talosconfig)];
+
+    expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
+    expect(expiryIssues(scene)).toMatchObject([
+      {
+        state: "open",
+        title: `The talosconfig of main expires on ${lastDayOf(talosconfig)}`,
+        body: expect.stringContaining("\nnpx --allow-git=all github:tools/talos-chatops#v1 renew\n"),
+      },
+    ]);
+  });
+});
+
+describe.concurrent("renew", () => {
+  test("works after the secret and the owner's own talosconfig have expired, and the issue then closes", async () => {
+    const { scene, old, cli, stored, own } = await startAged(-3);
+    expect((await runNightly(scene, old)).exitCode).toBe(1);
+    expect(expiryIssues(scene)).toMatchObject([{ state: "open", title: expect.stringContaining("expired on") }]);
+    expect(await cli("health")).toMatchObject({ code: 1, stderr: expect.stringContaining("`talos-chatops renew`") });
+
+    const run = await cli("renew --yes");
+
+    expect(run, run.stderr).toMatchObject({ code: 0 });
+    const [secret = "", other] = stored();
+    expect(other).toBe(secret);
+    expect([daysLeftOf(secret), daysLeftOf(own())]).toEqual([365, 365]);
+    expect((await cli("health")).code).toBe(0);
+
+    const keys = [secret, own()].map((text) => parse(text).contexts.main.key);
+    expect(keys[0]).not.toBe(keys[1]);
+    const shown = JSON.stringify([run, scene.server.requests]);
+    expect([...keys, btoa(scene.cluster.authority.talosKey)].filter((key) => shown.includes(key))).toEqual([]);
+
+    expect((await runNightly(scene, secret)).exitCode).toBe(0);
+    expect(expiryIssues(scene)).toMatchObject([
+      { state: "closed", comments: [{ body: "The talosconfig was renewed." }] },
+    ]);
+    expect(scene.cluster.writes()).toEqual([]);
+  });
+
+  test("changes nothing with --dry-run, without a confirmation, or if the nodes have another CA", async () => {
+    const right = await startAged(3);
+    const wrong = await startAged(3, createAuthority());
+
+    expect(await right.cli("renew --dry-run")).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("Replace the secret TALOSCONFIG in talos-main and talos-chatops"),
+    });
+    expect((await right.cli("renew")).stderr).toContain("Add --yes");
+
+    // The context trusts the repository's CA too, so its endpoints are used.
+    const talosconfig = parse(wrong.old);
+    const { main } = talosconfig.contexts;
+    const rendered = await wrong.cli("render talos-m01 --show-secrets");
+    main.ca = btoa(atob(main.ca) + atob(/crt: (\S+)/.exec(rendered.stdout)?.[1] ?? ""));
+    await wrong.write("both", stringify(talosconfig));
+    expect(await wrong.cli("renew --yes --talosconfig both")).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/no node of main accepted the new certificate: talos-m01 \(credential\)/),
+    });
+
+    for (const { stored, own, old } of [right, wrong]) expect([...stored(), own()]).toEqual([old, old, old]);
+  });
+
+  test("keeps the roles and the other contexts of the user, and names the secrets that it can't replace", async () => {
+    const { scene, old, cli, stored, own, secretsOf, write } = await startAged(3);
+    const talosconfig = parse(withDaysLeft(scene, 3, ["os:reader"]));
+    talosconfig.contexts.work = { endpoints: ["10.0.0.1"], auth: { siderov1: { identity: "ann" } } };
+    await write(".talos/config", stringify(talosconfig));
+
+    const withoutToken = await cli("renew --yes", { GITHUB_TOKEN: "" });
+    expect(withoutToken).toMatchObject({ code: 2, stdout: expect.stringMatching(/Left for you.*gh auth login/s) });
+    expect(stored()).toEqual([old, old]);
+    const renewed = own();
+    expect([certificateOf(renewed).subject, daysLeftOf(renewed)]).toEqual(["O=os:reader", 365]);
+    expect(parse(renewed).contexts.work).toEqual(talosconfig.contexts.work);
+
+    Reflect.deleteProperty(secretsOf("talos-main"), "TALOSCONFIG");
+    const run = await cli("renew --yes");
+    expect(run).toMatchObject({ code: 2, stdout: expect.stringMatching(/in talos-main\s+Run talos-chatops setup/) });
+    expect([stored()[0], daysLeftOf(stored()[1] ?? ""), own()]).toEqual(["", 365, renewed]);
+  });
+});
