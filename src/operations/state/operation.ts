@@ -69,6 +69,8 @@ export interface Reason {
   /** The last log lines of what failed, below a title. */
   readonly log?: string;
   readonly hint?: string;
+  /** Who has stopped the operation with `abort`. */
+  readonly by?: string;
 }
 
 /** Checks whether resuming would only repeat the failure. The repository or the command has to change first. */
@@ -88,6 +90,8 @@ export interface OperationProgress {
   /** The command in its canonical form. */
   readonly command: string;
   readonly cluster: string;
+  /** The repository has other clusters, so the commands in hints have to name this one. */
+  readonly hasNeighbors?: boolean;
   readonly revision: string;
   readonly requester: string;
   readonly state: OperationState;
