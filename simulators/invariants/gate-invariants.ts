@@ -19,6 +19,7 @@ export interface WorkerLimit {
 /** These require an observation since the last change. So does an apply that reboots. */
 const takesDown = new Set([
   "ApplyConfiguration",
+  "EtcdDefragment",
   "EtcdLeaveCluster",
   "EtcdRemoveMemberByID",
   "Reboot",
@@ -66,6 +67,7 @@ export function requireGate(cluster: GatedCluster, limit: WorkerLimit = { worker
   }
   view.writes.onWrite((write) => {
     const { node, method } = write;
+    if (method === "EtcdDefragment") judge(`${node} was defragmented`, whyNoQuorum(node, cluster));
     if (harmless.has(method) || nodes.find(({ name }) => name === node)?.machine.inMaintenance) return;
     const problem = takesDown.has(method) ? whyNot(subjectOf(write, cluster), "changed") : undefined;
     if (method === "ApplyConfiguration") applied.set(node, problem);
@@ -80,6 +82,13 @@ export function requireGate(cluster: GatedCluster, limit: WorkerLimit = { worker
     if (request.resource === "nodes") watch.change(inBatch(request.name));
     else watch.change(limit.workers > 1 && request.resource.startsWith("pods") ? "a drained node" : undefined);
   });
+}
+
+/** A member that is being defragmented counts as down. The only member can't be spared, so it needs no quorum. */
+function whyNoQuorum(node: string, { view: { etcd } }: GatedCluster): string | undefined {
+  const { voters } = etcd;
+  const others = voters.filter(({ name }) => name !== node && etcd.isActive(name) && etcd.isServing(name));
+  return voters.length === 1 || others.length > voters.length / 2 ? undefined : "although the others are no quorum";
 }
 
 /** Judges each reboot of a working node, by the nodes that were rebooted before it and aren't back. */

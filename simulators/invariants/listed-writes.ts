@@ -41,6 +41,7 @@ const drains = ["Cordon", "Evict", "DeletePod", "EtcdForfeitLeadership"];
 
 const methodsByCommand: Readonly<Record<string, readonly string[]>> = {
   apply: [...drains, "ApplyConfiguration", "MetaWrite", "Reboot"],
+  etcd: ["EtcdDefragment"],
   join: ["ApplyConfiguration"],
   reboot: [...drains, "MetaWrite", "Reboot"],
   replace: ["ApplyConfiguration", "DeleteNode", "EtcdRemoveMemberByID"],
@@ -95,6 +96,9 @@ function whyNodeUnlisted(write: NodeWrite, plan: ShownPlan): string | undefined 
   // An operation also removes the cordon that an earlier one has left.
   if (method === "Uncordon") return undefined;
   if (node.state === "unchanged") return "leaves the node unchanged";
+
+  const namesAlarm = plan.findings?.some(({ code }) => code === "etcd_alarm");
+  if (method === "EtcdAlarmDisarm") return namesAlarm ? undefined : "doesn't name an alarm";
 
   const [command = ""] = plan.command.split(" ");
   if (!methodsByCommand[command]?.includes(method)) return "has no such step";

@@ -12,7 +12,7 @@ import type { Invariants } from "./cluster-invariants.ts";
 export interface LockedCluster {
   readonly invariants: Invariants;
   readonly kubernetes: SimulatedKubernetes;
-  readonly view: Pick<ClusterView, "machines" | "writes">;
+  readonly view: Pick<ClusterView, "etcd" | "machines" | "writes">;
 }
 
 export interface LockOptions {
@@ -57,7 +57,9 @@ export function requireLock({ invariants, kubernetes, view }: LockedCluster, opt
     const rebuildsEtcd = !kubernetes.canWrite && (isEmpty || method === "Reset");
     const repairsApi =
       !kubernetes.canWrite && view.machines.some(({ name, role }) => name === node && role === "controlplane");
-    if (!freeMethods.includes(method) && !rebuildsEtcd && !repairsApi) check(`${node} received ${method}`);
+    const freesSpace = view.etcd.isOutOfSpace && ["EtcdDefragment", "EtcdAlarmDisarm"].includes(method);
+    if (!freeMethods.includes(method) && !rebuildsEtcd && !repairsApi && !freesSpace)
+      check(`${node} received ${method}`);
   });
   kubernetes.api.store.onChange((change) => {
     if (!isReleased(change, namespace)) return;

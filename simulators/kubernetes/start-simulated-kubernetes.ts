@@ -39,6 +39,8 @@ export interface KubernetesOptions {
   readonly timing?: Partial<KubernetesTiming>;
   /** Whether a machine's etcd member is available. Default: always. */
   readonly etcdAnswers?: (machineName: string) => boolean;
+  /** Whether etcd has the NOSPACE alarm. Default: never. */
+  readonly isEtcdFull?: () => boolean;
   /** Subscribes to changes of `etcdAnswers`. */
   readonly onEtcdChange?: (listener: () => void) => () => void;
   /** Called when the state of a machine's Node changes. */
@@ -113,6 +115,7 @@ async function placeServers(
       server: machine.name,
       address: `${host}:${port}`,
       etcdAnswers: () => etcdAnswers(machine.name),
+      isEtcdFull: options.isEtcdFull ?? (() => false),
       etcdTimeoutMs: timing?.etcdTimeoutMs ?? usualTiming.etcdTimeoutMs,
     };
     const server = new ApiServer({

@@ -30,6 +30,7 @@ export async function attachKubernetes(
     machines: nodes.map(({ machine, host }) => ({ machine, host })),
     authority: () => view.kubernetesAuthority,
     etcdAnswers: (name) => view.machines.some(({ etcd }) => etcdAnswers(etcd, name)),
+    isEtcdFull: () => view.etcd.isOutOfSpace,
     onEtcdChange: (listener) => view.etcd.onChange(listener),
     onNode: (name, state) => {
       const machine = view.machines.find((candidate) => candidate.nodeName === name);
@@ -75,5 +76,7 @@ function refuseConnection({ role, nodeName }: Machine): NodeFailure {
 
 /** An API server uses only its local etcd member, which must not be a learner. */
 function etcdAnswers(etcd: Etcd, name: string): boolean {
-  return etcd.leader !== 0n && etcd.isActive(name) && etcd.member(name)?.learner === false;
+  return (
+    etcd.leader !== 0n && etcd.isActive(name) && !etcd.isDefragmenting(name) && etcd.member(name)?.learner === false
+  );
 }

@@ -95,6 +95,7 @@ export type OperationCommand = WriteFlags &
       }
     | { readonly name: "rollback"; readonly node: string }
     | { readonly name: "etcd snapshot" }
+    | { readonly name: "etcd defrag" }
     /** An empty list means all stages. `confirm` is the cluster's name. */
     | { readonly name: "bootstrap"; readonly stages: readonly StageName[]; readonly confirm?: string }
     /** With `confirm`, it may overwrite a disk that has partitions, and is destructive. */

@@ -283,6 +283,22 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     description: "Verifies the snapshot's length and hash, then encrypts and saves it as set in the settings.",
     examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }],
   },
+  "etcd defrag": {
+    name: "etcd defrag",
+    aliases: [],
+    risk: "change",
+    usesCommit: true,
+    sources: everywhere,
+    args: [],
+    flags: [
+      dryRun,
+      acceptDowntime,
+      { ...withoutLock, description: "proceed without the cluster lock if etcd is out of space" },
+    ],
+    summary: "free the unused space in etcd's database",
+    description: "Defragments one member at a time, and the leader last. Then disarms a NOSPACE alarm.",
+    examples: [{ line: "etcd defrag", does: "all members, with their sizes before and after" }],
+  },
   bootstrap: {
     name: "bootstrap",
     aliases: [],

@@ -6,6 +6,6 @@ export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   "Change a cluster": ["sync", "apply", "reboot", "upgrade", "upgrade-k8s", "rollback", "reset", "shutdown"],
   "Control operations": ["continue", "abort", "lock", "unlock"],
   "Build or recover a cluster": ["bootstrap", "join", "replace", "restore", "reset-cluster"],
-  "Back up etcd": ["etcd snapshot", "etcd snapshots"],
+  "Look after etcd": ["etcd snapshot", "etcd snapshots", "etcd defrag"],
   "Get credentials and images": ["kubeconfig", "talosconfig", "renew", "download-image"],
 };

@@ -62,6 +62,7 @@ const modules: { readonly [Name in SharedName]: () => Promise<CommandModule> } =
   "upgrade-k8s": operation("upgrade-k8s"),
   rollback: operation("rollback"),
   "etcd snapshot": operation("etcd snapshot"),
+  "etcd defrag": operation("etcd defrag"),
   bootstrap: operation("bootstrap"),
   reset: operation("reset"),
   join: operation("join"),

@@ -136,6 +136,12 @@ export function hasLeader({ leaderId }: EtcdFacts): boolean {
   return !/^0*$/.test(leaderId);
 }
 
+/** Checks whether the node's member says that it leads. */
+export function isLeader(observed: ObservedNode): boolean {
+  const facts = etcdOf(observed);
+  return facts !== undefined && facts.memberId === facts.leaderId;
+}
+
 /** Formats a member as `name (id): problem`. */
 export function describeMember({ id, hostname, node, problem }: EtcdMemberView): string {
   return `${node?.name ?? (hostname || "not started")} (${id}): ${problem ?? "healthy"}`;

@@ -34,6 +34,7 @@ export type GateCode =
   | "etcd_alarm"
   | "etcd_degraded"
   | "etcd_foreign_member"
+  | "etcd_fragmented"
   | "etcd_has_quorum"
   | "etcd_lag"
   | "etcd_learner"

@@ -78,6 +78,8 @@ export interface NodeIntent {
   readonly leavesEtcd: boolean;
   /** Its API server restarts while the node stays up. */
   readonly restartsApiServer?: boolean;
+  /** Its etcd member answers no request for a while, and the node stays up. */
+  readonly pausesEtcd?: boolean;
   /** The work undoes a failed change, so no damage in the cluster blocks it. */
   readonly repairs?: boolean;
   /** The node doesn't return by itself. */

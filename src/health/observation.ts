@@ -108,6 +108,8 @@ export interface EtcdFacts {
   readonly raftIndex: bigint;
   readonly raftAppliedIndex: bigint;
   readonly databaseBytes: number;
+  /** What a defragmentation would leave of the database. */
+  readonly usedBytes: number;
   /** The format of its data, such as `3.6.0`. It rises when the last member has been upgraded. */
   readonly storageVersion?: string;
   readonly errors: readonly string[];

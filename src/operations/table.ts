@@ -4,6 +4,7 @@ import type { OperationCommandOf, OperationName } from "../chatops/command.ts";
 import { applyOperation } from "./apply/definition.ts";
 import { bootstrapOperation } from "./bootstrap/definition.ts";
 import type { OperationDefinition } from "./engine/planning/operation-definition.ts";
+import { defragOperation } from "./etcd-defrag/definition.ts";
 import { snapshotOperation } from "./etcd-snapshot/definition.ts";
 import { joinOperation } from "./join/definition.ts";
 import { rebootOperation } from "./reboot/definition.ts";
@@ -19,6 +20,7 @@ import { kubernetesOperation } from "./upgrade-kubernetes/definition.ts";
 const operations: { readonly [Name in OperationName]: OperationDefinition<OperationCommandOf<Name>> } = {
   apply: applyOperation,
   bootstrap: bootstrapOperation,
+  "etcd defrag": defragOperation,
   "etcd snapshot": snapshotOperation,
   join: joinOperation,
   reboot: rebootOperation,

@@ -20,6 +20,17 @@ describe("gateCluster()", () => {
     ]);
   });
 
+  test.each([
+    { used: 10, unused: 99, expected: [] },
+    { used: 100, unused: 100, expected: ["warning etcd_fragmented"] },
+    { used: 600, unused: 511, expected: [] },
+    { used: 1400, unused: 512, expected: ["warning etcd_fragmented"] },
+  ])("judges a database with $used MiB in use and $unused MiB unused", ({ used, unused, expected }) => {
+    const sizes = { usedBytes: used * 2 ** 20, databaseBytes: (used + unused) * 2 ** 20 };
+    const etcd = { ...etcdFacts("talos-m02", names.slice(0, 3)), ...sizes };
+    expect(codes(observedCluster(names, { facts: { "talos-m02": { etcd } } }))).toEqual(expected);
+  });
+
   test("reports a lost quorum", () => {
     const readings = { "talos-m02": silent, "talos-m03": silent };
     expect(codes(observedCluster(names, { readings }))).toContain("error etcd_quorum");

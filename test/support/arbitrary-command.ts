@@ -92,6 +92,7 @@ export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
   ),
   command("upgrade-k8s", { ...flags, ...noConsent, version }),
   command("etcd snapshot", { ...flags, ...noConsent, withoutLock: fc.constant(false) }),
+  command("etcd defrag", { ...flags, ...noConsent, acceptDowntime: fc.boolean() }),
   command("bootstrap", {
     ...flags,
     ...noConsent,

@@ -28,7 +28,13 @@ export function etcdFacts(name: string, members: readonly string[]): Required<Et
     memberId: memberId(name),
     leaderId: memberId(members[0] ?? name),
     isLearner: false,
-    ...{ raftIndex: 1_000_000n, raftAppliedIndex: 1_000_000n, storageVersion: "3.6.0", databaseBytes: 25_000_000 },
+    ...{
+      raftIndex: 1_000_000n,
+      raftAppliedIndex: 1_000_000n,
+      storageVersion: "3.6.0",
+      databaseBytes: 25_000_000,
+      usedBytes: 20_000_000,
+    },
     errors: [],
     members: members.map((member) => ({
       id: memberId(member),

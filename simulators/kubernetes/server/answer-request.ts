@@ -20,7 +20,7 @@ import { authorize, identifyUser, type User } from "./identify-user.ts";
 import { isKubeletProxy, type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-request.ts";
 import { proxyKubelet } from "./proxy-kubelet.ts";
 import { readContent } from "./read-content.ts";
-import type { RecordedRequest, RequestLog } from "./request-log.ts";
+import { isWrite, type RecordedRequest, type RequestLog } from "./request-log.ts";
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 
 export interface ServingOptions {
@@ -39,6 +39,7 @@ export interface ServingOptions {
   readonly version: () => string;
   /** Whether the etcd behind the server answers. */
   readonly etcdAnswers: () => boolean;
+  readonly isEtcdFull: () => boolean;
   /** How long a request waits for an unavailable etcd. */
   readonly etcdTimeoutMs: number;
 }
@@ -179,6 +180,8 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   if (parsed.kind === "method") throw methodNotAllowed();
   authorize(exchange.user, options.readers, parsed.request);
   await reachEtcd(options);
+  const stores = isWrite(record) && record.verb !== "delete";
+  if (stores && options.isEtcdFull()) throw internal("etcdserver: mvcc: database space exceeded");
   const reply = prepareReply(exchange, parsed.request);
   options.log.answered(record, reply.code);
   if (isLost) request.socket.destroy();

@@ -24,6 +24,8 @@ export interface Timing {
   readonly wipeMs: number;
   /** From the loss of etcd's leader to the next one. */
   readonly electionMs: number;
+  /** Rewriting the file of one etcd member. */
+  readonly defragmentMs: number;
   /** From a learner to a voting member. */
   readonly promotionMs: number;
   /** From a fatal error to the reboot that it leads to. */
@@ -45,6 +47,7 @@ export const usualTiming: Timing = {
   installMs: 8000,
   wipeMs: 3000,
   electionMs: 1500,
+  defragmentMs: 4000,
   promotionMs: 16_000,
   fatalMs: 10_000,
 };

@@ -19,11 +19,13 @@ export function createEtcdMethods(machine: Machine): EtcdMethods {
     },
     etcdStatus: async (_, call) => {
       const etcd = await localEtcd(machine, "etcd status", call);
-      return { messages: [{ memberStatus: describeStatus(machine, etcd) }] };
+      const real = await machine.cluster.members?.status(machine.name);
+      return { messages: [{ memberStatus: { ...describeStatus(machine, etcd), ...real } }] };
     },
     etcdAlarmList: async (_, call) => {
       const etcd = await quorateEtcd(machine, "etcd alarm list", call);
-      return { messages: [{ memberAlarms: etcd.alarms.map(describeAlarm) }] };
+      const alarms = (await machine.cluster.members?.alarms(machine.name)) ?? etcd.alarms;
+      return { messages: [{ memberAlarms: alarms.map(describeAlarm) }] };
     },
   };
 }
@@ -46,8 +48,8 @@ function describeStatus(machine: Machine, etcd: Etcd) {
   return {
     protocolVersion: isAtLeast(machine.profile, "1.11") ? "3.6.5" : "3.5.21",
     storageVersion: "3.6.0",
-    dbSize: etcd.dbSize,
-    dbSizeInUse: (etcd.dbSize * 2n) / 3n,
+    dbSize: etcd.dbSize + (etcd.unusedBytes.get(machine.name) ?? 0n),
+    dbSizeInUse: etcd.dbSize,
     leader: etcd.leader,
     raftIndex: index,
     raftTerm: etcd.term,

@@ -36,13 +36,14 @@ export function createEtcdWriteMethods(machine: Machine): EtcdWriteMethods {
       recordWrite(machine, "EtcdAlarmDisarm");
       const etcd = await quorateEtcd(machine, "etcd alarm disarm", call);
       const memberAlarms = etcd.alarms.map(describeAlarm);
+      await machine.cluster.members?.disarm(machine.name);
       etcd.alarms = [];
       return { messages: [{ memberAlarms }] };
     },
     etcdDefragment: async (_, call) => {
       recordWrite(machine, "EtcdDefragment");
       const etcd = await localEtcd(machine, "etcd defragment", call);
-      etcd.dbSize = (etcd.dbSize * 2n) / 3n;
+      await defragment(machine, etcd);
       return { messages: [{}] };
     },
     etcdForfeitLeadership: async (_, call) => {
@@ -76,6 +77,18 @@ export function createEtcdWriteMethods(machine: Machine): EtcdWriteMethods {
       }
     },
   };
+}
+
+/** etcd finishes the work even if the client disconnects. */
+async function defragment(machine: Machine, etcd: Etcd): Promise<void> {
+  const { name, cluster, timing } = machine;
+  etcd.setDefragmenting(name, true);
+  try {
+    await (cluster.members?.defragment(name) ?? pause(machine, timing.defragmentMs, new AbortController().signal));
+    etcd.unusedBytes.delete(name);
+  } finally {
+    etcd.setDefragmenting(name, false);
+  }
 }
 
 async function snapshotChunks(machine: Machine): Promise<Iterable<Uint8Array>> {

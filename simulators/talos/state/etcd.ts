@@ -51,6 +51,10 @@ export class Etcd {
   term = 3n;
   /** How far each member's applied index is behind, by node name. */
   readonly lag = new Map<string, bigint>();
+  /** The space in each member's file besides `dbSize`, by node name. */
+  readonly unusedBytes = new Map<string, bigint>();
+  /** The members that are rewriting their file. They still vote, but answer no client. */
+  readonly #defragmenting = new Set<string>();
   readonly #options: EtcdOptions;
   readonly #since: number;
   readonly #running = new Set<string>();
@@ -106,7 +110,22 @@ export class Etcd {
 
   /** After a start, etcd answers no client until it has been part of a quorum. */
   isServing(name: string): boolean {
-    return this.#running.has(name) && this.#serving.has(name);
+    return this.#running.has(name) && this.#serving.has(name) && !this.isDefragmenting(name);
+  }
+
+  isDefragmenting(name: string): boolean {
+    return this.#defragmenting.has(name);
+  }
+
+  setDefragmenting(name: string, defragmenting: boolean): void {
+    if (defragmenting) this.#defragmenting.add(name);
+    else this.#defragmenting.delete(name);
+    this.#changed();
+  }
+
+  /** While this is true, etcd refuses every write but a delete. */
+  get isOutOfSpace(): boolean {
+    return this.alarms.some(({ alarm }) => alarm === "nospace");
   }
 
   /** A member publishes its name when it starts. */
@@ -127,6 +146,7 @@ export class Etcd {
   }
 
   stop(name: string): void {
+    this.#defragmenting.delete(name);
     if (this.#running.delete(name)) this.#changed();
   }
 

@@ -22,7 +22,7 @@ import { type ResourceDescription, ResourceStore } from "../resources/resource-s
 import { type VersionProfile, versionProfile } from "../version-profile.ts";
 import { type UnmetCondition, unmetConditions } from "./conditions.ts";
 import { type BootEntry, Disk, imageKey, metaTags } from "./disk.ts";
-import type { Etcd, EtcdProcess } from "./etcd.ts";
+import type { Etcd, EtcdAlarm, EtcdProcess } from "./etcd.ts";
 import { EventLog } from "./event-log.ts";
 import type { ImageSource } from "./image-source.ts";
 import { ImageStore } from "./image-store.ts";
@@ -60,6 +60,8 @@ export interface ClusterView {
   objects?: { save(): string; load(saved: string | undefined): void };
   /** Set if a real Kubernetes runs on the machines. */
   programs?: RealPrograms;
+  /** Set if a real etcd member stands behind each control plane node. */
+  members?: RealMembers;
   /** Refreshes every machine, because each lists the others as members. */
   refresh(): void;
   /** Set by the Kubernetes simulator. Calls back when the node's own drain is done, with a reason if it failed. */
@@ -75,6 +77,18 @@ export interface RealPrograms {
   loadEtcd(snapshot: Uint8Array | undefined): void;
   /** Returns what a static pod's newest container has printed. */
   readLog(machine: Machine, pod: string): readonly string[];
+}
+
+/** What Talos asks of the real etcd member on a node. Members have their simulated ids. */
+export interface RealMembers {
+  status(
+    node: string,
+  ): Promise<
+    Record<"dbSize" | "dbSizeInUse" | "leader" | "raftIndex" | "raftAppliedIndex", bigint> & { errors: string[] }
+  >;
+  alarms(node: string): Promise<readonly EtcdAlarm[]>;
+  defragment(node: string): Promise<void>;
+  disarm(node: string): Promise<void>;
 }
 
 /** What a machine needs from outside. */

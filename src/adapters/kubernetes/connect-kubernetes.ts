@@ -2,18 +2,18 @@
 
 import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
-import type { ReachService } from "../../operations/ports/notifier.ts";
-import { createHistoryStore } from "./audit/history-store.ts";
-import { postEvent } from "./audit/post-event.ts";
-import { createServiceProxy } from "./control/reach-service.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
+import type { ReachService } from "../../operations/ports/notifier.ts";
 import type { ClusterRoute } from "../../shared/proxy/choose-proxy.ts";
+import { createHistoryStore } from "./audit/history-store.ts";
+import { postEvent } from "./audit/post-event.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
 import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
+import { createServiceProxy } from "./control/reach-service.ts";
 import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";

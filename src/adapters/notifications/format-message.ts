@@ -29,7 +29,11 @@ const ntfy: Format = (notice) => ({
 /** https://discord.com/developers/docs/resources/webhook#execute-webhook */
 const discord: Format = (notice) => {
   // A push notification shows only the content.
-  const lines = [`**${escapeDiscord(titleOf(notice))}**`, escapeDiscord(bodyOf(notice)), notice.url && `<${notice.url}>`];
+  const lines = [
+    `**${escapeDiscord(titleOf(notice))}**`,
+    escapeDiscord(bodyOf(notice)),
+    notice.url && `<${notice.url}>`,
+  ];
   return { body: { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] } } };
 };
 

@@ -148,6 +148,8 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       installImage: async (...args) => (await control()).installImage(...args),
       upgradeAtOnce: async (...args) => (await control()).upgradeAtOnce(...args),
       forfeitLeadership: async (...args) => (await control()).forfeitLeadership(...args),
+      defragment: async (...args) => (await control()).defragment(...args),
+      disarmAlarms: async (...args) => (await control()).disarmAlarms(...args),
       removeMember: async (...args) => (await control()).removeMember(...args),
       async *snapshot(...args) {
         yield* (await control()).snapshot(...args);

@@ -5,6 +5,7 @@ import type { ClusterObservation } from "../observation.ts";
 import { gateAccess } from "./gate-access.ts";
 import { gateBudgets } from "./gate-budgets.ts";
 import { gateEtcdHealth, gateRedundancy } from "./gate-etcd-health.ts";
+import { gateFragmentation } from "./gate-fragmentation.ts";
 import { gateKubernetesApi, gateSkew } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
 
@@ -22,6 +23,7 @@ export function gateCluster(
     ...gateUnlistedNodes(observation),
     ...gateEtcdHealth(nodes),
     ...gateRedundancy(nodes),
+    ...gateFragmentation(nodes),
     ...gateKubernetesApi(observation, "error"),
     ...gateSkew(observation),
     ...nodes.flatMap((observed) => gateBudgets(observation, observed, drain).map(asWarning)),

@@ -9,6 +9,7 @@ import {
   newestRaftIndex,
 } from "../etcd-members.ts";
 import { findEtcdOutage } from "../etcd-outage.ts";
+import { defragmentHint } from "../etcd-space.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
 
@@ -41,7 +42,7 @@ export function gateEtcdHealth(nodes: readonly ObservedNode[]): readonly GateFin
     ...gateAgreement(listed),
     ...gateMembers(members, missing),
     ...gateQuorum(members),
-    ...gateAlarms(sources, members),
+    ...gateAlarms(nodes, members),
     ...gateLag(listed),
   ];
 }
@@ -138,16 +139,15 @@ export function gateQuorum(members: readonly EtcdMemberView[]): readonly GateFin
   return [{ code: "etcd_quorum", severity: "error", message, evidence: members.map(describeMember), hint }];
 }
 
-function gateAlarms(sources: readonly EtcdSource[], members: readonly EtcdMemberView[]): readonly GateFinding[] {
-  const nameOf = (id: string) => members.find((member) => member.id === id)?.node?.name ?? id;
-  const alarms = sources.flatMap(({ facts }) =>
-    (facts.alarms ?? []).map(({ memberId, kind }) => `${nameOf(memberId)}: ${kind}`),
-  );
+function gateAlarms(nodes: readonly ObservedNode[], members: readonly EtcdMemberView[]): readonly GateFinding[] {
+  const alarms = etcdSources(nodes).flatMap(({ facts }) => facts.alarms ?? []);
   if (alarms.length === 0) return [];
 
-  const message = "etcd has raised an alarm";
-  const hint = "NOSPACE: defragment, then disarm it. CORRUPT: replace the member.";
-  return [{ code: "etcd_alarm", severity: "error", message, evidence: [...new Set(alarms)], hint }];
+  const nameOf = (id: string) => members.find((member) => member.id === id)?.node?.name ?? id;
+  const evidence = [...new Set(alarms.map(({ memberId, kind }) => `${nameOf(memberId)}: ${kind}`))];
+  const isCorrupt = alarms.some(({ kind }) => kind === "CORRUPT");
+  const hint = isCorrupt ? "Replace the corrupt member." : defragmentHint(nodes);
+  return [{ code: "etcd_alarm", severity: "error", message: "etcd has raised an alarm", evidence, hint }];
 }
 
 function gateLag(sources: readonly EtcdSource[]): readonly GateFinding[] {

@@ -29,10 +29,11 @@ export function gateEtcdLoss(
 
 function gateLoss(
   voters: readonly EtcdMemberView[],
-  { node, leavesEtcd }: NodeIntent,
+  planned: NodeIntent,
   intent: OperationIntent,
 ): readonly GateFinding[] {
-  if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(node, intent);
+  const { node, leavesEtcd } = planned;
+  if (voters.length <= 1) return leavesEtcd ? [lastMember(node)] : gateDowntime(planned, intent);
 
   const evidence = voters.map(describeMember);
   if (voters.length === 2) {
@@ -53,8 +54,9 @@ function gateLoss(
   return losesRedundancy ? [noneToSpare(node, remaining, evidence)] : [];
 }
 
-function gateDowntime(node: Node, { traits, consents }: OperationIntent): readonly GateFinding[] {
-  const message = `${node.name} is the only control plane node: etcd and the Kubernetes API go down with it`;
+function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: OperationIntent): readonly GateFinding[] {
+  const effect = pausesEtcd ? "pause during the defragmentation" : "go down with it";
+  const message = `${node.name} is the only control plane node: etcd and the Kubernetes API ${effect}`;
   const evidence = [`${node.name}: 1 of 1 members`];
   if (consents.acceptDowntime)
     return [{ code: "downtime_not_accepted", severity: "warning", message, evidence, node: node.name }];

@@ -3,6 +3,7 @@
 import type { Node } from "../../cluster/cluster.ts";
 import { presentIn } from "../absent-workers.ts";
 import { etcdMembers } from "../etcd-members.ts";
+import { withoutSpaceAlarm } from "../etcd-space.ts";
 import { asWarning, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import type { ClusterObservation, MachineStage, ObservedNode } from "../observation.ts";
@@ -23,9 +24,11 @@ import { gateWorkerLimit } from "./gate-worker-limit.ts";
  *
  * Needs an observation of all nodes. A node that isn't in the intent is treated like a drained reboot.
  */
-export function gateNode(observation: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
+export function gateNode(seen: ClusterObservation, node: Node, intent: OperationIntent): readonly GateFinding[] {
   const reboot = { node, disrupts: true, drains: true, leavesEtcd: false };
   const planned: NodeIntent = intent.nodes.find((candidate) => candidate.node.name === node.name) ?? reboot;
+  // A defragmentation is the repair for the NOSPACE alarm.
+  const observation = planned.pausesEtcd ? { ...seen, nodes: withoutSpaceAlarm(seen.nodes) } : seen;
   const observed = observation.nodes.find((candidate) => candidate.node.name === node.name);
   if (observed === undefined) return [unobserved(node)];
 
@@ -42,6 +45,7 @@ export function gateNode(observation: ClusterObservation, node: Node, intent: Op
   }
 
   if (planned.disrupts) return [...findings, ...gateDisruption(observation, observed, planned, intent)];
+  if (planned.pausesEtcd) return [...findings, ...gateEtcdLoss(observation.nodes, planned, intent)];
   return [...findings, ...gateLiveApply(observation, planned, intent)];
 }
 
@@ -113,7 +117,7 @@ function gateEtcdMember({ nodes }: ClusterObservation, { node }: ObservedNode): 
   if (problem === undefined) return [];
 
   const message = `etcd on ${node.name} is unhealthy`;
-  const hint = "Fix etcd first. An upgrade won't repair it.";
+  const hint = "Fix etcd first. This command won't repair it.";
   const evidence = [`${node.name}: ${problem}`];
   return [{ code: "services_unhealthy", severity: "error", message, evidence, hint, node: node.name }];
 }

@@ -127,7 +127,11 @@ export async function executePlan(
   }
 
   if (held?.previous && previous === undefined) await ports.onReplace?.(held.previous);
-  await ports.onStart?.({ plan: context.plan.prepared, isResumed: previous !== undefined, hasLock: held !== undefined });
+  await ports.onStart?.({
+    plan: context.plan.prepared,
+    isResumed: previous !== undefined,
+    hasLock: held !== undefined,
+  });
   return executeAndClose(context, createExecution(context, held));
 }
 

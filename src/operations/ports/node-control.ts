@@ -75,6 +75,10 @@ export interface NodeControl {
   ): Promise<void>;
   /** Does nothing when the node does not lead. */
   forfeitLeadership(node: Node, abortable: Abortable): Promise<void>;
+  /** Returns when the node's etcd member has rewritten its database. The member answers no request until then. */
+  defragment(node: Node, abortable: Abortable): Promise<void>;
+  /** Disarms every alarm of every member. */
+  disarmAlarms(via: Node, abortable: Abortable): Promise<void>;
   /** Asks `via` to remove another member. */
   removeMember(via: Node, memberId: string, abortable: Abortable): Promise<void>;
   /** The stream can end early without an error. Verify its length and hash. */

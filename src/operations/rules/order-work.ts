@@ -1,6 +1,7 @@
 /** Says which nodes are next, and which of them may change at the same time. The plan and the operation both ask it. */
 
 import type { WorkerLimit } from "../../cluster/cluster.ts";
+import { isLeader } from "../../health/etcd-members.ts";
 import { countEvictions, type Evictions } from "../../health/gates/gate-budgets.ts";
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
@@ -8,8 +9,8 @@ import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import type { Board, Glance, Member } from "./board.ts";
 import type { Work } from "./work.ts";
 
-/** Why a node goes before others, from the most urgent reason to none. */
-const priorities = ["repair", "drained", "undo", "unverified", "interrupted", "planned"] as const;
+/** Why a node goes before others, from the most urgent reason to none. `leader` goes after all others. */
+const priorities = ["repair", "drained", "undo", "unverified", "interrupted", "planned", "leader"] as const;
 
 export interface Candidate extends Member, Work {
   readonly priority: (typeof priorities)[number];
@@ -59,11 +60,12 @@ export function listUnfinished(board: Board<Glance>): readonly Candidate[] {
 }
 
 /** The plan's order follows the etcd leader, which may have moved. A drained node must be back before the next drain. */
-function priorityOf({ name, entry, work, isDrained }: Member, board: Board<Glance>): Candidate["priority"] {
+function priorityOf({ name, entry, work, observed, isDrained }: Member, board: Board<Glance>): Candidate["priority"] {
   if (isRepair(board.seen.cluster, name, board.plan.intent)) return "repair";
   if (work?.takesRunnerDown) return "planned";
   if (isDrained) return "drained";
   if (board.journal.undone?.includes(name)) return "undo";
+  if (work?.intent.pausesEtcd && isLeader(observed)) return "leader";
   if (openChangeOf(entry) === undefined) return "planned";
   // If its change has harmed it, the gates of all other nodes would wait for it.
   return work?.unchanged ? "unverified" : "interrupted";

@@ -196,12 +196,19 @@ function composeOthers(progress: Progress): readonly Piece[] {
 
 function composeTable(nodes: Progress["nodes"], { now }: ProgressContext): readonly Piece[] {
   const columns = columnsOf(nodes);
+  const hasSizes = columns.includes("defragment");
   const rows = nodes.map(({ name, state, steps }) => {
     const byName = Map.groupBy(steps, (step) => step.name);
     const { icon, text } = nodeStates[state];
-    return [codeSpan(name), `${icon} ${text}`, ...columns.map((column) => stepsText(byName.get(column) ?? [], now))];
+    const cells = columns.map((column) => stepsText(byName.get(column) ?? [], now));
+    return [codeSpan(name), `${icon} ${text}`, ...cells, ...(hasSizes ? [sizesText(steps)] : [])];
   });
-  return tablePieces(["Node", "State", ...columns], rows);
+  return tablePieces(["Node", "State", ...columns, ...(hasSizes ? ["Database"] : [])], rows);
+}
+
+/** The verification of a defragmented member reports its sizes before and after. */
+function sizesText(steps: readonly Step[]): string {
+  return escapeMarkdown(steps.findLast(({ name, state }) => name === "verify" && state === "done")?.detail ?? "");
 }
 
 /** Merges the step order of all nodes. A step that every node skips gets no column. */

@@ -117,6 +117,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   etcd_alarm: "etcd has an active alarm",
   etcd_degraded: "an etcd member is unhealthy",
   etcd_foreign_member: "a node is a member of another etcd cluster",
+  etcd_fragmented: "etcd is due for a defragmentation",
   etcd_has_quorum: "etcd still has a quorum",
   etcd_lag: "an etcd member is lagging",
   etcd_learner: "a node is still joining etcd",

@@ -83,6 +83,7 @@ describe.each(versions)("a node of Talos %s", (version) => {
         raftIndex: expect.any(BigInt),
         raftAppliedIndex: expect.any(BigInt),
         databaseBytes: Number(cluster.etcd.dbSize),
+        usedBytes: Number(cluster.etcd.dbSize),
         storageVersion: "3.6.0",
         errors: [],
         members: [first, second],

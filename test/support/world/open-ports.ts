@@ -193,6 +193,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     raftIndex: world.raftIndex,
     raftAppliedIndex: world.raftIndex,
     databaseBytes: 1000,
+    usedBytes: 1000,
     storageVersion: world.isEtcdUpgraded ? "3.7.0" : "3.6.0",
     errors: [],
   };
@@ -449,6 +450,8 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         world.install(one, systemOf(image));
         world.reboot(one);
       }),
+    defragment: (node) => actBehindGate(node, "defragment", () => undefined),
+    disarmAlarms: (via) => act(via, "disarm via", () => undefined),
     forfeitLeadership: (node) =>
       underLock(`forfeit ${node.name}`, () => {
         const one = running(node);

@@ -71,6 +71,8 @@ function talosWrites(world: World): Writes<NodeControl> {
     apply: ({ name }, { dryRun }) => (dryRun ? undefined : { method: "ApplyConfiguration", node: name }),
     applyFirstConfig: sends("ApplyConfiguration"),
     bootstrap: sends("Bootstrap"),
+    defragment: sends("EtcdDefragment"),
+    disarmAlarms: sends("EtcdAlarmDisarm"),
     forfeitLeadership: sends("EtcdForfeitLeadership"),
     installImage: ({ name }, image) => ({ method: "LifecycleService.Upgrade", node: name, image }),
     pullImage: sends("ImageService.Pull"),

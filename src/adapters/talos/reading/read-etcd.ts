@@ -83,7 +83,7 @@ const alarmKinds: Readonly<Partial<Record<AlarmType, EtcdAlarm["kind"]>>> = {
 };
 
 function describeStatus(status: EtcdMemberStatus): EtcdFacts {
-  const { memberId, leader, isLearner, raftIndex, raftAppliedIndex, dbSize, errors } = status;
+  const { memberId, leader, isLearner, raftIndex, raftAppliedIndex, dbSize, dbSizeInUse, errors } = status;
   return {
     memberId: hex(memberId),
     leaderId: hex(leader),
@@ -91,6 +91,7 @@ function describeStatus(status: EtcdMemberStatus): EtcdFacts {
     raftIndex,
     raftAppliedIndex,
     databaseBytes: Number(dbSize),
+    usedBytes: Number(dbSizeInUse),
     storageVersion: status.storageVersion,
     errors,
   };

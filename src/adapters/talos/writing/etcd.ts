@@ -1,4 +1,4 @@
-/** Bootstraps etcd, changes its leader and members, and transfers snapshots. */
+/** Bootstraps and defragments etcd, changes its leader and members, and transfers snapshots. */
 
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../cluster/cluster.ts";
@@ -10,14 +10,19 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 import { readBootstrap } from "../reading/read-bootstrap.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 
-type Etcd = Pick<NodeControl, "forfeitLeadership" | "removeMember" | "bootstrap" | "uploadSnapshot">;
+type Etcd = Pick<
+  NodeControl,
+  "defragment" | "disarmAlarms" | "forfeitLeadership" | "removeMember" | "bootstrap" | "uploadSnapshot"
+>;
 
-/** Creates the calls that change etcd. All calls but `bootstrap` are idempotent, so they are safe to retry. */
+/** Creates the calls that change etcd. All calls but `bootstrap` and `defragment` are safe to retry. */
 export function createEtcd(execute: Execute, workMs: number): Etcd {
   return {
     forfeitLeadership: async (node, abortable) => {
       if (node.role === "controlplane") await execute(node, forfeit, abortable);
     },
+    defragment: (node, abortable) => execute(node, { ...defragment, limitMs: workMs }, abortable),
+    disarmAlarms: (via, abortable) => execute(via, disarm, abortable),
     removeMember: (via, memberId, abortable) => execute(via, remove(via, memberId), abortable),
     bootstrap: (node, { recover }, abortable) => execute(node, bootstrap(recover), abortable),
     uploadSnapshot: (node, read, abortable) => execute(node, { ...upload(read), limitMs: workMs }, abortable),
@@ -75,6 +80,33 @@ async function* toMessages(chunks: AsyncIterable<Uint8Array>) {
       yield { bytes: chunk.subarray(at, at + uploadMessageBytes) };
   }
 }
+
+/** It is sent once, because a second one would pause the member again without a gate. */
+const defragment: ControlCall<void> = {
+  action: "defragment etcd",
+  roles: ["os:operator"],
+  once: true,
+  refusals: [
+    {
+      code: Code.Unknown,
+      text: /no space left on device/,
+      as: "operation_refused",
+      message: "has no room on its disk for a second copy of the database",
+      hint: "Free some space on the partition that holds /var/lib/etcd.",
+    },
+  ],
+  run: async (transport, options) => {
+    await createClient(MachineService, transport).etcdDefragment({}, options);
+  },
+};
+
+const disarm: ControlCall<void> = {
+  action: "disarm etcd's alarms",
+  roles: ["os:operator"],
+  run: async (transport, options) => {
+    await createClient(MachineService, transport).etcdAlarmDisarm({}, options);
+  },
+};
 
 const forfeit: ControlCall<void> = {
   action: "transfer etcd leadership",

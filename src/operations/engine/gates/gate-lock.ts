@@ -1,5 +1,6 @@
 /** Shows in the plan what the cluster lock and its journal would say to the operation. */
 
+import { defragmentHint, isOutOfSpace } from "../../../health/etcd-space.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationTraits } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -43,6 +44,7 @@ export const invalidJournal = {
 export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
   if (plan.intent.traits.lock === "none") return [];
   if (lock.kind === "unreadable") return gateUnreadable(plan, lock.cause);
+  if (lock.kind !== "person" && isOutOfSpace(plan.prepared.observation.nodes)) return gateUnwritable(plan);
   if (lock.kind === "operation" && !lock.expired) return [];
   if (lock.kind !== "person") return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
 
@@ -66,6 +68,17 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
 
   const message = "The cluster lock needs the Kubernetes API, which doesn't answer";
   return [{ ...finding, severity: "error", message, hint: unavailableHint(plan.intent.traits) }];
+}
+
+/** Nobody can acquire the lock, so an unfinished operation keeps its journal, and doesn't block the repair. */
+function gateUnwritable({ prepared: { command, observation } }: ExecutablePlan): readonly GateFinding[] {
+  const finding = { code: "lock_unavailable", evidence: ["etcd has raised the NOSPACE alarm"] } as const;
+  if (command.withoutLock) {
+    return [{ ...finding, severity: "warning", message: "This operation runs without the cluster lock" }];
+  }
+
+  const message = "The cluster lock can't be acquired, because etcd is out of space";
+  return [{ ...finding, severity: "error", message, hint: defragmentHint(observation.nodes) }];
 }
 
 /** Says what to do if the command can't reach the lock. */

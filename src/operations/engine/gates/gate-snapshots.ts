@@ -4,10 +4,10 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import type { SnapshotProblem, StoredSnapshot } from "../../ports/snapshot-store.ts";
 
-/** Checks whether a snapshot comes before this work: a control plane node goes down or gets another image. */
+/** Checks whether a snapshot comes before this work: a control plane node goes down, gets another image, or is defragmented. */
 export function needsSnapshot({ snapshots }: Cluster, changing: readonly NodeIntent[]): boolean {
-  const risksEtcd = ({ node, disrupts, target }: NodeIntent) =>
-    node.role === "controlplane" && (disrupts || target !== undefined);
+  const risksEtcd = ({ node, disrupts, pausesEtcd = false, target }: NodeIntent) =>
+    node.role === "controlplane" && (disrupts || pausesEtcd || target !== undefined);
   return snapshots.beforeControlPlanes && changing.some(risksEtcd);
 }
 

@@ -14,6 +14,7 @@ export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): 
 const harmless: ReadonlySet<StepName> = new Set([
   "check",
   "cordon",
+  "defragment",
   "drain",
   "move-leader",
   "pull",

@@ -1,0 +1,38 @@
+/**
+ * How much of etcd's file is unused, and whether it has reached its quota.
+ *
+ * See https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota.
+ */
+import { countVotes, etcdMembers, etcdOf, etcdSources } from "./etcd-members.ts";
+import type { ObservedNode } from "./observation.ts";
+
+/** Checks for the NOSPACE alarm. Until it is disarmed, etcd answers reads and deletes, but no other write. */
+export function isOutOfSpace(nodes: readonly ObservedNode[]): boolean {
+  return etcdSources(nodes).some(({ facts }) => facts.alarms?.some(({ kind }) => kind === "NOSPACE"));
+}
+
+/** Returns the nodes as they would be without the NOSPACE alarm, which every member also lists among its errors. */
+export function withoutSpaceAlarm(nodes: readonly ObservedNode[]): readonly ObservedNode[] {
+  return nodes.map((observed) => {
+    const { reading } = observed;
+    const facts = etcdOf(observed);
+    if (reading.kind !== "read" || facts === undefined) return observed;
+
+    const alarms = facts.alarms?.filter(({ kind }) => kind !== "NOSPACE");
+    const errors = facts.errors.filter((error) => !/\balarm:\s*NOSPACE\b/.test(error));
+    return { ...observed, reading: { ...reading, facts: { ...reading.facts, etcd: { ...facts, alarms, errors } } } };
+  });
+}
+
+/** Names the command that defragments this etcd, with the flags that it needs now. */
+export function defragmentHint(nodes: readonly ObservedNode[]): string {
+  const words = ["etcd defrag"];
+  if (countVotes(etcdMembers(nodes)).voters === 1) words.push("--accept-downtime");
+  if (isOutOfSpace(nodes)) words.push("--without-lock");
+  return `Run \`${words.join(" ")}\`.`;
+}
+
+/** Formats the size of a database as `812.5 MiB`. */
+export function sizeText(bytes: number): string {
+  return `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+}

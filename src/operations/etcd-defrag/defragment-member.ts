@@ -1,0 +1,72 @@
+import type { Node } from "../../cluster/cluster.ts";
+import { etcdOf, whyUnhealthy } from "../../health/etcd-members.ts";
+import { sizeText, withoutSpaceAlarm } from "../../health/etcd-space.ts";
+import type { EtcdFacts } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { NodeContext, NodeTask } from "../execution/node-task.ts";
+import { poll } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+
+/**
+ * Plans the defragmentation of a node's etcd member.
+ *
+ * A second defragmentation does no harm, so `continue` repeats an interrupted one, behind the same gates.
+ * @param etcd undefined if the member doesn't answer, which its gate reports
+ */
+export function defragmentMember(node: Node, etcd: EtcdFacts | undefined): NodeTask {
+  const sizes = etcd && `: ${sizeText(etcd.databaseBytes)} → about ${sizeText(etcd.usedBytes)}`;
+  return {
+    intent: { node, disrupts: false, drains: false, leavesEtcd: false, pausesEtcd: true },
+    unchanged: false,
+    summary: `defragments etcd${sizes ?? ""}`,
+    status: async () => "pending",
+    run: defragment,
+  };
+}
+
+async function defragment(context: NodeContext): Promise<void> {
+  const { node, ports, signal } = context;
+  const before = etcdOf(context)?.databaseBytes;
+
+  // A snapshot can take minutes, and another member may have failed since.
+  await context.snapshot();
+  context.endPreparation();
+  await context.gate();
+
+  await context.write("defragment", () => ports.nodeControl.defragment(node, { signal }));
+  await context.step("verify", async (detail) => {
+    const after = sizeText((await awaitMember(context, detail)).databaseBytes);
+    detail(before === undefined ? after : `${sizeText(before)} → ${after}`);
+  });
+}
+
+/**
+ * Waits until the member is healthy, and has applied what was written during its pause.
+ *
+ * @throws UserError `node_timeout`
+ */
+async function awaitMember(context: NodeContext, detail: Detail): Promise<EtcdFacts> {
+  const { node, ports, limits, signal } = context;
+  let committed: bigint | undefined;
+  let problem: string | undefined;
+
+  const attempt = async () => {
+    const [observed] = withoutSpaceAlarm([{ node, reading: await ports.probes.nodes.observe(node, { signal }) }]);
+    const facts = observed && etcdOf(observed);
+    committed ??= facts?.raftIndex;
+
+    problem = observed && whyUnhealthy(observed);
+    if (facts && committed !== undefined && facts.raftAppliedIndex < committed) problem ??= "catching up";
+    if (problem === undefined) return facts;
+
+    detail(problem);
+    return undefined;
+  };
+
+  const facts = await poll(attempt, context, limits.rebootSeconds);
+  if (facts !== undefined) return facts;
+  throw new UserError(`etcd on ${node.name} isn't back after its defragmentation: ${problem}`, {
+    code: "node_timeout",
+    hint: `Read its log: \`talosctl -n ${node.address} logs etcd\`. Run \`<command>\` when the member is healthy.`,
+  });
+}

@@ -1,0 +1,51 @@
+import { etcdSources } from "../../health/etcd-members.ts";
+import { isOutOfSpace } from "../../health/etcd-space.ts";
+import { gateEtcdHealth } from "../../health/gates/gate-etcd-health.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { guardedWrite } from "../execution/guarded-write.ts";
+import { waitWhile, watchFor } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
+
+/**
+ * Disarms the NOSPACE alarm, and watches that it stays off. If etcd is still too large, the next write raises it again.
+ *
+ * @throws UserError `gate_refused` if etcd has another alarm, `node_failed` if the alarm returns
+ */
+export async function disarmAlarm(execution: Execution): Promise<void> {
+  const { cluster, observer, ports, progress, signal } = execution;
+  const findAlarm = async () => (isOutOfSpace((await observer.around([])).nodes) ? "NOSPACE" : undefined);
+
+  await progress.step(undefined, "disarm", async (detail) => {
+    const via = await findMember(execution);
+    await guardedWrite(execution, undefined, () => ports.nodeControl.disarmAlarms(via, { signal }));
+
+    if (await watchFor(findAlarm, execution, cluster.operations.stabilizationSeconds)) throw stillFull();
+    await awaitHealthy(execution, detail);
+    detail("the NOSPACE alarm is off");
+  });
+}
+
+/** Finds a member that knows the alarms. Talos disarms all alarms at once, so none may be about corruption. */
+async function findMember({ observer }: Execution) {
+  const sources = etcdSources((await observer.around([])).nodes).filter(({ facts }) => facts.alarms !== undefined);
+  const isCorrupt = sources.some(({ facts }) => facts.alarms?.some(({ kind }) => kind === "CORRUPT"));
+  if (sources[0] !== undefined && !isCorrupt) return sources[0].node;
+
+  const why = isCorrupt ? "etcd has also raised a CORRUPT alarm" : "no member lists the alarms";
+  throw new UserError(`Cannot disarm the NOSPACE alarm: ${why}`, { code: "gate_refused", hint: "Run `etcd status`." });
+}
+
+/** A member that doesn't answer lists no alarm either, so etcd has to be healthy in the end. */
+async function awaitHealthy(execution: Execution, detail: Detail): Promise<void> {
+  const findProblem = async () => gateEtcdHealth((await execution.observer.around([])).nodes)[0]?.message;
+  const problem = await waitWhile(findProblem, execution, execution.cluster.operations.rebootSeconds, detail);
+  if (problem !== undefined) throw new UserError(problem, { code: "node_timeout", hint: "Run `etcd status`." });
+}
+
+function stillFull(): UserError {
+  return new UserError("etcd has raised the NOSPACE alarm again: its data alone fills the quota", {
+    code: "node_failed",
+    hint: "Raise `quota-backend-bytes` in `cluster.etcd.extraArgs`, as docs/guides/defrag.md describes.",
+  });
+}
