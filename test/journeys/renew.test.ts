@@ -93,8 +93,12 @@ describe.concurrent("the nightly run", () => {
         state: "open",
         title: `The talosconfig of main expires on ${lastDayOf(talosconfig)}`,
         body: expect.stringContaining("\nnpx --allow-git=all github:tools/talos-chatops#v1 renew\n"),
+        comments: [],
       },
     ]);
+
+    await runNightly(scene, withDaysLeft(scene, -0.5));
+    expect(expiryIssues(scene)).toMatchObject([{ comments: [{ body: expect.stringMatching(/^Since /) }] }]);
   });
 });
 

@@ -22,15 +22,18 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
   const day = certificate.expires.toISOString().slice(0, 10);
   const isDue = isDueForRenewal(certificate);
   const command = terminalCommand(repository.run, "renew");
+  const title = `The talosconfig of ${cluster.name} ${certificate.daysLeft < 0 ? "expired" : "expires"} on ${day}`;
   const issue = {
     key: `talosconfig of ${cluster.name}`,
-    title: `The talosconfig of ${cluster.name} ${certificate.daysLeft < 0 ? "expired" : "expires"} on ${day}`,
+    title,
+    // The expiry itself then gets a comment, so people are told again.
+    incident: title,
     body: isDue ? explainRenewal(certificate, day, command) : undefined,
     farewell: "The talosconfig was renewed.",
   };
 
   const posted = await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
-  if (isDue) publisher.log.warn(`${issue.title}. Run ${command}.${posted?.url ? ` See ${posted.url}` : ""}`);
+  if (isDue) publisher.log.warn(`${title}. Run ${command}.${posted?.url ? ` See ${posted.url}` : ""}`);
 }
 
 function explainRenewal({ daysLeft }: ClientCertificate, day: string, command: string): string {
