@@ -7,6 +7,8 @@ export interface ReportContext {
   /** `https://github.com/owner/name`, for links to lines and commits. */
   readonly repositoryUrl?: string;
   readonly runUrl?: string;
+  /** The folder `docs` of the action's own version. */
+  readonly docsUrl?: string;
 }
 
 /** Makes a piece from finished Markdown. `name` is what the reader is told if it has to be omitted. */
@@ -66,10 +68,10 @@ function rowText(cells: Row): string {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
 
-/** Shows the commands to comment next, ready to copy. */
-export function suggestCommands(commands: readonly string[]): readonly Piece[] {
-  if (commands.length === 0) return [];
-  return [paragraph(`Next, post a new comment:\n\n${codeBlock(commands.join("\n"))}`, "the next commands")];
+/** Leads to the runbook's entry for a failed operation. Undefined if the place of the docs is unknown. */
+export function runbookText({ docsUrl }: ReportContext): string | undefined {
+  if (docsUrl === undefined) return undefined;
+  return `For more help, see ${link("My operation failed", `${docsUrl}/guides/recovery.md#my-operation-failed`)}.`;
 }
 
 /** Joins facts into a line of small print. */
