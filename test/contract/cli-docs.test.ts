@@ -23,7 +23,7 @@ describe("docs/reference/cli.md", () => {
   );
 
   test("shows only commands that exist", () => {
-    const shown = [...page.matchAll(/talos-chatops ([a-z]+[a-z0-9-]*(?: (?:snapshots?|status)\b)?)/g)].map(
+    const shown = [...page.matchAll(/talos-chatops ([a-z]+[a-z0-9-]*(?: (?:defrag|snapshots?|status)\b)?)/g)].map(
       (match) => match[1] ?? "",
     );
     const names = cliCommandTable.map(({ name }) => name);
