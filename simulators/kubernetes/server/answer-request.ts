@@ -22,7 +22,7 @@ import { isKubeletProxy, isPodProxy, type ParsedRequest, parseRequest, type Reso
 import { proxyKubelet } from "./proxy-kubelet.ts";
 import { type ProxiedPods, proxyPod } from "./proxy-pod.ts";
 import { readContent } from "./read-content.ts";
-import type { RecordedRequest, RequestLog } from "./request-log.ts";
+import { isWrite, type RecordedRequest, type RequestLog } from "./request-log.ts";
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 
 export interface ServingOptions extends ProxiedPods {
@@ -41,6 +41,7 @@ export interface ServingOptions extends ProxiedPods {
   readonly version: () => string;
   /** Whether the etcd behind the server answers. */
   readonly etcdAnswers: () => boolean;
+  readonly isEtcdFull: () => boolean;
   /** How long a request waits for an unavailable etcd. */
   readonly etcdTimeoutMs: number;
 }
@@ -182,6 +183,8 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   if (parsed.kind === "method") throw methodNotAllowed();
   authorize(exchange.user, options.readers, parsed.request);
   await reachEtcd(options);
+  const stores = isWrite(record) && record.verb !== "delete";
+  if (stores && options.isEtcdFull()) throw internal("etcdserver: mvcc: database space exceeded");
   const reply = await prepareReply(exchange, parsed.request);
   options.log.answered(record, reply.code);
   if (isLost) request.socket.destroy();

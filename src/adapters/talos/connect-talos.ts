@@ -148,6 +148,8 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       installImage: async (...args) => (await control()).installImage(...args),
       upgradeAtOnce: async (...args) => (await control()).upgradeAtOnce(...args),
       forfeitLeadership: async (...args) => (await control()).forfeitLeadership(...args),
+      defragment: async (...args) => (await control()).defragment(...args),
+      disarmAlarms: async (...args) => (await control()).disarmAlarms(...args),
       removeMember: async (...args) => (await control()).removeMember(...args),
       async *snapshot(...args) {
         yield* (await control()).snapshot(...args);
@@ -186,7 +188,8 @@ function maintenanceEndpoint(
   return parseEndpoint(configured ?? listed ?? address);
 }
 
-async function readContext(talosconfig: TalosOptions["talosconfig"], context?: string): Promise<TalosContext> {
+/** Reads one context of the talosconfig (default: the current one). */
+export async function readContext(talosconfig: TalosOptions["talosconfig"], context?: string): Promise<TalosContext> {
   if ("text" in talosconfig) return parseTalosconfig(talosconfig.text, { file: "the talosconfig", context });
 
   const { text, path } = await findTalosconfig(talosconfig);

@@ -30,6 +30,7 @@ export function withCurrentJobs(record: OperationRecord, { parts }: PlanDigest):
 const harmless: ReadonlySet<StepName> = new Set([
   "check",
   "cordon",
+  "defragment",
   "drain",
   "move-leader",
   "pull",
