@@ -106,6 +106,21 @@ export async function openInspectAccess(
   return { nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: kubernetes.probe, lock: kubernetes.lock, close };
 }
 
+/** Opens what `uninstall` needs to find and remove our traces. It opens no secret store. The caller closes it. */
+export async function openUninstallAccess(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
+  const { talos, kubernetes, close } = await connect(cluster, nodes, options);
+  const { probe, control, lock, leftovers } = kubernetes;
+  return {
+    nodes: talos.nodes,
+    nodeControl: talos.control,
+    kubernetes: probe,
+    kubernetesControl: control,
+    lock,
+    leftovers,
+    close,
+  };
+}
+
 /** Opens the stored snapshots. It reads the talosconfig, but calls no node. */
 export async function openSnapshotSource(cluster: Cluster, options: ClusterOptions): Promise<SnapshotSource> {
   const { signer } = await openTalos(cluster, options);

@@ -14,6 +14,7 @@ export interface Environment {
   /** Used if `branches` is `custom`. */
   readonly allowedBranches: readonly string[];
   readonly secrets?: Readonly<Record<string, string>>;
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 /** GitHub creates an unprotected environment when a workflow names an unknown one. */

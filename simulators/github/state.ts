@@ -34,6 +34,7 @@ export interface Repository {
   readonly artifacts: Map<number, Artifact>;
   readonly secrets: Record<string, string>;
   readonly organizationSecrets: Record<string, string>;
+  readonly variables: Record<string, string>;
   /** The owner's plan. In a private repository, `free` has no rules or environments, and only `enterprise` has reviewers. */
   plan: "free" | "team" | "enterprise";
   /** All are active, and apply to the default branch. */

@@ -30,7 +30,7 @@ const takesDown = new Set([
 /** These install the system for the next boot. They require an observation since a node was last taken down. */
 const prepares = "LifecycleService.Upgrade";
 /** These only copy data, write a note or move the etcd leader. */
-const harmless = new Set(["EtcdForfeitLeadership", "EtcdSnapshot", "MetaWrite"]);
+const harmless = new Set(["EtcdForfeitLeadership", "EtcdSnapshot", "MetaDelete", "MetaWrite"]);
 const statusMethod = "/machine.MachineService/EtcdStatus";
 const servicesMethod = "/machine.MachineService/ServiceList";
 const theNodes = "the Kubernetes Nodes";

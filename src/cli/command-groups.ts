@@ -1,6 +1,6 @@
 /** The headings of `--help`, each with its commands in the order shown. */
 export const commandGroups: Readonly<Record<string, readonly string[]>> = {
-  "Set up": ["setup", "init", "migrate", "doctor"],
+  "Set up": ["setup", "init", "migrate", "doctor", "uninstall"],
   "Work with configs": ["render", "validate", "schematic", "template", "patch", "redact"],
   "Inspect a cluster": ["diff", "status", "health", "etcd status"],
   "Change a cluster": ["sync", "apply", "reboot", "upgrade", "upgrade-k8s", "rollback", "reset", "shutdown"],

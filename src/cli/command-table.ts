@@ -74,6 +74,23 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     load: () => import("./commands/setup.ts"),
   },
   {
+    name: "uninstall",
+    summary: "remove talos-chatops from the repository, the clusters and the nodes",
+    description:
+      "Shows what setup and operations have left, and removes it after you confirm. Keeps backups, and all that it didn't create.",
+    options: [
+      { flags: "--skip-unreachable", description: "go on without the clusters that can't be read" },
+      ...githubOptions,
+      { flags: "--dry-run", description: "show the steps without changing anything" },
+      { flags: "-y, --yes", description: "don't ask for confirmation" },
+    ],
+    examples: [
+      { line: "uninstall --dry-run", does: "see what it would remove and keep" },
+      { line: "uninstall", does: "remove it" },
+    ],
+    load: () => import("./commands/uninstall.ts"),
+  },
+  {
     name: "migrate",
     summary: "convert talhelper or single-document configs for Talos 1.14",
     description: "Converts the files, and proves that each node keeps its config. Writes nothing if the proof fails.",

@@ -22,7 +22,7 @@ export const journeyFiles = [
   "config/topf/read-topf-layers",
   "contract/app-yml",
   "on-merge/on-merge",
-  "onboarding/{doctor/doctor,init/init,setup/*}",
+  "onboarding/{doctor/doctor,init/init,setup/*,uninstall/uninstall}",
   "operations/bootstrap/{helmfile,objects}",
   "operations/{engine/early-refusals,reset/reset}",
 ].map((pattern) => `test/${pattern}.test.ts`);

@@ -7,6 +7,7 @@ import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
 import { run as runDoctor } from "../../src/cli/commands/doctor.ts";
 import { run as runSetup } from "../../src/cli/commands/setup.ts";
+import { run as runUninstall } from "../../src/cli/commands/uninstall.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { createOutput } from "../../src/terminal/output.ts";
 import { calm, startTestGitHub, type TestGitHub } from "./github.ts";
@@ -16,6 +17,7 @@ import { temporaryFolder } from "./temporary-folder.ts";
 export const adminPermissions: TokenPermissions = Object.fromEntries(
   [
     "actions",
+    "actions_variables",
     "administration",
     "contents",
     "environments",
@@ -80,14 +82,17 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
       { answers, ...watch },
     );
   const doctor = () => runCommand("doctor", root, environment);
+  const uninstall = (line = "--yes", variables: Readonly<Record<string, string>> = {}, watch: Watch & Answers = {}) =>
+    runCommand(`uninstall ${line}`, root, { ...environment, ...variables }, watch);
   const merge = () => {
     for (const issue of repository.issues.values()) {
-      if (issue.state === "open" && issue.title === "Set up talos-chatops") world.mergePullRequest(issue, "alice");
+      if (issue.state === "open" && /^(Set up|Remove) talos-chatops$/.test(issue.title))
+        world.mergePullRequest(issue, "alice");
     }
     return textsOf(repository);
   };
   const writes = () => server.requests.filter(({ method, path }) => method !== "GET" && path !== "/graphql");
-  return { root, action, environment, write, token, setup, doctor, merge, writes };
+  return { root, action, environment, write, token, setup, doctor, uninstall, merge, writes };
 }
 
 interface Watch {
@@ -96,12 +101,18 @@ interface Watch {
   readonly signal?: AbortSignal;
 }
 
-/** With answers, it runs on a terminal. */
+interface Answers {
+  /** With answers, it runs on a terminal. */
+  readonly answers?: readonly string[];
+}
+
+const commands: Readonly<Record<string, typeof runSetup>> = { doctor: runDoctor, uninstall: runUninstall };
+
 async function runCommand(
   line: string,
   directory: string,
   environment: Record<string, string>,
-  { answers, onOutput, signal = calm.signal }: Watch & { readonly answers?: readonly string[] } = {},
+  { answers, onOutput, signal = calm.signal }: Watch & Answers = {},
 ) {
   const invocation = readCommandLine(line.trim().split(" "), 100);
   if (invocation.kind !== "run") throw new Error(invocation.text);
@@ -118,7 +129,7 @@ async function runCommand(
   };
   const stdout = Object.assign(new Writable({ write }), { isTTY });
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
-  const run = line === "doctor" ? runDoctor : runSetup;
+  const run = commands[line.split(" ")[0] ?? ""] ?? runSetup;
   await run({ ...invocation, output, environment, directory, stdin, signal, deferInterrupt: () => calm.signal });
   return text;
 }

@@ -12,6 +12,7 @@ export const environmentRoutes: readonly Route[] = [
   { method: "GET", path: `${base}/:name`, needs, handle: readEnvironment },
   { method: "GET", path: `${base}/:name/deployment-branch-policies`, needs, handle: listBranches },
   { method: "PUT", path: `${base}/:name`, needs: ["administration=write"], handle: writeEnvironment },
+  { method: "DELETE", path: `${base}/:name`, needs: ["administration=write"], handle: deleteEnvironment },
   {
     method: "POST",
     path: `${base}/:name/deployment-branch-policies`,
@@ -73,6 +74,12 @@ function writeEnvironment(call: Call): Answer {
     branches: policy.custom_branch_policies ? "custom" : policy.protected_branches ? "protected" : "all",
   });
   return readEnvironment(call);
+}
+
+/** Its secrets and variables go with it. */
+function deleteEnvironment(call: Call): Answer {
+  repositoryOf(call).environments.delete(environmentOf(call).name);
+  return { status: 204 };
 }
 
 function addBranch(call: Call): Answer {

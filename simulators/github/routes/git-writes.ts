@@ -1,4 +1,5 @@
 import { enforcePushRules } from "../branch-rules.ts";
+import { pullsFrom, setIssueState } from "../issues.ts";
 import { presentGitCommit } from "../present-commit.ts";
 import { moveBranch } from "../pushes.ts";
 import {
@@ -21,6 +22,7 @@ export const gitWriteRoutes: readonly Route[] = [
   { method: "POST", path: "/repos/:owner/:repo/git/commits", needs, handle: createCommit },
   { method: "POST", path: "/repos/:owner/:repo/git/refs", needs, handle: createRef },
   { method: "PATCH", path: "/repos/:owner/:repo/git/refs/*ref", needs, handle: updateRef },
+  { method: "DELETE", path: "/repos/:owner/:repo/git/refs/*ref", needs, handle: deleteRef },
 ];
 
 function createTree(call: Call): Answer {
@@ -58,6 +60,19 @@ function updateRef(call: Call): Answer {
   if (!history.includes(branches.get(branch) ?? "")) throw new Refusal(422, "Update is not a fast forward");
   enforcePushRules(repositoryOf(call), branch, call.token.actor);
   return move(call, branch, "push");
+}
+
+/** GitHub closes the branch's open pull requests. */
+function deleteRef(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const branch = (call.parameters["ref"] ?? "").replace("heads/", "");
+  if (!repository.branches.delete(branch)) throw new Refusal(422, "Reference does not exist");
+
+  for (const thread of pullsFrom(call.state, repository)) {
+    if (thread.issue.pull?.headRef === branch)
+      setIssueState(call.state, thread, { to: "closed", sender: call.token.actor });
+  }
+  return { status: 204 };
 }
 
 function move(call: Call, branch: string, type: "push" | "branch_creation"): Answer {

@@ -9,6 +9,7 @@ const maxComparedFiles = 300;
 /** Git objects and commit comparisons. */
 export const gitRoutes: readonly Route[] = [
   { method: "GET", path: "/repos/:owner/:repo/git/ref/*ref", needs, handle: readRef },
+  { method: "GET", path: "/repos/:owner/:repo/git/matching-refs/*ref", needs, handle: listRefs },
   { method: "GET", path: "/repos/:owner/:repo/git/commits/:sha", needs, handle: readCommit },
   { method: "GET", path: "/repos/:owner/:repo/git/trees/:sha", needs, handle: readTree },
   { method: "GET", path: "/repos/:owner/:repo/git/blobs/:sha", needs, handle: readBlob },
@@ -18,16 +19,22 @@ export const gitRoutes: readonly Route[] = [
 ];
 
 export function readRef(call: Call): Answer {
+  return { status: 200, body: presentRef(call, call.parameters["ref"] ?? "") };
+}
+
+function listRefs(call: Call): Answer {
+  const refs = [...repositoryOf(call).branches.keys()].map((name) => `heads/${name}`);
+  const matching = refs.filter((ref) => ref.startsWith(call.parameters["ref"] ?? ""));
+  return { status: 200, body: matching.map((ref) => presentRef(call, ref)) };
+}
+
+function presentRef(call: Call, ref: string) {
   const repository = repositoryOf(call);
-  const ref = call.parameters["ref"] ?? "";
   const sha = repository.branches.get(ref.replace(/^heads\//, ""));
   if (sha === undefined || !ref.startsWith("heads/")) throw new Refusal(404, "Not Found");
   const url = `${repositoryUrl({ apiUrl: call.apiUrl, repository })}/git`;
   const object = { sha, type: "commit", url: `${url}/commits/${sha}` };
-  return {
-    status: 200,
-    body: { ref: `refs/${ref}`, node_id: nodeId("Ref", repository.id), url: `${url}/refs/${ref}`, object },
-  };
+  return { ref: `refs/${ref}`, node_id: nodeId("Ref", repository.id), url: `${url}/refs/${ref}`, object };
 }
 
 function readCommit(call: Call): Answer {

@@ -18,6 +18,7 @@ import { rulesetRoutes } from "./rulesets.ts";
 import { runReviewRoutes } from "./run-reviews.ts";
 import { runnerRoutes } from "./runners.ts";
 import { settingsRoutes } from "./settings.ts";
+import { variableRoutes } from "./variables.ts";
 import { workflowRunRoutes } from "./workflow-runs.ts";
 import { workflowRoutes } from "./workflows.ts";
 
@@ -30,6 +31,7 @@ export const routes: readonly Route[] = [
   ...gitRoutes,
   ...gitWriteRoutes,
   ...settingsRoutes,
+  ...variableRoutes,
   ...rulesetRoutes,
   ...issueRoutes,
   ...reactionRoutes,

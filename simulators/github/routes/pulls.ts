@@ -30,7 +30,10 @@ export const pullRoutes: readonly Route[] = [
 function listPulls(call: Call): Answer {
   const place = { apiUrl: call.apiUrl, repository: repositoryOf(call) };
   const wanted = call.query.get("state") ?? "open";
-  const issues = [...place.repository.issues.values()].filter(({ state }) => wanted === "all" || state === wanted);
+  const head = call.query.get("head");
+  const issues = [...place.repository.issues.values()]
+    .filter(({ state }) => wanted === "all" || state === wanted)
+    .filter(({ pull }) => head === null || head === `${pull?.headOwner.login}:${pull?.headRef}`);
   return {
     list: issues.toReversed().flatMap((issue) => (issue.pull ? [presentListedPull(place, issue, issue.pull)] : [])),
   };

@@ -9,6 +9,8 @@ const base = "/repos/:owner/:repo";
 export const rulesetRoutes: readonly Route[] = [
   { method: "GET", path: `${base}/rules/branches/:branch`, needs: ["metadata=read"], handle: listRules },
   { method: "GET", path: `${base}/rulesets/:id`, needs: ["metadata=read"], handle: readRuleset },
+  { method: "GET", path: `${base}/rulesets`, needs: ["metadata=read"], handle: listRulesets },
+  { method: "DELETE", path: `${base}/rulesets/:id`, needs: ["administration=write"], handle: deleteRuleset },
   { method: "POST", path: `${base}/rulesets`, needs: ["administration=write"], handle: createRuleset },
   {
     method: "GET",
@@ -46,11 +48,26 @@ function listRules(call: Call): Answer {
   return { list: call.parameters["branch"] === repositoryOf(call).defaultBranch ? rules : [] };
 }
 
-function readRuleset(call: Call): Answer {
+function rulesetOf(call: Call): Ruleset {
   const ruleset = rulesetsOf(call).find(({ id }) => id === Number(call.parameters["id"]));
   if (ruleset === undefined) throw new Refusal(404, "Not Found");
+  return ruleset;
+}
 
-  return { status: 200, body: presentRuleset(call, ruleset) };
+/** The list doesn't have the rules. */
+function listRulesets(call: Call): Answer {
+  const source = fullName(repositoryOf(call));
+  return { list: rulesetsOf(call).map(({ id, name }) => ({ id, name, source, enforcement: "active" })) };
+}
+
+function readRuleset(call: Call): Answer {
+  return { status: 200, body: presentRuleset(call, rulesetOf(call)) };
+}
+
+function deleteRuleset(call: Call): Answer {
+  const rulesets = rulesetsOf(call);
+  rulesets.splice(rulesets.indexOf(rulesetOf(call)), 1);
+  return { status: 204 };
 }
 
 function createRuleset(call: Call): Answer {

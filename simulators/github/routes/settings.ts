@@ -25,6 +25,7 @@ export const settingsRoutes: readonly Route[] = [
   },
   { method: "GET", path: `${base}/actions/secrets/public-key`, needs: ["secrets=read"], handle: readKey },
   { method: "PUT", path: `${base}/actions/secrets/:name`, needs: ["secrets=write"], handle: writeSecret },
+  { method: "DELETE", path: `${base}/actions/secrets/:name`, needs: ["secrets=write"], handle: deleteSecret },
   {
     method: "GET",
     path: scoped,
@@ -33,11 +34,13 @@ export const settingsRoutes: readonly Route[] = [
   },
   { method: "GET", path: `${scoped}/public-key`, needs: ["environments=read"], handle: readKey },
   { method: "PUT", path: `${scoped}/:secret`, needs: ["environments=write"], handle: writeEnvironmentSecret },
+  { method: "DELETE", path: `${scoped}/:secret`, needs: ["environments=write"], handle: deleteEnvironmentSecret },
   { method: "GET", path: defaults, needs: ["administration=read"], handle: readDefaults },
   { method: "GET", path: forks, needs: ["administration=read"], handle: readForkApproval },
   { method: "PUT", path: forks, needs: ["administration=write"], handle: writeForkApproval },
   { method: "GET", path: `${base}/labels/:name`, needs: ["issues=read"], handle: readLabel },
   { method: "POST", path: `${base}/labels`, needs: ["issues=write"], handle: createLabel },
+  { method: "DELETE", path: `${base}/labels/:name`, needs: ["issues=write"], handle: deleteLabel },
 ];
 
 const secretKey = new Uint8Array(32).fill(7);
@@ -76,6 +79,24 @@ function writeEnvironmentSecret(call: Call): Answer {
   return { status: 201, body: {} };
 }
 
+function deleteSecret(call: Call): Answer {
+  const { secrets } = repositoryOf(call);
+  const { name = "" } = call.parameters;
+  if (!(name in secrets)) throw new Refusal(404, "Not Found");
+
+  delete secrets[name];
+  return { status: 204 };
+}
+
+function deleteEnvironmentSecret(call: Call): Answer {
+  const environment = environmentOf(call);
+  const { [call.parameters["secret"] ?? ""]: deleted, ...secrets } = environment.secrets ?? {};
+  if (deleted === undefined) throw new Refusal(404, "Not Found");
+
+  repositoryOf(call).environments.set(environment.name, { ...environment, secrets });
+  return { status: 204 };
+}
+
 function readDefaults(call: Call): Answer {
   repositoryOf(call);
   return { status: 200, body: { default_workflow_permissions: "read", can_approve_pull_request_reviews: false } };
@@ -107,4 +128,14 @@ function createLabel(call: Call): Answer {
   if (repository.labels.has(label.name)) throw invalid("Label", "name", "already_exists");
   repository.labels.set(label.name, label);
   return { status: 201, body: presentLabel({ apiUrl: call.apiUrl, repository }, label) };
+}
+
+/** Every issue and pull request loses the label too. */
+function deleteLabel(call: Call): Answer {
+  const { labels, issues } = repositoryOf(call);
+  const { name = "" } = call.parameters;
+  if (!labels.delete(name)) throw new Refusal(404, "Not Found");
+
+  for (const issue of issues.values()) issue.labels.delete(name);
+  return { status: 204 };
 }

@@ -11,6 +11,7 @@ export const workflowRoutes: readonly Route[] = [
   { method: "GET", path: base, needs: ["actions=read"], handle: listWorkflows },
   { method: "GET", path: `${base}/:workflow`, needs: ["actions=read"], handle: readWorkflow },
   { method: "POST", path: `${base}/:workflow/dispatches`, needs: ["actions=write"], handle: dispatch },
+  { method: "PUT", path: `${base}/:workflow/disable`, needs: ["actions=write"], handle: disable },
 ];
 
 const maxInputs = 25;
@@ -33,6 +34,17 @@ function listWorkflows(call: Call): Answer {
     list: workflows.map((workflow) => presentWorkflow({ apiUrl: call.apiUrl, repository }, workflow)),
     wrap: (page) => ({ total_count: workflows.length, workflows: page }),
   };
+}
+
+function disable(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const workflow = findWorkflow(repository, call.parameters["workflow"] ?? "");
+  if (workflow === undefined) throw new Refusal(404, "Not Found");
+  if (repository.disabledWorkflows.has(workflow.path))
+    throw new Refusal(403, "Unable to disable a workflow that is not active.");
+
+  repository.disabledWorkflows.add(workflow.path);
+  return { status: 204 };
 }
 
 function dispatch(call: Call): Answer {

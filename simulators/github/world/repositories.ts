@@ -82,6 +82,7 @@ function createRepository(
     artifacts: new Map(),
     secrets: {},
     organizationSecrets: {},
+    variables: {},
     plan: "team",
     rulesets: [],
     forkApproval: "first_time_contributors",

@@ -15,7 +15,7 @@ import { answerReset } from "./reset-method.ts";
 
 type PowerMethods = Pick<
   ServiceImpl<typeof MachineService>,
-  "metaWrite" | "reboot" | "reset" | "rollback" | "shutdown"
+  "metaDelete" | "metaWrite" | "reboot" | "reset" | "rollback" | "shutdown"
 >;
 
 /** The sequence starts in the background. Only events show whether it did. */
@@ -41,6 +41,14 @@ export function createPowerMethods(machine: Machine): PowerMethods {
       refuseInContainer(machine);
       recordWrite(machine, "MetaWrite", { key });
       machine.writeMeta(key, Buffer.from(value).toString());
+      machine.changed();
+      return { messages: [{}] };
+    },
+    metaDelete: ({ key }) => {
+      refuseInContainer(machine);
+      if (!machine.meta.has(key)) throw new ConnectError("meta key not found", Code.NotFound);
+      recordWrite(machine, "MetaDelete", { key });
+      machine.writeMeta(key, undefined);
       machine.changed();
       return { messages: [{}] };
     },

@@ -19,6 +19,9 @@ export type BranchRules =
 
 type Protection = RestEndpointMethodTypes["repos"]["getBranchProtection"]["response"]["data"] | undefined;
 
+/** The ruleset that `setup` creates. */
+export const rulesetName = "talos-chatops: the default branch";
+
 const roleIds = { write: 4, admin: 5 };
 
 /** Reads whether code owners have to approve changes to their files, and approve again after each push. */
@@ -134,7 +137,7 @@ export async function protectDefaultBranch(github: GitHub, options: GitHubCallOp
 
   const call = rest.repos.createRepoRuleset({
     ...repo,
-    name: "talos-chatops: the default branch",
+    name: rulesetName,
     target: "branch",
     enforcement: "active",
     conditions: { ref_name: { include: ["~DEFAULT_BRANCH"], exclude: [] } },
@@ -142,4 +145,39 @@ export async function protectDefaultBranch(github: GitHub, options: GitHubCallOp
     bypass_actors: [{ actor_type: "RepositoryRole", actor_id: roleIds.admin, bypass_mode: "always" }],
   });
   await awaitApi(call, "create the ruleset", "administration: write");
+}
+
+/** Finds the ruleset with our name. `hasOtherRules` is set if it has a rule that `setup` doesn't write. */
+export async function findRuleset(github: GitHub, options: GitHubCallOptions) {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const listing = paginate(rest.repos.getRepoRulesets, { ...repo, includes_parents: false, per_page: 100 });
+  const rulesets = await awaitApi(listing.catch(ignorePlanLimit), "list the rulesets");
+  const id = rulesets?.find(({ name }) => name === rulesetName)?.id;
+  if (id === undefined) return undefined;
+
+  const { data } = await awaitApi(rest.repos.getRepoRuleset({ ...repo, ruleset_id: id }), "read the ruleset");
+  const ownTypes = ["deletion", "non_fast_forward", "pull_request"];
+  return { id, hasOtherRules: (data.rules ?? []).some(({ type }) => !ownTypes.includes(type)) };
+}
+
+/** Deletes a ruleset of the repository. */
+export async function deleteRuleset(github: GitHub, id: number, options: GitHubCallOptions): Promise<void> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.deleteRepoRuleset({ ...repo, ruleset_id: id });
+  await awaitApi(call, "delete the ruleset", "administration: write");
+}
+
+/** Lists the names of the checks that a ruleset or the classic protection requires for a merge into the branch. */
+export async function listRequiredChecks(github: GitHub, branch: string, options: GitHubCallOptions) {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const listing = paginate(rest.repos.getBranchRules, { ...repo, branch, per_page: 100 });
+  const rules = await awaitApi(listing.catch(ignorePlanLimit), `read the rules of ${branch}`);
+  if (rules === undefined) return [];
+
+  const reading = rest.repos.getBranchProtection({ ...repo, branch }).catch(emptyIfUnprotected);
+  const { data: classic } = await awaitApi(reading, `read the protection of ${branch}`, "administration: write");
+  const checks = rules.flatMap(
+    (rule) => (rule.type === "required_status_checks" && rule.parameters?.required_status_checks) || [],
+  );
+  return [...checks.map(({ context }) => context), ...(classic?.required_status_checks?.contexts ?? [])];
 }

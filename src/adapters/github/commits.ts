@@ -178,3 +178,15 @@ export async function findPublicCommit(
   if (!repository || !commit || repository.data.private) return undefined;
   return { sha: commit.data.sha, defaultBranch: repository.data.default_branch };
 }
+
+/** Finds the last commit that had a file which `sha` lacks. Returns undefined if the file never existed. */
+export async function findCommitBeforeDeletion(
+  github: GitHub,
+  { sha, path }: { readonly sha: string; readonly path: string },
+  options: GitHubCallOptions,
+): Promise<string | undefined> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.listCommits({ ...repo, sha, path, per_page: 1 });
+  const [deletion] = (await awaitApi(call, `read the history of ${path}`, "contents: read")).data;
+  return deletion?.parents[0]?.sha;
+}

@@ -11,14 +11,18 @@ export type TokenPermission =
   | "checks: read"
   | "checks: write"
   | "contents: read"
+  | "contents: write"
   | "deployments: write"
+  | "environments: read"
   | "issues: read"
   | "issues: write"
   | "members: read"
   | "metadata: read"
   | "pull-requests: read"
   | "pull-requests: write"
+  | "secrets: read"
   | "secrets: write"
+  | "variables: write"
   | "workflows: write";
 
 /**

@@ -1,4 +1,4 @@
-/** The pull request with the files that `setup` or `migrate` writes. No local branch or file is touched. */
+/** The pull request with the files that `setup`, `migrate` or `uninstall` changes. No local branch or file is touched. */
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
@@ -11,7 +11,7 @@ export interface SetupBranch {
 
 export interface ProposedFiles {
   /** Part of the branch name. */
-  readonly command: "setup" | "migrate";
+  readonly command: "setup" | "migrate" | "uninstall";
   readonly title: string;
   readonly body: string;
   /** A file without text is deleted. */
@@ -21,19 +21,19 @@ export interface ProposedFiles {
 const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
 
 /**
- * Finds the branch of an open setup pull request.
- * Only the user's own pull request counts, because `setup` trusts its settings.
+ * Finds the branch of the command's open pull request.
+ * Only the user's own pull request counts, because the command trusts its files.
  */
 export async function findSetupBranch(
   github: GitHub,
-  login: string,
+  { command, login }: Pick<ProposedFiles, "command"> & { readonly login: string },
   options: GitHubCallOptions,
 ): Promise<SetupBranch | undefined> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 });
   const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read")).find(
     ({ head, base, user }) =>
-      head.ref.startsWith(branchPrefix("setup")) && head.repo?.id === base.repo.id && user?.login === login,
+      head.ref.startsWith(branchPrefix(command)) && head.repo?.id === base.repo.id && user?.login === login,
   );
   return pull && { name: pull.head.ref, sha: pull.head.sha, pullRequest: pull.html_url };
 }
@@ -88,4 +88,42 @@ async function commitFiles(
     })),
   });
   return (await rest.git.createCommit({ ...repo, message: title, tree: tree.sha, parents: [parent] })).data.sha;
+}
+
+export interface ProposedBranch {
+  readonly name: string;
+  /** Its latest pull request. */
+  readonly pull: { readonly url: string; readonly isOpen: boolean } | undefined;
+  /** Deleting it loses no commit: its pull request keeps them, or it has only the commit that it is named after. */
+  readonly isDisposable: boolean;
+}
+
+/** Lists the branches that are named like those of the command. */
+export async function listProposedBranches(
+  github: GitHub,
+  command: ProposedFiles["command"],
+  options: GitHubCallOptions,
+): Promise<readonly ProposedBranch[]> {
+  const { rest, repo } = await openApi(github, options);
+  const listing = rest.git.listMatchingRefs({ ...repo, ref: `heads/${branchPrefix(command)}` });
+  const { data: refs } = await awaitApi(listing, "list the branches", "contents: read");
+
+  const branches: ProposedBranch[] = [];
+  for (const { ref, object } of refs) {
+    const name = ref.replace("refs/heads/", "");
+    if (!/-[0-9a-f]{7}$/.test(name)) continue;
+
+    const call = rest.pulls.list({ ...repo, state: "all", head: `${repo.owner}:${name}` });
+    const [pull] = (await awaitApi(call, "list the pull requests", "pull-requests: read")).data;
+    const isDisposable = pull?.head.sha === object.sha || name.endsWith(object.sha.slice(0, 7));
+    branches.push({ name, pull: pull && { url: pull.html_url, isOpen: pull.state === "open" }, isDisposable });
+  }
+  return branches;
+}
+
+/** Deletes a branch. GitHub then closes its pull request. */
+export async function deleteBranch(github: GitHub, name: string, options: GitHubCallOptions): Promise<void> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.git.deleteRef({ ...repo, ref: `heads/${name}` });
+  await awaitApi(call, `delete the branch ${name}`, "contents: write");
 }

@@ -4,12 +4,14 @@ import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
+import type { Leftovers } from "../../operations/ports/leftovers.ts";
 import type { ClusterRoute } from "../../shared/proxy/choose-proxy.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
 import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
 import { workingKubeconfig } from "./control/working-kubeconfig.ts";
+import { createLeftovers } from "./leftovers/create-leftovers.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
 import { createProbe } from "./reading/create-probe.ts";
@@ -34,6 +36,7 @@ export interface KubernetesConnection {
   readonly probe: KubernetesProbe & ObjectProbe;
   readonly control: KubernetesControl;
   readonly lock: ClusterLock;
+  readonly leftovers: Leftovers;
   close(): void;
 }
 
@@ -54,6 +57,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
     },
     control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, { limits, route }, abortable) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
+    leftovers: createLeftovers(call, lockNamespace),
     close: credentials.close,
   };
 }

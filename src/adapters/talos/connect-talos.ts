@@ -142,6 +142,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       shutdown: async (...args) => (await control()).shutdown(...args),
       reset: async (...args) => (await control()).reset(...args),
       recordInstall: async (...args) => (await control()).recordInstall(...args),
+      removeInstallRecord: async (...args) => (await control()).removeInstallRecord(...args),
       setFallback: async (...args) => (await control()).setFallback(...args),
       rollback: async (...args) => (await control()).rollback(...args),
       pullImage: async (...args) => (await control()).pullImage(...args),

@@ -1,6 +1,6 @@
 /** The environment files in which `setup` saves the credentials of a repository's GitHub Apps. */
 
-import { readdir, readFile } from "node:fs/promises";
+import { readdir, readFile, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseEnv } from "node:util";
@@ -36,6 +36,14 @@ export async function createAppFolder(path: string): Promise<void> {
 export function writeAppFile(path: string, variables: Variables): Promise<boolean> {
   const lines = Object.entries(variables).flatMap(([name, value]) => (value ? [`${name}=${value}\n`] : []));
   return writeFileAtomically(path, lines.join(""), { replace: false, mode: 0o600 });
+}
+
+/** Deletes a file, and its folder if that has no other key. */
+export async function removeAppFile(path: string): Promise<void> {
+  await rm(path, { force: true });
+
+  const folder = dirname(path);
+  if ((await readdir(folder)).every((name) => name === ".gitignore")) await rm(folder, { recursive: true });
 }
 
 function configFolder({ XDG_CONFIG_HOME, HOME }: Variables): string {

@@ -1,6 +1,5 @@
 /** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
 
-import { isRefused } from "../../adapters/github/github-error.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
@@ -17,12 +16,12 @@ import { planRepository } from "../../onboarding/setup/plan-repository.ts";
 import { neededSecrets, planSecrets } from "../../onboarding/setup/plan-secrets.ts";
 import { findSetupLayout } from "../../onboarding/setup/plan-settings.ts";
 import { planStart, type StartPlan } from "../../onboarding/setup/plan-start.ts";
+import { planReceipt } from "../../onboarding/setup/receipt.ts";
+import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
 import { hasEnvironments, readSetupState, type SetupState } from "../../onboarding/setup/setup-state.ts";
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
 import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
-import { logText } from "../../report/text/plain-text.ts";
-import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
-import { UserError } from "../../shared/errors.ts";
+import { logLine, wrapText } from "../../report/text/terminal.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";
@@ -37,7 +36,7 @@ interface SetupPlan {
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   try {
-    const state = await readSetupState(call);
+    const state = await readSetupState(call, "setup");
     const { steps, start } = await planSetup(call, state);
     const changes = steps.filter(({ apply }) => apply);
 
@@ -45,7 +44,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     if (call.options.flag("dryRun")) return report(call, steps, {});
     if (changes.length > 0 && !call.options.flag("yes")) await confirm(call, {});
 
-    await applySteps(call, changes);
+    await applySteps(call, "setup", changes);
     return await checkSetup(call, state, { steps, start });
   } catch (error) {
     throw withUserTokenHint(error);
@@ -82,7 +81,7 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPla
   if (settings.clusters.some(({ approvals }) => approvals.change === "comment")) {
     call.output.say("note: Nobody can approve their own command by comment. If you work alone, use --mode solo.");
   }
-  return { steps, start: apps?.start };
+  return { steps: [...(await planReceipt(call, state, steps)), ...steps], start: apps?.start };
 }
 
 /** Says before the confirmation who else can change the cluster. */
@@ -95,35 +94,10 @@ async function showRisks({ output, signal }: CommandCall, state: SetupState): Pr
   for (const warning of await findUpgraders(files, signal)) output.say(formatNote(warning, output.color.stderr));
 }
 
-function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
-  for (const { path, text } of steps.flatMap(({ files = [] }) => files)) {
-    if (text === undefined) continue;
-
-    const lines = text
-      .trimEnd()
-      .split("\n")
-      .map((line) => `  | ${logText(line)}`);
-    output.say(`\n${paint(logLine(path), "bold", output.terminal)}\n${lines.join("\n")}`);
-  }
-}
-
 function describeRepository({ clients: { repository }, remote }: SetupState): string {
   if (repository === undefined) return "unknown; to let setup change GitHub, pass --repository";
   if (remote) return `${repository}, as ${remote.login}`;
   return `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
-}
-
-async function applySteps(call: CommandCall, steps: readonly SetupStep[]): Promise<void> {
-  for (const [index, { title, apply }] of steps.entries()) {
-    try {
-      await apply?.();
-      call.output.say(`done: ${logLine(title)}`);
-    } catch (error) {
-      const rest = steps.slice(index).map(({ title, manual }) => ({ title, manual }));
-      call.output.say(formatSteps(call, "Not done. Run setup again, or do it by hand:", rest));
-      throw error;
-    }
-  }
 }
 
 /** Runs `doctor` as if the pull request were merged. */
@@ -133,7 +107,7 @@ async function checkSetup(
   { steps, start }: SetupPlan,
 ): Promise<ExitCode> {
   const { output } = call;
-  const proposed = remote && (await findSetupBranch(remote.github, remote.login, call));
+  const proposed = remote && (await findSetupBranch(remote.github, { command: "setup", login: remote.login }, call));
   // Opened again, because there may now be an App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
@@ -159,25 +133,4 @@ function report(call: CommandCall, steps: readonly SetupStep[], result: object):
   if (call.output.json) call.output.writeJson({ version: 1, kind: "setup", changes, todo, ...result });
   else call.output.write(formatSteps(call, "Left for you:", todo));
   return 0;
-}
-
-function formatSteps({ output: { terminal } }: CommandCall, heading: string, steps: readonly SetupStep[]): string {
-  if (steps.length === 0) return "";
-
-  const indent = "     ";
-  const lines = steps.flatMap(({ title, details = [], manual, apply }, index) => [
-    `${String(index + 1).padStart(3)}. ${logLine(title)}`,
-    ...(apply ? details : [...details, manual]).map((line) => `${indent}${logLine(line)}`),
-  ]);
-
-  return `${paint(heading, "bold", terminal)}\n${wrapText(lines.join("\n"), terminal.width, indent)}\n`;
-}
-
-/** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */
-function withUserTokenHint(error: unknown): unknown {
-  if (!(error instanceof UserError) || error.code !== "github_failed" || !isRefused(error)) return error;
-
-  const hint =
-    "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
-  return new UserError(error.message, { code: error.code, hint, cause: error.cause });
 }

@@ -105,8 +105,7 @@ async function planSavedApp(setup: AppSetup, saved: AppCredentials): Promise<rea
   const { call, home, path, webhookUrl: url } = setup;
   const github = await signIn(setup, saved);
   const app = await readApp(github, call).catch((error: unknown) => {
-    const isRejected = error instanceof UserError && [401, 404].includes(failureStatus(error.cause) ?? 0);
-    throw isRejected ? keyRejected(path, error) : error;
+    throw isKeyRejected(error) ? keyRejected(path, error) : error;
   });
 
   const steps: SetupStep[] = [];
@@ -133,6 +132,11 @@ async function waitForInstallation(setup: AppSetup, credentials: AppCredentials,
 function signIn({ call, apiUrl, home }: AppSetup, credentials: AppCredentials) {
   const log = { warn: (message: string) => call.output.say(`note: ${message}`) };
   return connectApp(credentials, { apiUrl, repository: home.repository, log, paced: false });
+}
+
+/** Tells whether a call as the App failed because its key, or the App itself, was deleted. */
+export function isKeyRejected(error: unknown): boolean {
+  return error instanceof UserError && [401, 404].includes(failureStatus(error.cause) ?? 0);
 }
 
 function keyRejected(path: string, cause: unknown): UserError {

@@ -51,12 +51,13 @@ async function planEnvironment(call: CommandCall, { remote, defaultBranch }: Set
     call.output.say(`note: ${name} keeps its reviewers: ${reviewers.join(", ")}`);
 
   const isOpen = typeof branches === "string";
+  const creates = found?.kind === "missing" ? [`environment ${name}` as const] : [];
   const steps: SetupStep[] = [];
   const chosen = isReviewed && reviewers.length === 0 ? await chooseReviewers(call, name, remote.login) : undefined;
-  if (chosen) steps.push({ ...create, ...(await planReviewers(call, remote, name, chosen)) });
+  if (chosen) steps.push({ ...create, creates, ...(await planReviewers(call, remote, name, chosen)) });
   else if (isOpen) {
     const protection = { name, reviewers: [], preventsSelfReview: false };
-    steps.push({ ...create, apply: () => protectEnvironment(remote.github, protection, call) });
+    steps.push({ ...create, creates, apply: () => protectEnvironment(remote.github, protection, call) });
   }
   if (isOpen || branches.length === 0)
     steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });

@@ -3,15 +3,28 @@ import { join } from "node:path";
 import { lacksWorkflowScope } from "../../adapters/github/configure-repository.ts";
 import { type ProposedFiles, proposeFiles } from "../../adapters/github/setup-pull-request.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { defaultSettingsPath } from "../../cluster/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
-const title = "Set up talos-chatops";
-const body = `Written by \`talos-chatops setup\`. Check that the settings list every patch that your nodes use.
+const pullRequests = {
+  setup: {
+    title: "Set up talos-chatops",
+    body: `Written by \`talos-chatops setup\`. Check that the settings list every patch that your nodes use.
 
-After you merge this, each pull request that changes a machine config gets a comment with the diff.`;
+After you merge this, each pull request that changes a machine config gets a comment with the diff.`,
+    manual: "See docs/guides/action.md.",
+  },
+  uninstall: {
+    title: "Remove talos-chatops",
+    body: `Written by \`talos-chatops uninstall\`.
+
+After you merge this, run \`talos-chatops uninstall\` again. It removes what had to wait for the merge, and this branch.`,
+    manual: "See docs/guides/uninstall.md.",
+  },
+};
 
 /**
  * Puts the files that differ into a pull request, or without a token into the working tree.
@@ -24,7 +37,8 @@ export async function planFiles(
   desired: ReadonlyMap<string, string | undefined>,
   complete: (text: string) => string = (text) => text,
 ): Promise<readonly SetupStep[]> {
-  const { remote, local, defaultBranch } = state;
+  const { command, remote, local, defaultBranch } = state;
+  const { title, body, manual } = pullRequests[command];
   const all = await Promise.all(
     [...desired].map(async ([path, text]) => ({ path, text, old: await state.files.read(path, call) })),
   );
@@ -32,7 +46,6 @@ export async function planFiles(
   if (files.length === 0) return [];
 
   const details = files.map(({ path, text, old }) => `${changeVerb(old, text)} ${path}`);
-  const manual = "See docs/guides/action.md.";
   if (remote === undefined) {
     return [
       { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
@@ -53,10 +66,12 @@ export async function planFiles(
 
   const apply = async () => {
     const completed = files.map(({ path, text }) => ({ path, text: text && complete(text) }));
-    await proposeFiles(github, base, { command: "setup", title, body, files: completed }, call);
+    await proposeFiles(github, base, { command, title, body, files: completed }, call);
   };
   const stepTitle = base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request";
-  return [{ title: stepTitle, details, files, manual, apply }];
+  const addsSettings = files.some(({ path, old }) => path === defaultSettingsPath && old === undefined);
+  const creates = addsSettings ? [`file ${defaultSettingsPath}` as const] : [];
+  return [{ title: stepTitle, details, files, manual, creates, apply }];
 }
 
 function changeVerb(before: string | undefined, after: string | undefined): string {

@@ -1,5 +1,5 @@
 /** The ruleset and the code owners. Together they require a review of the cluster's files, and of nothing else. */
-import { protectDefaultBranch } from "../../adapters/github/branch-rules.ts";
+import { protectDefaultBranch, rulesetName } from "../../adapters/github/branch-rules.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { covers, ownersOf } from "../doctor/code-owners.ts";
 import { describeStops, pushersAreAdmins } from "../doctor/examine-credentials.ts";
@@ -20,6 +20,9 @@ export interface Protection {
 }
 
 const heading = "# talos-chatops runs or applies these files. Keep these lines last, because the last match wins.";
+/** These show `uninstall` which lines `setup` has added, and which it has turned into comments. */
+const addedMark = " # added by talos-chatops";
+const disabledMark = "# turned off by talos-chatops: ";
 
 /** Plans the protection of the default branch. Without approvals, it does so only if you ask, or have such a rule. */
 export async function planProtection(
@@ -51,8 +54,23 @@ export async function planProtection(
   if (ownership.text !== found.text)
     details.push(`The line for all files in ${found.path} becomes a comment, because it would stop all automerge.`);
 
-  const step = { title, details, manual, apply: () => protectDefaultBranch(remote.github, call) };
+  const creates = [`ruleset ${rulesetName}` as const];
+  const step = { title, details, manual, creates, apply: () => protectDefaultBranch(remote.github, call) };
   return { steps: isProtected ? [] : [step], files: [[found.path, text]] };
+}
+
+/** Undoes the changes that `setup` made to CODEOWNERS. Returns undefined if no line is left. */
+export function restoreOwners(text: string): string | undefined {
+  const lines = text.split(/(?<=\n)/);
+  const isGapBeforeHeading = (line: string, index: number) =>
+    line.trim() === "" && lines[index + 1]?.trim() === heading;
+  const isAdded = (line: string) => line.trim() === heading || line.trimEnd().endsWith(addedMark);
+
+  const restored = lines
+    .filter((line, index) => !isAdded(line) && !isGapBeforeHeading(line, index))
+    .map((line) => (line.startsWith(disabledMark) ? line.slice(disabledMark.length) : line))
+    .join("");
+  return restored === "" && text !== "" ? undefined : restored;
 }
 
 function hasNoRule({ rules }: RemoteState): boolean {
@@ -62,7 +80,9 @@ function hasNoRule({ rules }: RemoteState): boolean {
 /** Without a rule, a line such as `* @ann` only requests reviews. With the new rule, it would block every pull request. */
 function withoutCatchAll(ownership: Ownership): Ownership {
   const lines = ownership.rules.filter(({ pattern }) => covers(pattern, "/")).map(({ line }) => line);
-  const text = ownership.text.split("\n").map((source, index) => (lines.includes(index + 1) ? `# ${source}` : source));
+  const text = ownership.text
+    .split("\n")
+    .map((source, index) => (lines.includes(index + 1) ? disabledMark + source : source));
   return { ...ownership, text: text.join("\n"), rules: ownership.rules.filter(({ line }) => !lines.includes(line)) };
 }
 
@@ -85,7 +105,7 @@ function withOwners({ text, rules, needed, outsiders }: Ownership, owners: reado
   const isWeak = (names: readonly string[]) => names.length === 0 || names.some((name) => outsiders.includes(name));
   if (!needed.some((path) => ownersOf(path, rules).some(isWeak))) return text;
 
-  const added = needed.map((path) => [toPattern(path), ...owners.map((name) => `@${name}`)].join(" "));
+  const added = needed.map((path) => [toPattern(path), ...owners.map((name) => `@${name}`)].join(" ") + addedMark);
   const kept = text.split("\n").filter((line) => line !== heading && !added.includes(line));
   return `${kept.join("\n").trimEnd()}\n\n${heading}\n${added.join("\n")}\n`.trimStart();
 }

@@ -39,20 +39,25 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
     manual: "Open Settings, Actions, General.",
   };
   if (remote === undefined || policy?.kind !== "found") return [step];
-  return [{ ...step, apply: () => requireForkApproval(remote.github, call) }];
+  return [{ ...step, creates: ["fork approval"], apply: () => requireForkApproval(remote.github, call) }];
 }
 
-/** Plans the missing labels. Only the bot takes labels as commands. */
+/** Lists the labels that a repository needs. Only the bot takes labels as commands. */
+export function labelsOf(bot: Settings["bot"]): readonly string[] {
+  return [driftLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
+}
+
 async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Settings): Steps {
   if (remote === undefined) return [];
 
-  const names = [driftLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
+  const names = labelsOf(bot);
   const found = await Promise.all(names.map((name) => findLabel(remote.github, name, call)));
   return names
     .filter((_, index) => found[index]?.kind === "missing")
     .map((name) => ({
       title: `Create the label ${name}`,
       manual: "Open Issues, Labels.",
+      creates: [`label ${name}`],
       apply: () => createLabel(remote.github, name, call),
     }));
 }

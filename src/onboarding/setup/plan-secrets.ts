@@ -10,6 +10,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { clusterOptions, openContext, type Repository } from "../../terminal/open-repository.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
+import { secretCreation } from "./creation.ts";
 import { environmentsOf } from "./plan-environments.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
@@ -59,8 +60,12 @@ export async function planSecrets(
     if (lacking.length === 0) continue;
 
     const secret = describeMissing(call, state, name, lacking);
-    if (name === "TALOSCONFIG") steps.push(await planTalosconfig(call, state.local, layout.clusters, secret));
-    else steps.push(planCredential(name, call.environment[name], secret));
+    const creates = lacking.map(({ environment }) => secretCreation(name, environment));
+    const step =
+      name === "TALOSCONFIG"
+        ? await planTalosconfig(call, state.local, layout.clusters, secret)
+        : planCredential(name, call.environment[name], secret);
+    steps.push({ ...step, creates });
   }
   return [...steps, ...planRunnerNeeds(layout.clusters)];
 }

@@ -36,9 +36,14 @@ export async function planStart(
   });
   const steps = [...(bot?.steps ?? []), ...runner.steps, ...(await planLabel(runner.path, label))];
 
-  const file = join(packageRoot, "deploy/compose", bot ? "compose.yaml" : "runner.yaml");
-  const command = `TALOS_CHATOPS_KEYS=${quote(dirname(runner.path))} docker compose -f ${quote(file)} up -d`;
+  const command = `${composeCommand(runner.path, { hasBot: bot !== undefined })} up -d`;
   return { steps, start: { title: bot ? "Start the bot and the runner" : "Start the runner", command } };
+}
+
+/** Returns `docker compose` with the file and the keys for the runner whose key is at this path. Add `up` or `down`. */
+export function composeCommand(keyPath: string, { hasBot }: { readonly hasBot: boolean }): string {
+  const file = join(packageRoot, "deploy/compose", hasBot ? "compose.yaml" : "runner.yaml");
+  return `TALOS_CHATOPS_KEYS=${quote(dirname(keyPath))} docker compose -f ${quote(file)}`;
 }
 
 /** `setup` never rewrites a file that holds a key, so a new label is left to you. */
@@ -48,6 +53,7 @@ async function planLabel(path: string, label: string): Promise<readonly SetupSte
   return [{ title: `Give the runner the label ${label}`, manual: `Set LABEL in ${path}.` }];
 }
 
-function quote(word: string): string {
+/** Quotes a word for a shell, unless it needs no quotes. */
+export function quote(word: string): string {
   return /^[\w./@+-]+$/.test(word) ? word : shellQuote(word);
 }

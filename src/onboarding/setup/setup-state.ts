@@ -7,7 +7,7 @@ import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/com
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readIdentity } from "../../adapters/github/own-comments.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
-import { findSetupBranch, type SetupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { findSetupBranch, type ProposedFiles, type SetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
 import { defaultSettingsPath } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
@@ -18,11 +18,13 @@ import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
 import { isOurs, readWorkflows, type Workflow } from "../doctor/read-workflow.ts";
 
 export interface SetupState {
+  /** The command that is running. */
+  readonly command: Exclude<ProposedFiles["command"], "migrate">;
   readonly local: Repository;
   readonly clients: GitHubClients;
   readonly remote: RemoteState | undefined;
   readonly defaultBranch: string;
-  /** The files that `setup` changes. */
+  /** The files that the command changes. */
   readonly files: RepositoryFiles;
   /** The workflows that use talos-chatops. */
   readonly workflows: readonly Workflow[];
@@ -34,22 +36,22 @@ export interface RemoteState {
   readonly login: string;
   readonly branch: DefaultBranch;
   readonly rules: BranchRules;
-  /** The open pull request of an earlier `setup`, or else the default branch. */
+  /** The open pull request of an earlier run of the command, or else the default branch. */
   readonly base: SetupBranch;
 }
 
 /** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
-export async function readSetupState(call: CommandCall): Promise<SetupState> {
+export async function readSetupState(call: CommandCall, command: SetupState["command"]): Promise<SetupState> {
   const local = await openRepository(call);
-  requireUsualPlaces(call, local);
+  requireUsualPlaces(call, command, local);
 
   const clients = await openGitHub(call, local.root);
-  const remote = clients.github && (await readRemote(clients.github, call));
+  const remote = clients.github && (await readRemote(clients.github, command, call));
 
   const files = remote ? openRepositoryFiles(remote.github, remote.base.sha) : local.files;
   const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
-  return { local, clients, remote, defaultBranch, files, workflows };
+  return { command, local, clients, remote, defaultBranch, files, workflows };
 }
 
 /** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */
@@ -57,24 +59,24 @@ export function hasEnvironments({ remote }: SetupState): boolean {
   return remote?.rules.kind !== "unavailable";
 }
 
-function requireUsualPlaces(call: CommandCall, { root }: Repository): void {
+function requireUsualPlaces(call: CommandCall, command: SetupState["command"], { root }: Repository): void {
   if (!existsSync(join(root, ".git"))) {
-    const hint = "Run setup in a clone of the repository with your machine configs.";
-    throw new UserError(`Cannot set up ${root}: it isn't the root of a Git repository`, {
+    const hint = `Run ${command} in a clone of the repository with your machine configs.`;
+    throw new UserError(`Cannot run ${command} in ${root}: it isn't the root of a Git repository`, {
       code: "input_invalid",
       hint,
     });
   }
 
   if (settingsPath(call, root) !== defaultSettingsPath || call.options.text("cluster") !== undefined) {
-    const message = `Cannot use --config or --cluster: setup covers all clusters in ${defaultSettingsPath}`;
+    const message = `Cannot use --config or --cluster: ${command} covers all clusters in ${defaultSettingsPath}`;
     throw new UserError(message, { code: "input_invalid", hint: "Remove the option." });
   }
 }
 
-async function readRemote(github: GitHub, call: CommandCall): Promise<RemoteState> {
+async function readRemote(github: GitHub, command: SetupState["command"], call: CommandCall): Promise<RemoteState> {
   const branch = await readDefaultBranch(github, call);
   const { login } = await readIdentity(github, call);
   const rules = await readBranchRules(github, branch.name, call);
-  return { github, login, branch, rules, base: (await findSetupBranch(github, login, call)) ?? branch };
+  return { github, login, branch, rules, base: (await findSetupBranch(github, { command, login }, call)) ?? branch };
 }

@@ -1,3 +1,5 @@
+import type { Creation } from "./creation.ts";
+
 /** Something that is out of date. */
 export interface SetupStep {
   /** An instruction, such as "Create the label talos-drift". */
@@ -8,6 +10,10 @@ export interface SetupStep {
   readonly files?: readonly { readonly path: string; readonly text: string | undefined }[];
   /** How to do it by hand. */
   readonly manual: string;
+  /** For you to copy. It is never wrapped. */
+  readonly command?: string;
+  /** What it adds to the repository, for the receipt. */
+  readonly creates?: readonly Creation[];
   /** Undefined if only you can do it. */
   readonly apply?: () => Promise<unknown>;
 }

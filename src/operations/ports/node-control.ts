@@ -61,6 +61,8 @@ export interface NodeControl {
   rollback(node: Node, abortable: Abortable): Promise<void>;
   /** Stores the record in META. That erases the fallback of an installer in this boot, unless `setFallback` came first. */
   recordInstall(node: Node, record: InstallRecord, abortable: Abortable): Promise<void>;
+  /** Deletes the record from META, if there is one. Like `recordInstall`, that can erase a fallback. */
+  removeInstallRecord(node: Node, abortable: Abortable): Promise<void>;
   /** Decides whether Talos switches to the other boot entry if the next boot fails. */
   setFallback(node: Node, isOn: boolean, abortable: Abortable): Promise<void>;
   /** @returns the image reference, pinned by digest if the node reports one */

@@ -420,6 +420,10 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         one.install = record;
         if (one.fallback === "on-disk") one.fallback = undefined;
       }),
+    removeInstallRecord: (node) =>
+      underLock(`meta ${node.name}`, () => {
+        running(node).install = undefined;
+      }),
     setFallback: (node, isOn) =>
       underLock(`meta ${node.name}`, () => {
         running(node).fallback = isOn ? "loaded" : undefined;

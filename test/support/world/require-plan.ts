@@ -76,6 +76,7 @@ function talosWrites(world: World): Writes<NodeControl> {
     pullImage: sends("ImageService.Pull"),
     reboot: sends("Reboot"),
     recordInstall: sends("MetaWrite"),
+    removeInstallRecord: sends("MetaDelete"),
     removeMember: (_, id) => {
       const node = world.members.get(id);
       return node === undefined ? undefined : { method: "EtcdRemoveMemberByID", node };

@@ -28,6 +28,8 @@ export interface CheckpointStore {
   read(options: CallOptions): Promise<Checkpoint>;
   /** Changes only the given fields. `null` removes one. */
   update(fields: Partial<Record<Field, string | null>>, options: CallOptions): Promise<void>;
+  /** Removes all fields. It never creates the Namespace. */
+  clear(options: CallOptions): Promise<void>;
 }
 
 /** If a bootstrap manifest has this Namespace, its update removes the annotations of our usual manager. */
@@ -48,6 +50,11 @@ export function createCheckpointStore(call: CallApi, namespace: string): Checkpo
       const annotations = Object.fromEntries(Object.entries(keys).map(([field, key]) => [key, values.get(field)]));
       const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
       readJson(await createInNamespace(call, namespace, request, options), request);
+    },
+    async clear(options) {
+      const annotations = Object.fromEntries(Object.values(keys).map((key) => [key, null]));
+      const request = { ...mergePatch(path, { metadata: { annotations } }), query: { fieldManager } };
+      await requestJson(call, request, options).catch(ignoreNotFound);
     },
   };
 }

@@ -1,3 +1,4 @@
+import { managedBy } from "../../../shared/managed-by.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, readJson } from "../connection/rest.ts";
 import type { ApiRequest, ApiResponse } from "../connection/send-request.ts";
@@ -12,7 +13,7 @@ export async function createInNamespace(
   const response = await call(request, options);
   if (response.status !== 404) return response;
 
-  const body = { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } };
+  const body = { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace, labels: managedBy } };
   const creation: ApiRequest = { method: "POST", path: "/api/v1/namespaces", query: { fieldManager }, body };
   const created = await call(creation, options);
   // 409: another process was faster.

@@ -1,5 +1,6 @@
 /** Reads the Lease, and writes it only if it hasn't changed since. */
 
+import { managedBy } from "../../../shared/managed-by.ts";
 import { maxJournalBytes } from "../../../shared/pack-journal.ts";
 import { refused } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
@@ -51,7 +52,7 @@ export function createLeaseStore(call: CallApi, namespace: string): LeaseStore {
 const newLease = ({ notes, spec }: LeaseChange): object => ({
   apiVersion: "coordination.k8s.io/v1",
   kind: "Lease",
-  metadata: { name: leaseName, annotations: withoutNull(notes) },
+  metadata: { name: leaseName, labels: managedBy, annotations: withoutNull(notes) },
   spec: withoutNull(spec),
 });
 

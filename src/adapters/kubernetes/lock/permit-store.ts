@@ -3,13 +3,14 @@
  * The API server assigns each uid once, so nobody can bring back a permit that was revoked.
  */
 import type { V1ConfigMap } from "@kubernetes/client-node";
+import { managedBy } from "../../../shared/managed-by.ts";
 import { ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, readJson, requestJson } from "../connection/rest.ts";
 import type { ApiRequest } from "../connection/send-request.ts";
 import { createInNamespace } from "./create-in-namespace.ts";
 
-const name = "talos-chatops-permit";
+export const permitName = "talos-chatops-permit";
 const maxTries = 5;
 
 export interface PermitStore {
@@ -24,13 +25,13 @@ export interface PermitStore {
 /** Creates the store that issues and revokes permits. */
 export function createPermitStore(call: CallApi, namespace: string): PermitStore {
   const collection = `/api/v1/namespaces/${encodeURIComponent(namespace)}/configmaps`;
-  const path = `${collection}/${name}`;
+  const path = `${collection}/${permitName}`;
 
   const find = (options: CallOptions) => requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
 
   /** Returns undefined if the permit that was in the way is gone before we have read it. */
   const create = async (options: CallOptions) => {
-    const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name } };
+    const body = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: permitName, labels: managedBy } };
     const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
     const response = await createInNamespace(call, namespace, request, options);
     return response.status === 409 ? find(options) : readJson<V1ConfigMap>(response, request);
@@ -49,7 +50,7 @@ export function createPermitStore(call: CallApi, namespace: string): PermitStore
 
       const permit = permitOf(found);
       if (permit !== undefined) return permit;
-      throw refused(`the ConfigMap ${namespace}/${name} is being deleted`, "If it stays, remove its finalizers.");
+      throw refused(`the ConfigMap ${namespace}/${permitName} is being deleted`, "If it stays, remove its finalizers.");
     },
     revoke: (uid, options) => remove({ uid }, options),
     revokeAny: (options) => remove({}, options),

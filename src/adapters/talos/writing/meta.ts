@@ -8,13 +8,21 @@ import { fallbackKey, formatInstallRecord, metaCall } from "../reading/read-meta
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
 
 /** Creates the calls that write the install record and the boot fallback to the node's META partition. */
-export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" | "setFallback"> {
+export function createMeta(
+  execute: Execute,
+): Pick<NodeControl, "recordInstall" | "removeInstallRecord" | "setFallback"> {
   return {
     recordInstall: async (node, record, abortable) => {
       const { recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
       if (recordKey === undefined) throw noFreeKey(node);
 
       await execute(node, writeKey("record the install", recordKey, formatInstallRecord(record)), abortable);
+    },
+    removeInstallRecord: async (node, abortable) => {
+      const { install, recordKey } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
+      if (install === undefined || recordKey === undefined) return;
+
+      await execute(node, deleteKey("delete the install record", recordKey), abortable);
     },
     // Talos only logs the value. It switches to the other entry for any that isn't empty (machined's revert.go).
     setFallback: (node, isOn, abortable) =>
@@ -29,6 +37,17 @@ function writeKey(action: string, key: number, value: string): ControlCall<void>
     refusals: [notInstalled],
     run: async (transport, options) => {
       await createClient(MachineService, transport).metaWrite({ key, value: Buffer.from(value) }, options);
+    },
+  };
+}
+
+function deleteKey(action: string, key: number): ControlCall<void> {
+  return {
+    action,
+    roles: ["os:admin"],
+    refusals: [notInstalled],
+    run: async (transport, options) => {
+      await createClient(MachineService, transport).metaDelete({ key }, options);
     },
   };
 }

@@ -1,5 +1,6 @@
 /** A ConfigMap for what Helm doesn't record: which CRDs a helmfile gave, and whether a release's hooks have finished. */
 import type { Cluster } from "../../../cluster/cluster.ts";
+import { managedBy } from "../../../shared/managed-by.ts";
 import type { StageContext } from "../stage.ts";
 import { applyObject, type Reader, readLiveObject } from "./live-objects.ts";
 
@@ -8,7 +9,7 @@ type Notes = Readonly<Record<string, string | undefined>>;
 const configMap = ({ operations }: Cluster) => ({
   apiVersion: "v1",
   kind: "ConfigMap",
-  metadata: { name: "talos-chatops-bootstrap", namespace: operations.lockNamespace },
+  metadata: { name: "talos-chatops-bootstrap", namespace: operations.lockNamespace, labels: managedBy },
 });
 
 /** Reads the notes that earlier stages have left in the cluster. They are empty if the ConfigMap doesn't exist. */

@@ -1,4 +1,5 @@
 import { describeApi } from "./describe-api.ts";
+import { describeLeftovers } from "./describe-leftovers.ts";
 import { describeLock } from "./describe-lock.ts";
 import { describeManifests } from "./describe-manifests.ts";
 import { describeNodes } from "./describe-nodes.ts";
@@ -14,4 +15,5 @@ export function describeContract(openServer: OpenServer): void {
   describeLock(openServer);
   describeNodes(openServer);
   describeManifests(openServer);
+  describeLeftovers(openServer);
 }

@@ -1,0 +1,72 @@
+/** Deleting a namespace deletes all that is in it. So this looks at every kind that the cluster serves. */
+import type { KubernetesObject, V1APIGroupList, V1APIResourceList } from "@kubernetes/client-node";
+import type { Abortable } from "../../../health/probes.ts";
+import { managedBy } from "../../../shared/managed-by.ts";
+import { ApiRefusal, expectPresent } from "../connection/api-failure.ts";
+import type { CallApi } from "../connection/call-api.ts";
+import { listAll, requestJson } from "../connection/rest.ts";
+
+const labels = Object.entries(managedBy);
+
+export const ourSelector = labels.map(([key, value]) => `${key}=${value}`).join();
+
+/** Kubernetes puts these into every namespace. */
+const builtIn = ["ServiceAccount default", "ConfigMap kube-root-ca.crt"];
+
+/** Tells whether talos-chatops has created the object. */
+export function hasOurLabel({ metadata }: KubernetesObject): boolean {
+  return labels.every(([key, value]) => metadata?.labels?.[key] === value);
+}
+
+/** Names the objects in a namespace that are neither ours nor built in, and each API that fails to list its objects. */
+export async function listOthers(call: CallApi, namespace: string, abortable: Abortable): Promise<readonly string[]> {
+  const { groups } = await requestJson<V1APIGroupList>(call, { path: "/apis" }, abortable);
+  const versions = expectPresent(groups).map(({ preferredVersion }) => expectPresent(preferredVersion).groupVersion);
+
+  const objects: KubernetesObject[] = [];
+  const unread: string[] = [];
+  for (const version of ["v1", ...versions]) {
+    try {
+      objects.push(...(await listVersion(call, { version, namespace }, abortable)));
+    } catch (error) {
+      if (!(error instanceof ApiRefusal)) throw error;
+      unread.push(`unknown objects of ${version} (Kubernetes answered ${error.status})`);
+    }
+  }
+
+  const others = objects
+    .filter((object) => !isOurs(object, objects))
+    .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
+  return [...others.filter((title) => !builtIn.includes(title)), ...unread];
+}
+
+async function listVersion(
+  call: CallApi,
+  { version, namespace }: { readonly version: string; readonly namespace: string },
+  { signal }: Abortable,
+): Promise<readonly KubernetesObject[]> {
+  const root = version === "v1" ? "/api/v1" : `/apis/${version}`;
+  // An extension such as metrics-server answers 503 for as long as it is down.
+  const options = { signal, isFinal: () => true };
+  const { resources } = await requestJson<V1APIResourceList>(call, { path: root }, options);
+
+  // Events expire by themselves. What can't be deleted, such as metrics, isn't stored.
+  const stored = expectPresent(resources).filter(
+    ({ namespaced, kind, verbs }) =>
+      namespaced && kind !== "Event" && verbs.includes("list") && verbs.includes("delete"),
+  );
+  const lists = stored.map(({ name, kind }) => {
+    const path = `${root}/namespaces/${encodeURIComponent(namespace)}/${name}`;
+    return listAll(call, { path }, ({ metadata }: KubernetesObject) => ({ kind, metadata }), options);
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+/** What belongs to an object of ours is ours too, such as a Job's pod. */
+function isOurs(object: KubernetesObject, all: readonly KubernetesObject[]): boolean {
+  if (hasOurLabel(object)) return true;
+
+  const rest = all.filter((other) => other !== object);
+  const ownerIds = object.metadata?.ownerReferences?.map(({ uid }) => uid) ?? [];
+  return rest.some((owner) => ownerIds.includes(owner.metadata?.uid ?? "") && isOurs(owner, rest));
+}

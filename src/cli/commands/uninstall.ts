@@ -1,0 +1,78 @@
+/** Shows what talos-chatops has left in GitHub, the clusters and the nodes, asks once, then removes it. */
+
+import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
+import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
+import { formatCommandLine } from "../../onboarding/uninstall/format-command-line.ts";
+import { openClusters } from "../../onboarding/uninstall/open-clusters.ts";
+import { planUninstall, type UninstallPlan } from "../../onboarding/uninstall/plan-uninstall.ts";
+import { readUninstallState, type UninstallState } from "../../onboarding/uninstall/uninstall-state.ts";
+import type { CommandCall, ExitCode } from "../../terminal/command.ts";
+import { confirm } from "../../terminal/confirm.ts";
+
+/** Plans the removal, and applies it after one confirmation. Exits with 2 if it couldn't read everything. */
+export async function run(call: CommandCall): Promise<ExitCode> {
+  try {
+    const state = await readUninstallState(call);
+    const clusters = await openClusters(call, state);
+    try {
+      return await uninstall(call, state, await planUninstall(call, state, clusters));
+    } finally {
+      clusters.close();
+    }
+  } catch (error) {
+    throw withUserTokenHint(error);
+  }
+}
+
+async function uninstall(call: CommandCall, state: UninstallState, plan: UninstallPlan): Promise<ExitCode> {
+  const { output, options } = call;
+  const { kept, unread } = plan;
+  const { changes = [], todo = [] } = Object.groupBy(plan.steps, ({ apply }) => (apply ? "changes" : "todo"));
+
+  showFiles(call, changes);
+  if (state.remote) output.say(`\nRepository  ${state.clients.repository}, as ${state.remote.login}\n`);
+  const sections = [
+    formatSteps(call, "uninstall will:", changes) || "uninstall has found nothing to remove.\n",
+    formatSteps(call, "It keeps:", kept),
+    formatSteps(call, "It couldn't check:", unread),
+  ];
+  output.say(sections.filter(Boolean).join("\n"));
+
+  if (changes.length > 0 && !options.flag("dryRun")) {
+    if (!options.flag("yes")) await confirm(call, {});
+    await plan.underLocks(() => applySteps(call, "uninstall", changes));
+    output.say("");
+  }
+
+  const { remote } = state;
+  const proposed =
+    remote && (await findSetupBranch(remote.github, { command: "uninstall", login: remote.login }, call));
+  const left = [...todo, ...planMerge(call, proposed?.pullRequest)];
+  if (output.json)
+    output.writeJson({
+      version: 1,
+      kind: "uninstall",
+      changes,
+      kept,
+      unread,
+      todo: left,
+      pullRequest: proposed?.pullRequest,
+    });
+  else output.write(formatSteps(call, "Left for you:", left));
+  return unread.length > 0 ? 2 : 0;
+}
+
+function planMerge(call: CommandCall, pullRequest: string | undefined): readonly SetupStep[] {
+  if (pullRequest === undefined) return [];
+
+  const skips = call.options.flag("skipUnreachable") ? ["--skip-unreachable"] : [];
+  return [
+    { title: "Review and merge the pull request", manual: pullRequest },
+    {
+      title: "After the merge, run uninstall again",
+      manual: "It deletes the branch of the pull request, and whatever had to wait:",
+      command: formatCommandLine(call, "uninstall", ...skips),
+    },
+  ];
+}

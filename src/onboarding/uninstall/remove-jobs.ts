@@ -1,0 +1,59 @@
+/** Takes talos-chatops out of a workflow that `setup` wrote, and keeps its owner's jobs. */
+import { type Alias, type Document, isMap, type Node, parseDocument, visit } from "yaml";
+import { versionVariable } from "../../shared/workflow-version.ts";
+import type { Workflow } from "../doctor/read-workflow.ts";
+
+export interface RemainingWorkflow {
+  readonly text: string;
+  /** The owner's jobs that had to wait for one of ours, and no longer do. */
+  readonly detached: readonly string[];
+}
+
+/** Removes the jobs that use the action. Returns undefined if no job is left. */
+export function removeJobs({ text, tasks }: Workflow): RemainingWorkflow | undefined {
+  const document = parseDocument(text);
+  const needs = Object.entries<{ needs?: string | string[] }>(document.toJS().jobs)
+    .filter(([name]) => !tasks.has(name))
+    .map(([name, job]) => ({ name, needed: [job?.needs ?? []].flat() }));
+  if (needs.length === 0) return undefined;
+
+  const targets = resolveAliases(document);
+  for (const name of tasks.keys()) document.deleteIn(["jobs", name]);
+  removeVersion(document);
+  replaceBrokenAliases(document, targets);
+
+  // GitHub rejects a workflow in which a job needs one that doesn't exist.
+  const detached = needs.filter(({ needed }) => needed.some((job) => tasks.has(job)));
+  for (const { name, needed } of detached) {
+    const rest = needed.filter((job) => !tasks.has(job));
+    if (rest.length === 0) document.deleteIn(["jobs", name, "needs"]);
+    else document.setIn(["jobs", name, "needs"], document.createNode(rest, { flow: true }));
+  }
+
+  const remaining = document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  return {
+    text: text.includes("\r\n") ? remaining.replace(/\r?\n/g, "\r\n") : remaining,
+    detached: detached.map(({ name }) => name),
+  };
+}
+
+function removeVersion(document: Document): void {
+  const variables = document.get("env");
+  if (!isMap(variables)) return;
+
+  // The comment above the first variable belongs to the mapping.
+  if (String(variables.items[0]?.key) === versionVariable) variables.commentBefore = null;
+  variables.delete(versionVariable);
+  if (variables.items.length === 0) document.delete("env");
+}
+
+function resolveAliases(document: Document): ReadonlyMap<Alias, Node | undefined> {
+  const targets = new Map<Alias, Node | undefined>();
+  visit(document, { Alias: (_, alias) => void targets.set(alias, alias.resolve(document)) });
+  return targets;
+}
+
+/** An owner's job can refer to an anchor in one of ours. The first such alias gets the value, with its anchor. */
+function replaceBrokenAliases(document: Document, targets: ReadonlyMap<Alias, Node | undefined>): void {
+  visit(document, { Alias: (_, alias) => (alias.resolve(document) ? undefined : targets.get(alias)) });
+}

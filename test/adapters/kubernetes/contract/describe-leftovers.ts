@@ -1,0 +1,52 @@
+import { describe, expect, test } from "vitest";
+import { configMap } from "./objects.ts";
+import { abortable, type OpenServer, openScene } from "./open-scene.ts";
+
+const laptop = { name: "mona on a laptop", identity: "laptop-4711" };
+const labels = { "app.kubernetes.io/managed-by": "talos-chatops" };
+const namespaceNamed = (name: string) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } });
+
+/** Declares the tests for what `uninstall` finds and removes. */
+export function describeLeftovers(openServer: OpenServer): void {
+  describe("leftovers", () => {
+    test("a namespace that the lock has created goes only while it has nothing of anyone else", async () => {
+      const scene = await openScene(openServer);
+      const namespace = `${scene.namespace}-lock`;
+      const { lock, leftovers } = scene.connect({ lockNamespace: namespace });
+      const findOthers = async () =>
+        (await leftovers.find(abortable)).namespaces.find(({ name }) => name === namespace)?.others;
+      await (await lock.acquire(laptop, abortable)).release({});
+
+      const { metadata } = await scene.apply(configMap("history", {}, { namespace, labels }));
+      const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "history", uid: metadata.uid }];
+      await scene.apply(configMap("owned", {}, { namespace, ownerReferences }));
+      const { objects } = await leftovers.find(abortable);
+      expect(objects.filter((object) => object.namespace === namespace)).toMatchObject([{ name: "history" }]);
+      expect(await findOthers()).toEqual([]);
+
+      const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: "mine", namespace } };
+      await scene.apply(secret);
+      expect(await findOthers()).toEqual(["Secret mine"]);
+      await expect(leftovers.removeNamespace(namespace, abortable)).rejects.toThrow("Secret mine");
+
+      await scene.succeed("DELETE", scene.pathOf(secret));
+      await leftovers.removeLock(abortable);
+      await leftovers.removeNamespace(namespace, abortable);
+      expect(await findOthers()).toBeUndefined();
+      expect((await leftovers.find(abortable)).hasLock).toBe(false);
+    });
+
+    test("the lock goes only while it is free, and leaves the owner's namespace as it was", async () => {
+      const { namespace, lock, leftovers, read } = await openScene(openServer);
+      const held = await lock.acquire(laptop, abortable);
+      await expect(leftovers.removeLock(abortable)).rejects.toThrow("another process has acquired it");
+      await held.release({});
+      expect((await leftovers.find(abortable)).hasLock).toBe(true);
+
+      await leftovers.removeLock(abortable);
+      await expect(leftovers.removeNamespace(namespace, abortable)).rejects.toThrow("didn't create it");
+      expect((await leftovers.find(abortable)).hasLock).toBe(false);
+      expect((await read(namespaceNamed(namespace))).metadata.annotations).toBeUndefined();
+    });
+  });
+}

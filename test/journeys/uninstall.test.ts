@@ -1,0 +1,231 @@
+/** `setup`, an upgrade and `uninstall` leave GitHub, the cluster and the nodes as they were, apart from what it names. */
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { storeEnvironment } from "../support/action-scene.ts";
+import { openPull, settings } from "../support/drive-action.ts";
+import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+import { runCli } from "../support/run-cli.ts";
+import { changedValues, clusterState, githubState, homeState } from "../support/whole-state.ts";
+
+const managedBy = { "app.kubernetes.io/managed-by": "talos-chatops" };
+const disabled = ["chatops", "schedule"].map((name) => `github disabledWorkflows .github/workflows/talos-${name}.yaml`);
+const snapshotKey = expect.stringMatching(/^home\/\.talos\/.*-snapshots-age1/);
+
+const stateOf = ({ world, repository, cluster, root }: FirstDay) => [
+  ...githubState(world.state, repository),
+  ...clusterState(cluster),
+  ...homeState(root),
+];
+
+const cli = ({ root, environment }: FirstDay, line: string) =>
+  runCli([...line.split(" "), "--trust-branch"], {
+    directory: root,
+    environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
+  });
+
+/** Runs the command at the end of a line of a hint. */
+async function follow(day: FirstDay, hint: string, command: string) {
+  const [, line = ""] = new RegExp(`: talos-chatops (${command} .*)$`, "m").exec(hint) ?? [];
+  return cli(day, `${line} --yes`);
+}
+
+const refusal = (day: FirstDay) => day.uninstall().then(expect.unreachable, (error) => error);
+
+async function setUp(day: FirstDay, flags: string): Promise<void> {
+  await day.setup(`${flags} --yes`, storeEnvironment);
+  day.merge();
+}
+
+const namespaceOf = ({ cluster }: FirstDay) => cluster.kubernetes.get("namespaces", "talos-chatops");
+
+test("after an upgrade from a comment, a drift issue and a backup, only what it names is left", async () => {
+  const day = await startFirstDay();
+  const { world, repository, cluster, from } = day;
+  world.push(repository, "main", { ".github/CODEOWNERS": "* @alice\n/docs/ @carol\n" });
+  const issue = openPull(day);
+  const before = stateOf(day);
+
+  await setUp(day, "--mode approval --reviewers bob");
+  await day.trigger(scheduleEvent(from, "17 5 * * *"));
+  await day.trigger(scheduleEvent(from, "43 2 * * *"));
+  expect(await day.say(issue, "/talos upgrade talos-m02")).toContain("operate done talos-main");
+  const backups = [...repository.artifacts.keys()];
+  expect(backups).not.toEqual([]);
+  expect(changedValues(before, stateOf(day))).toEqual(
+    expect.arrayContaining([
+      "META talos-m02 14",
+      "Lease talos-chatops/talos-chatops apiVersion",
+      "github open 1 title",
+    ]),
+  );
+
+  const installed = stateOf(day);
+  await day.uninstall("--dry-run");
+  await expect(day.uninstall("", {}, { answers: ["no"] })).rejects.toMatchObject({ code: "confirmation_missing" });
+  expect(changedValues(installed, stateOf(day))).toEqual([]);
+
+  const text = await day.uninstall();
+  await expect(withoutChance(text)).toMatchFileSnapshot("goldens/uninstall.txt");
+  await expect.poll(() => namespaceOf(day)).toBeUndefined();
+
+  day.merge();
+  await day.uninstall();
+  const left = changedValues(before, stateOf(day)).filter((name) => !name.startsWith("github artifacts"));
+  expect(left).toEqual([...disabled, "github forkApproval", snapshotKey]);
+  expect([...repository.artifacts.keys()]).toEqual(backups);
+  expect(cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
+
+  // The settings now come from the history.
+  rmSync(join(day.root, settings));
+  const last = await cli(day, "uninstall --json");
+  expect(JSON.parse(last.stdout)).toMatchObject({ changes: [], todo: [], unread: [] });
+  expect(last.code).toBe(0);
+});
+
+const withoutChance = (text: string) =>
+  text.replace(/http:\/\/[\d.:]+/g, "https://github.com").replace(/setup-[0-9a-f]{7}/g, "setup-1234567");
+
+test("with the bot, it names the Apps and Compose, and deletes each key after its App", async () => {
+  const day = await startFirstDay({ isPrivate: true });
+  const { world, repository } = day;
+  const issue = openPull(day);
+  const before = stateOf(day);
+  const known = new Set(world.state.apps.keys());
+
+  await setUp(day, "--mode solo --bot new --compose --backups none");
+  expect((await cli(day, "upgrade talos-m02 --yes")).code).toBe(0);
+  world.addLabel(issue, "talos/diff", "alice");
+
+  const text = await day.uninstall();
+  day.merge();
+  await day.uninstall();
+  await expect.poll(() => namespaceOf(day)).toBeUndefined();
+
+  const slugs = [...world.state.apps.keys()].filter((slug) => !known.has(slug)).sort();
+  const keys = [".gitignore", "bot.env", "runner.env"].map(
+    (name) => `home/.config/talos-chatops/acme/home-ops/${name}`,
+  );
+  expect(changedValues(before, stateOf(day))).toEqual([
+    ...slugs.map((slug) => `github apps ${slug}`),
+    ...disabled,
+    ...keys,
+  ]);
+  expect(text).toMatch(/^ +TALOS_CHATOPS_KEYS=\S+ docker compose -f \S+compose\.yaml down$/m);
+  for (const slug of slugs) expect(text).toContain(`/organizations/acme/settings/apps/${slug}/advanced`);
+
+  for (const slug of slugs) world.state.apps.delete(slug);
+  await day.uninstall();
+  expect(changedValues(before, stateOf(day))).toEqual(disabled);
+  expect(repository.variables).toEqual({});
+});
+
+test("it keeps the owner's things that have our names, and names each", async () => {
+  const day = await startFirstDay();
+  const { world, repository, cluster } = day;
+  const { kubernetes } = cluster;
+  kubernetes.createNamespace("talos-chatops");
+  kubernetes.apply({
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    metadata: { name: "talos-chatops-history", namespace: "talos-chatops" },
+  });
+  cluster.node("talos-m02").machine.writeMeta(0x0e, "another tool");
+  repository.labels.set("talos-drift", { id: 1, name: "talos-drift", color: "000000" });
+  repository.secrets["AKEYLESS_ACCESS_KEY"] = "the owner's";
+  repository.forkApproval = "all_external_contributors";
+  world.addEnvironment(repository, "talos-chatops", {
+    branches: "custom",
+    allowedBranches: ["main"],
+    secrets: { AKEYLESS_ACCESS_ID: "the owner's" },
+  });
+  world.push(repository, "main", { [settings]: readFileSync(join(day.root, settings), "utf8") });
+  world.push(repository, "talos-chatops/setup-0000000", { "notes.md": "mine" });
+  world.openIssue(repository, { author: "carol", title: "Copied", body: "<!-- talos-chatops drift main -->" });
+  const before = stateOf(day);
+
+  await setUp(day, "--mode solo --backups none");
+  expect((await cli(day, "upgrade talos-m02 --yes")).code).toBe(0);
+  const text = await day.uninstall();
+  day.merge();
+  await day.uninstall();
+
+  expect(changedValues(before, stateOf(day))).toEqual([...disabled, `github files ${settings}`, snapshotKey]);
+  expect(
+    text
+      .split("It keeps:")[1]
+      ?.split("done:")[0]
+      ?.match(/(?<=^ +\d+\. The ).*/gm),
+  ).toEqual([
+    "secret AKEYLESS_ACCESS_KEY in the repository",
+    "environment talos-chatops",
+    "secret AKEYLESS_ACCESS_ID in talos-chatops",
+    "label talos-drift",
+    "branch talos-chatops/setup-0000000",
+    `file ${settings}`,
+    expect.stringContaining("admin certificate"),
+  ]);
+});
+
+test("it refuses while the cluster is locked or an operation is unfinished, and each hint leads on", async () => {
+  const day = await startFirstDay();
+  const { kubernetes } = day.cluster;
+  await setUp(day, "--mode solo");
+  const { length: writes } = day.writes();
+
+  await cli(day, "lock");
+  const locked = await refusal(day);
+  expect(locked).toMatchObject({ code: "lock_held" });
+  expect((await follow(day, locked.hint, "unlock")).code).toBe(0);
+
+  // Someone takes the lock while the question is on the screen.
+  const lease = {
+    apiVersion: "coordination.k8s.io/v1",
+    kind: "Lease",
+    metadata: { name: "talos-chatops", namespace: "talos-chatops" },
+  };
+  const hold = (holderIdentity: string) =>
+    kubernetes.apply({ ...lease, spec: { holderIdentity, renewTime: new Date().toISOString().replace("Z", "000Z") } });
+  const onOutput = (text: string) => text.includes("Type yes") && hold("another run");
+  await expect(day.uninstall("", {}, { answers: ["yes"], onOutput })).rejects.toMatchObject({ code: "lock_held" });
+  hold("");
+
+  day.cluster
+    .node("talos-m02")
+    .beforeCall(
+      "Upgrade",
+      1,
+      () => void kubernetes.addFault({ kind: "error", code: 403, verbs: ["patch"], resources: ["nodes"] }),
+    );
+  expect((await cli(day, "upgrade talos-m02 --yes")).code).toBe(1);
+  kubernetes.repair();
+  const unfinished = await refusal(day);
+  expect(unfinished).toMatchObject({
+    code: "operation_refused",
+    message: expect.stringContaining("talos-m02 cordoned"),
+  });
+  expect(day.writes()).toHaveLength(writes);
+  expect((await follow(day, unfinished.hint, "continue")).code).toBe(0);
+
+  kubernetes.apply({ apiVersion: "batch/v1", kind: "Job", metadata: { name: "check", labels: managedBy } });
+  kubernetes.apply({ apiVersion: "v1", kind: "Secret", metadata: { name: "mine", namespace: "talos-chatops" } });
+  expect(await day.uninstall()).toMatch(/It keeps:.*namespace talos-chatops in main\s+It contains Secret mine\./s);
+  expect(kubernetes.list("jobs")).toEqual([]);
+  expect(kubernetes.list("leases", "talos-chatops")).toEqual([]);
+  expect(namespaceOf(day)?.metadata.annotations).toBeUndefined();
+});
+
+test("it says which node it couldn't read, and keeps the record of a staged upgrade", async () => {
+  const day = await startFirstDay();
+  expect((await cli(day, "upgrade talos-m02 --stage --yes")).code).toBe(0);
+  day.cluster.node("talos-m03").cutPower();
+
+  const { code, stdout } = await cli(day, "uninstall --yes --json");
+  expect(JSON.parse(stdout)).toMatchObject({
+    kept: [{ title: "The install record on main/talos-m02" }],
+    unread: [{ title: "The node main/talos-m03" }],
+  });
+  expect(code).toBe(2);
+  expect(day.cluster.node("talos-m02").machine.disk.meta.has(0x0e)).toBe(true);
+});
