@@ -40,6 +40,7 @@ export const situations: readonly Situation[] = [
   { when: /^(export|render|validate|schematic|patch|redact|download-image)\b/ },
   { when: /^init\b/, given: ({ path }) => rm(path(settingsPath)), exitCode: 0 },
   { when: /^setup\b/, given: (reader) => onGitHub(reader).then(() => reader.startCluster()), exitCode: 0 },
+  { when: /^uninstall\b/, given: (reader) => afterSetup(reader).then(() => reader.startCluster()), exitCode: 0 },
   { when: /^migrate\b/, given: withTalhelper },
   { when: /^doctor\b/, given: afterSetup },
   { when: /^diff --(base|offline)/, given: (reader) => reader.run(commitAll) },

@@ -3,6 +3,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { formatInstallRecord } from "../../src/adapters/talos/reading/read-meta.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
@@ -218,7 +219,9 @@ test("it refuses while the cluster is locked or an operation is unfinished, and 
 
 test("it says which node it couldn't read, and keeps the record of a staged upgrade", async () => {
   const day = await startFirstDay();
-  expect((await cli(day, "upgrade talos-m02 --stage --yes")).code).toBe(0);
+  const { machine } = day.cluster.node("talos-m02");
+  const install = { version: "v1.11.5", imageHash: "", previous: { version: "v1.11.4" }, startedAt: 1 };
+  machine.writeMeta(0x0e, formatInstallRecord({ ...install, bootId: machine.bootId, state: "installed" }));
   day.cluster.node("talos-m03").cutPower();
 
   const { code, stdout } = await cli(day, "uninstall --yes --json");
@@ -227,5 +230,5 @@ test("it says which node it couldn't read, and keeps the record of a staged upgr
     unread: [{ title: "The node main/talos-m03" }],
   });
   expect(code).toBe(2);
-  expect(day.cluster.node("talos-m02").machine.disk.meta.has(0x0e)).toBe(true);
+  expect(machine.disk.meta.has(0x0e)).toBe(true);
 });

@@ -1,5 +1,6 @@
 /** Shows what talos-chatops has left in GitHub, the clusters and the nodes, asks once, then removes it. */
 
+import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
@@ -39,16 +40,15 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
   ];
   output.say(sections.filter(Boolean).join("\n"));
 
-  if (changes.length > 0 && !options.flag("dryRun")) {
+  const applies = changes.length > 0 && !options.flag("dryRun");
+  if (applies) {
     if (!options.flag("yes")) await confirm(call, {});
     await plan.underLocks(() => applySteps(call, "uninstall", changes));
     output.say("");
   }
 
-  const { remote } = state;
-  const proposed =
-    remote && (await findSetupBranch(remote.github, { command: "uninstall", login: remote.login }, call));
-  const left = [...todo, ...planMerge(call, proposed?.pullRequest)];
+  const pullRequest = await findPullRequest(call, state, { isNew: applies && changes.some(({ files }) => files) });
+  const left = [...todo, ...planMerge(call, pullRequest)];
   if (output.json)
     output.writeJson({
       version: 1,
@@ -57,10 +57,18 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
       kept,
       unread,
       todo: left,
-      pullRequest: proposed?.pullRequest,
+      pullRequest,
     });
   else output.write(formatSteps(call, "Left for you:", left));
   return unread.length > 0 ? 2 : 0;
+}
+
+/** GitHub can take a moment to list a new pull request. */
+async function findPullRequest(call: CommandCall, { remote }: UninstallState, { isNew }: { readonly isNew: boolean }) {
+  if (remote === undefined) return undefined;
+
+  const find = () => findSetupBranch(remote.github, { command: "uninstall", login: remote.login }, call);
+  return (await awaitVisible(remote.github, find, (found) => !isNew || found !== undefined, call))?.pullRequest;
 }
 
 function planMerge(call: CommandCall, pullRequest: string | undefined): readonly SetupStep[] {
