@@ -57,6 +57,8 @@ export type ErrorCode =
   | "rerun_refused"
   | "schematic_invalid"
   | "secret_missing"
+  | "notification_failed"
+  | "runner_lost"
   | "secret_store_failed"
   | "self_approval"
   | "settings_invalid"

@@ -1,15 +1,20 @@
 /** Turns a kubeconfig into the probe, control and lock of a cluster. */
 
 import type { KubernetesProbe, ObjectProbe } from "../../health/probes.ts";
+import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
 import type { Leftovers } from "../../operations/ports/leftovers.ts";
+import type { ReachService } from "../../operations/ports/notifier.ts";
 import type { ClusterRoute } from "../../shared/proxy/choose-proxy.ts";
+import { createHistoryStore } from "./audit/history-store.ts";
+import { postEvent } from "./audit/post-event.ts";
 import { createCallApi } from "./connection/call-api.ts";
 import { createCredentials } from "./connection/credentials.ts";
 import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
+import { createServiceProxy } from "./control/reach-service.ts";
 import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createLeftovers } from "./leftovers/create-leftovers.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
@@ -37,6 +42,8 @@ export interface KubernetesConnection {
   readonly control: KubernetesControl;
   readonly lock: ClusterLock;
   readonly leftovers: Leftovers;
+  readonly audit: AuditTrail;
+  readonly reachService: ReachService;
   close(): void;
 }
 
@@ -58,6 +65,11 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
     control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, { limits, route }, abortable) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
     leftovers: createLeftovers(call, lockNamespace),
+    audit: {
+      ...createHistoryStore(call, lockNamespace, signer),
+      postEvent: (event, abortable) => postEvent(call, event, abortable),
+    },
+    reachService: createServiceProxy(call),
     close: credentials.close,
   };
 }
