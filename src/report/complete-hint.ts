@@ -7,7 +7,7 @@ import { findCommandOfLine, selectorsOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
-import { shellQuote } from "./text/shell-quote.ts";
+import { quoteIfNeeded } from "./text/shell-quote.ts";
 
 /** Where the reader types commands. `options` are those of this call that the next one needs too, such as `--root`. */
 export type Reader = { readonly kind: "comment" } | { readonly kind: "terminal"; readonly options: readonly string[] };
@@ -116,7 +116,7 @@ function clusterNamedBy(command: Command): string | undefined {
 
 /** A placeholder stays bare, because the reader replaces it. */
 function shellWord(word: string): string {
-  return /^([\w@%+=:,./-]+|<[a-z]+>)$/.test(word) ? word : shellQuote(word);
+  return /^<[a-z]+>$/.test(word) ? word : quoteIfNeeded(word);
 }
 
 /** The fields that lead to a hint in a plan, a progress, a report or an error. Diffs are large, and have none. */

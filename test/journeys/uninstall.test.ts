@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { formatInstallRecord } from "../../src/adapters/talos/reading/read-meta.ts";
+import { factsOf } from "../../src/operations/execution/node-task.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { connectNodes, nodeOf } from "../support/connect-nodes.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { runCli } from "../support/run-cli.ts";
@@ -130,7 +132,7 @@ test("it keeps the owner's things that have our names, and names each", async ()
   kubernetes.apply({
     apiVersion: "v1",
     kind: "ConfigMap",
-    metadata: { name: "talos-chatops-history", namespace: "talos-chatops" },
+    metadata: { name: "talos-chatops", namespace: "talos-chatops" },
   });
   cluster.node("talos-m02").machine.writeMeta(0x0e, "another tool");
   repository.labels.set("talos-drift", { id: 1, name: "talos-drift", color: "000000" });
@@ -221,7 +223,12 @@ test("it says which node it couldn't read, and keeps the record of a staged upgr
   const day = await startFirstDay();
   const { machine } = day.cluster.node("talos-m02");
   const install = { version: "v1.11.5", imageHash: "", previous: { version: "v1.11.4" }, startedAt: 1 };
-  machine.writeMeta(0x0e, formatInstallRecord({ ...install, bootId: machine.bootId, state: "installed" }));
+  const node = nodeOf(day.cluster, "talos-m02");
+  const { bootId = "" } = factsOf(
+    node,
+    await (await connectNodes(day.cluster)).nodes.observe(node, { signal: new AbortController().signal }),
+  );
+  machine.writeMeta(0x0e, formatInstallRecord({ ...install, bootId, state: "installed" }));
   day.cluster.node("talos-m03").cutPower();
 
   const { code, stdout } = await cli(day, "uninstall --yes --json");

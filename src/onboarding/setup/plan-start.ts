@@ -1,7 +1,7 @@
 /** What you start after `setup`: the bot alone, or with `--compose` the services of deploy/compose. */
 import { dirname, join } from "node:path";
 import { readAppFile } from "../../adapters/workspace/app-file.ts";
-import { shellQuote } from "../../report/text/shell-quote.ts";
+import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
 import { runnerApp } from "../../shared/app-needs.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { packageRoot } from "./find-action.ts";
@@ -25,7 +25,7 @@ export async function planStart(
   if (!call.options.flag("compose")) {
     if (bot === undefined) return { steps: [] };
 
-    const command = `node ${quote(join(packageRoot, "dist/bot/index.mjs"))} ${quote(bot.path)}`;
+    const command = `node ${quoteIfNeeded(join(packageRoot, "dist/bot/index.mjs"))} ${quoteIfNeeded(bot.path)}`;
     return { steps: bot.steps, start: { title: "Start the bot, and keep it running", command } };
   }
 
@@ -43,7 +43,7 @@ export async function planStart(
 /** Returns `docker compose` with the file and the keys for the runner whose key is at this path. Add `up` or `down`. */
 export function composeCommand(keyPath: string, { hasBot }: { readonly hasBot: boolean }): string {
   const file = join(packageRoot, "deploy/compose", hasBot ? "compose.yaml" : "runner.yaml");
-  return `TALOS_CHATOPS_KEYS=${quote(dirname(keyPath))} docker compose -f ${quote(file)}`;
+  return `TALOS_CHATOPS_KEYS=${quoteIfNeeded(dirname(keyPath))} docker compose -f ${quoteIfNeeded(file)}`;
 }
 
 /** `setup` never rewrites a file that holds a key, so a new label is left to you. */
@@ -51,9 +51,4 @@ async function planLabel(path: string, label: string): Promise<readonly SetupSte
   const saved = await readAppFile(path);
   if (saved === undefined || saved["LABEL"] === label) return [];
   return [{ title: `Give the runner the label ${label}`, manual: `Set LABEL in ${path}.` }];
-}
-
-/** Quotes a word for a shell, unless it needs no quotes. */
-export function quote(word: string): string {
-  return /^[\w./@+-]+$/.test(word) ? word : shellQuote(word);
 }

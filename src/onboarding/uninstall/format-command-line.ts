@@ -1,5 +1,5 @@
+import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { quote } from "../setup/plan-start.ts";
 
 const clusterFlags = { root: "--root", talosconfig: "--talosconfig", context: "--context" };
 const githubFlags = { repository: "--repository", tokenFile: "--token-file" };
@@ -11,5 +11,5 @@ export function formatCommandLine({ options }: CommandCall, ...words: readonly s
     const value = options.text(name);
     return value === undefined ? [] : [flag, value];
   });
-  return ["talos-chatops", ...words, ...given].map(quote).join(" ");
+  return ["talos-chatops", ...words, ...given].map(quoteIfNeeded).join(" ");
 }

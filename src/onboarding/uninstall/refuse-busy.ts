@@ -1,7 +1,7 @@
 import { isStopped } from "../../operations/state/operation-record.ts";
+import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { quote } from "../setup/plan-start.ts";
 import { formatCommandLine } from "./format-command-line.ts";
 import type { OpenedCluster } from "./open-clusters.ts";
 
@@ -39,7 +39,7 @@ export function refuseBusy(
     .filter(({ cordon, unschedulable }) => cordon && unschedulable)
     .map(({ name }) => name);
   if (cordoned.length > 0) {
-    const byHand = `kubectl uncordon ${cordoned.map(quote).join(" ")}`;
+    const byHand = `kubectl uncordon ${cordoned.map(quoteIfNeeded).join(" ")}`;
     const hint = record
       ? `Finish it with: ${line("continue")}\nOr repair the node yourself, and run: ${byHand}`
       : `Check the node, then run: ${byHand}`;

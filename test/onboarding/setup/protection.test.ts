@@ -94,7 +94,7 @@ describe("the code owners", () => {
     { flags: "--mode solo --protect-branch", more: "", names: "@alice" },
   ])("are $names after setup $flags", async ({ flags, more, names }) => {
     const { text } = await setUp({ [settings]: files[settings] + more }, flags);
-    expect(text).toContain(`\n/talos/ ${names}\n`);
+    expect(text).toContain(`\n/talos/ ${names} # added by talos-chatops\n`);
   });
 
   test.each([

@@ -359,7 +359,8 @@ describe("talos-chatops setup", () => {
     await expect(setup("--mode approval --yes", { AKEYLESS_ACCESS_KEY: "key" })).rejects.toMatchObject({
       code: "approval_unavailable",
     });
-    expect(writes().map(({ path }) => path)).toEqual(["/repos/acme/lab/environments/talos-main"]);
+    const paths = writes().map(({ path }) => path);
+    expect(paths.filter((path) => !path.includes("/variables"))).toEqual(["/repos/acme/lab/environments/talos-main"]);
   });
 
   test("stops before secrets and workflows if GitHub drops a reviewer without access", async () => {

@@ -7,6 +7,7 @@ import * as z from "zod/mini";
 import type { AuditTrail } from "../../../operations/ports/audit-trail.ts";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import type { HistoryEntry } from "../../../operations/state/history.ts";
+import { managedBy } from "../../../shared/managed-by.ts";
 import { attempt, ignoreNotFound } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, mergePatch, readJson, requestJson } from "../connection/rest.ts";
@@ -30,7 +31,7 @@ export function createHistoryStore(call: CallApi, namespace: string, signer: Clu
   const find = (options: CallOptions) => requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
 
   const create = async (options: CallOptions) => {
-    const metadata = { name, labels: { "app.kubernetes.io/managed-by": fieldManager } };
+    const metadata = { name, labels: managedBy };
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata };
     const request: ApiRequest = { method: "POST", path: collection, query: { fieldManager }, body };
     const response = await createInNamespace(call, namespace, request, options);

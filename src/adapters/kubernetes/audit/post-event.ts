@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { NodeEvent } from "../../../operations/ports/audit-trail.ts";
+import { managedBy } from "../../../shared/managed-by.ts";
 import { attempt, onRefusal } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, requestJson } from "../connection/rest.ts";
@@ -14,7 +15,7 @@ export function postEvent(call: CallApi, { node, at, ...event }: NodeEvent, opti
   const body = {
     apiVersion: "v1",
     kind: "Event",
-    metadata: { name: `talos-chatops.${randomUUID()}`, labels: { "app.kubernetes.io/managed-by": fieldManager } },
+    metadata: { name: `talos-chatops.${randomUUID()}`, labels: managedBy },
     involvedObject: { apiVersion: "v1", kind: "Node", name: node, uid: node },
     source: { component: fieldManager },
     firstTimestamp: time,
