@@ -1,4 +1,4 @@
-import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
+import { shellLine } from "../../report/complete-hint.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 
 const clusterFlags = { root: "--root", talosconfig: "--talosconfig", context: "--context" };
@@ -11,5 +11,5 @@ export function formatCommandLine({ options }: CommandCall, ...words: readonly s
     const value = options.text(name);
     return value === undefined ? [] : [flag, value];
   });
-  return ["talos-chatops", ...words, ...given].map(quoteIfNeeded).join(" ");
+  return shellLine([...words, ...given]);
 }
