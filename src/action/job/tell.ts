@@ -61,11 +61,11 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
 async function postNotice(
   { notice, audience, incident, detailsUrl }: Message,
   github: GitHub,
-  { caretaker, log }: Publisher,
+  { caretaker, links, log }: Publisher,
   abortable: Abortable,
 ): Promise<boolean> {
   const people = audience.people.some(isPerson) ? audience.people : [caretaker];
-  const body = renderNotice(notice, { people, detailsUrl });
+  const body = renderNotice(notice, { people, detailsUrl, docsUrl: links.docsUrl });
 
   if (audience.pullRequest !== undefined) {
     const comment = { number: audience.pullRequest, key: `notice ${incident}`, parts: [body] };

@@ -1,6 +1,7 @@
 import { describeApi } from "./describe-api.ts";
-import { describeJobs } from "./describe-jobs.ts";
 import { describeAudit } from "./describe-audit.ts";
+import { describeJobs } from "./describe-jobs.ts";
+import { describeLeftovers } from "./describe-leftovers.ts";
 import { describeLock } from "./describe-lock.ts";
 import { describeManifests } from "./describe-manifests.ts";
 import { describeNodes } from "./describe-nodes.ts";
@@ -19,4 +20,5 @@ export function describeContract(openServer: () => Promise<ServerWithPods>): voi
   describeJobs(openServer);
   describeAudit(openServer);
   describeService(openServer);
+  describeLeftovers(openServer);
 }
