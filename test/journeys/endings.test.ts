@@ -1,7 +1,14 @@
 /** Each way in which an operation can end, from each source: one notice if a person is needed, and none otherwise. */
 import { describe, expect, it } from "vitest";
 import type { Notice } from "../../src/operations/ports/notifier.ts";
-import { type NoticeOptions, type NoticeScene, nightly, sources, startNoticeScene } from "../support/notice-scene.ts";
+import {
+  type NoticeOptions,
+  type NoticeScene,
+  nightly,
+  shortWait,
+  sources,
+  startNoticeScene,
+} from "../support/notice-scene.ts";
 
 interface Ending extends NoticeOptions {
   readonly name: string;
@@ -19,7 +26,7 @@ const endings: readonly Ending[] = [
   { name: "succeeds", cause: () => undefined, outcome: "succeeded" },
   {
     name: "loses its node",
-    operations: "installTimeout: 2s, rebootTimeout: 2s",
+    ...shortWait,
     cause: ({ node }) => node.machine.faults.set({ kind: "never-returns" }),
     event: "failed",
     says: /talos-m02 stays cordoned/,

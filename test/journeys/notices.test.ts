@@ -6,7 +6,8 @@ import { installAlertmanager } from "../../simulators/kubernetes/install-alertma
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
-import { nightly, startNoticeScene } from "../support/notice-scene.ts";
+import { nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
+import { beforeUpdate } from "../support/renovate-scene.ts";
 
 const issuesOf = ({ repository }: Pick<ChatopsScene, "repository">) =>
   [...repository.issues.values()].filter(({ pull, title }) => !pull && !title.startsWith("Drift"));
@@ -29,7 +30,7 @@ describe.concurrent("without a pull request", () => {
       {
         title: "The etcd backup failed",
         state: "open",
-        body: expect.stringMatching(/@alice.*is temporary/s),
+        body: expect.stringMatching(/@alice.*main: /s),
         comments: [],
       },
     ]);
@@ -51,7 +52,7 @@ describe.concurrent("without a pull request", () => {
   });
 
   it("each failed operation is announced in one issue, which a success closes", async () => {
-    const scene = await startChatops({ speed: 200 });
+    const scene = await startChatops({ speed: 200, drift: { "talos-m02": beforeUpdate["talos-m02"] } });
     const node = scene.cluster.node("talos-m02");
     node.machine.faults.set({ kind: "rolled-back" });
     await scene.dispatch({ command: "upgrade talos-m02" });
@@ -81,7 +82,7 @@ describe.concurrent("an operation", () => {
   it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {
     const silence = "[{ alertname: KubeNodeNotReady }]";
     const scene = await startNoticeScene({
-      operations: "installTimeout: 2s, rebootTimeout: 2s",
+      ...shortWait,
       targets: [`{ type: alertmanager, service: observability/alertmanager-operated, silence: ${silence} }`],
     });
     const { kubernetes } = scene.cluster;
@@ -93,7 +94,11 @@ describe.concurrent("an operation", () => {
     const silences = () => alertmanager.replicas[0]?.silences();
 
     scene.node.machine.faults.set({ kind: "never-returns" });
-    await Promise.all([scene.upgrade("comment"), expect.poll(silences).toHaveLength(1)]);
+    await scene.upgrade("comment");
+    const calls = alertmanager.replicas.flatMap(({ requests }) =>
+      requests.map(({ method, path }) => `${method} ${path}`),
+    );
+    expect(calls).toContain("POST /api/v2/silences");
     expect(scene.pull.issue.comments.map(({ body }) => body).join()).toContain("are silenced: KubeNodeNotReady");
     expect(silences()).toEqual([]);
     expect(firing()).toEqual(["TalosOperationFailed"]);
@@ -104,7 +109,8 @@ describe.concurrent("an operation", () => {
     expect(scene.messages().filter(({ topic }) => topic === "operation")).toHaveLength(1);
 
     scene.node.repair("never-returns");
-    scene.settle((text) => text.replace("installTimeout: 2s, rebootTimeout: 2s, ", ""));
+    await scene.node.until(({ apiUp }) => apiUp);
+    scene.settle((text) => text.replace(`${shortWait.operations}, `, ""));
     await scene.pull.say("/talos continue", scene.runner);
     expect(firing()).not.toContain("TalosOperationFailed");
 

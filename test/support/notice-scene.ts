@@ -31,6 +31,12 @@ export interface NoticeOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
+/** The time for an install also limits a snapshot, which can be slow on a busy machine. */
+export const shortWait = {
+  operations: "installTimeout: 10s, rebootTimeout: 2s",
+  settings: ["snapshots: { beforeControlPlanes: false }"],
+};
+
 export const nightly = "17 5 * * *";
 
 export async function startNoticeScene(options: NoticeOptions = {}) {
@@ -126,7 +132,8 @@ function watchProcesses() {
   return {
     add: (child: ChildProcess) => void running.push(child),
     onSpawn(child: ChildProcess, { inputs }: ActionRun) {
-      if (inputs["phase"] !== "operate" && inputs["mode"] !== "snapshot") return;
+      const takesSnapshot = inputs["phase"] === "plan" && inputs["mode"] === "snapshot";
+      if (inputs["phase"] !== "operate" && !takesSnapshot) return;
       if (isLost) child.kill("SIGKILL");
       running.push(child);
     },

@@ -1,4 +1,4 @@
-/** Keeps one drift issue per cluster. It is open while the nodes differ from the repository. */
+/** Keeps one issue for each lasting problem, such as a cluster's drift. It is open while the problem lasts. */
 
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
