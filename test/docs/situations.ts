@@ -168,14 +168,16 @@ async function withTalhelper(reader: Reader): Promise<void> {
   await onGitHub(reader, files);
 }
 
-/** The simulated nodes have a new CA, so the repository's secrets must get it. */
+/** The simulated nodes have a new CA, so the repository's config must get it. */
 async function withOwnAuthority(reader: Reader): Promise<void> {
   const { authority } = await reader.startCluster();
-  const secrets = JSON.parse(await readFile(reader.path("talos.json"), "utf8"));
-  const ca = { MACHINE_CA_CRT: btoa(authority.certificate), MACHINE_CA_KEY: btoa(authority.talosKey) };
-  await writeFile(reader.path("talos.json"), JSON.stringify({ ...secrets, ...ca }));
+  const base = "talos/machineconfig.yaml.j2";
+  const config = (reader.files[base] ?? "")
+    .replace(btoa("certificate"), btoa(authority.certificate))
+    .replace(btoa("private key"), btoa(authority.talosKey));
+  await writeFile(reader.path(base), config);
 
-  const { world, repository } = await onGitHub(reader);
+  const { world, repository } = await onGitHub(reader, { ...reader.files, [base]: config });
   await runFirst(reader, "setup --mode solo --backups none");
   for (const pull of repository.issues.values()) world.mergePullRequest(pull, "ann");
 }
