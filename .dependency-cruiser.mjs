@@ -60,8 +60,8 @@ export default {
     {
       name: "only-the-cli-uses-the-terminal",
       severity: "error",
-      from: { path: "^src/", pathNot: "^src/(cli\\.ts$|(cli|terminal|onboarding/(doctor|renew|setup))/)" },
-      to: { path: folder(["terminal", "onboarding/(doctor|renew|setup)"]) },
+      from: { path: "^src/", pathNot: "^src/(cli\\.ts$|(cli|terminal|onboarding/(doctor|renew|setup|uninstall))/)" },
+      to: { path: folder(["terminal", "onboarding/(doctor|renew|setup|uninstall)"]) },
     },
     {
       name: "jinja-has-one-entry-point",

@@ -120,6 +120,21 @@ export async function openNotifier(cluster: Cluster, options: NotifierOptions): 
   return createNotifier(cluster, options);
 }
 
+/** Opens what `uninstall` needs to find and remove our traces. It opens no secret store. The caller closes it. */
+export async function openUninstallAccess(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
+  const { talos, kubernetes, close } = await connect(cluster, nodes, options);
+  const { probe, control, lock, leftovers } = kubernetes;
+  return {
+    nodes: talos.nodes,
+    nodeControl: talos.control,
+    kubernetes: probe,
+    kubernetesControl: control,
+    lock,
+    leftovers,
+    close,
+  };
+}
+
 /** Opens the stored snapshots. It reads the talosconfig, but calls no node. */
 export async function openSnapshotSource(cluster: Cluster, options: ClusterOptions): Promise<SnapshotSource> {
   const { signer } = await openTalos(cluster, options);

@@ -31,7 +31,7 @@ const takesDown = new Set([
 /** These install the system for the next boot. They require an observation since a node was last taken down. */
 const prepares = "LifecycleService.Upgrade";
 /** These only copy data, write a note or move the etcd leader. */
-const harmless = new Set(["EtcdForfeitLeadership", "EtcdSnapshot", "MetaWrite"]);
+const harmless = new Set(["EtcdForfeitLeadership", "EtcdSnapshot", "MetaDelete", "MetaWrite"]);
 const statusMethod = "/machine.MachineService/EtcdStatus";
 const servicesMethod = "/machine.MachineService/ServiceList";
 const theNodes = "the Kubernetes Nodes";
@@ -77,7 +77,8 @@ export function requireGate(cluster: GatedCluster, limit: WorkerLimit = { worker
   });
   kubernetes.log.onRequest((request) => {
     if (request.verb === "list" && request.resource === "nodes") watch.lookedAt(theNodes);
-    if (!changesCluster(request)) return;
+    // A Job changes nothing that a gate reads.
+    if (!changesCluster(request) || request.resource === "jobs.batch") return;
     // An eviction doesn't name its node. In a batch, it may belong to any of them.
     if (request.resource === "nodes") watch.change(inBatch(request.name));
     else watch.change(limit.workers > 1 && request.resource.startsWith("pods") ? "a drained node" : undefined);

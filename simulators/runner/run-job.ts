@@ -123,6 +123,7 @@ function startAction(execution: Execution, work: JobWork, signal: AbortSignal): 
         idTokenUrl && { ACTIONS_ID_TOKEN_REQUEST_URL: idTokenUrl, ACTIONS_ID_TOKEN_REQUEST_TOKEN: token }),
       GITHUB_ACTION_REPOSITORY: source,
       GITHUB_ACTION_REF: commit,
+      GITHUB_ACTOR: run.actor.login,
       GITHUB_RUN_ID: String(run.id),
       GITHUB_RUN_ATTEMPT: String(run.attempt),
       GITHUB_WORKFLOW_REF: `${fullName(repository)}/${run.path}@${event.ref}`,

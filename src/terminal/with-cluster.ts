@@ -67,7 +67,7 @@ export async function withCluster(
     notifier,
     requester: requesterOf(call),
     approvedBy: [],
-    reader: { kind: "terminal", options: [] },
+    reader: call.output.reader,
     warn: (message) => call.output.say(`warning: ${logText(message)}`),
   };
 

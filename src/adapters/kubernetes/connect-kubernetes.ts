@@ -5,6 +5,7 @@ import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type { KubernetesControl } from "../../operations/ports/kubernetes-control.ts";
+import type { Leftovers } from "../../operations/ports/leftovers.ts";
 import type { ReachService } from "../../operations/ports/notifier.ts";
 import type { ClusterRoute } from "../../shared/proxy/choose-proxy.ts";
 import { createHistoryStore } from "./audit/history-store.ts";
@@ -15,6 +16,7 @@ import { defaultRequestLimits, type RequestLimits } from "./connection/send-requ
 import { createControl } from "./control/create-control.ts";
 import { createServiceProxy } from "./control/reach-service.ts";
 import { workingKubeconfig } from "./control/working-kubeconfig.ts";
+import { createLeftovers } from "./leftovers/create-leftovers.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
 import { createProbe } from "./reading/create-probe.ts";
@@ -39,6 +41,7 @@ export interface KubernetesConnection {
   readonly probe: KubernetesProbe & ObjectProbe;
   readonly control: KubernetesControl;
   readonly lock: ClusterLock;
+  readonly leftovers: Leftovers;
   readonly audit: AuditTrail;
   readonly reachService: ReachService;
   close(): void;
@@ -61,6 +64,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
     },
     control: { ...control, kubeconfig: (abortable) => workingKubeconfig(credentials, { limits, route }, abortable) },
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
+    leftovers: createLeftovers(call, lockNamespace),
     audit: {
       ...createHistoryStore(call, lockNamespace, signer),
       postEvent: (event, abortable) => postEvent(call, event, abortable),

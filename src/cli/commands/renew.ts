@@ -1,5 +1,5 @@
 import { planRenewal } from "../../onboarding/renew/plan-renewal.ts";
-import { applySteps, formatSteps, withUserTokenHint } from "../../onboarding/setup/apply-steps.ts";
+import { applySteps, formatSteps, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
 import { readSetupState } from "../../onboarding/setup/setup-state.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
@@ -22,7 +22,7 @@ async function renew(call: CommandCall): Promise<ExitCode> {
   const isDryRun = options.flag("dryRun");
   if (changes.length > 0 && !isDryRun) {
     if (!options.flag("yes")) await confirm(call, {});
-    await applySteps(call, changes, "renew");
+    await applySteps(call, "renew", changes);
   }
 
   if (output.json) output.writeJson({ version: 1, kind: "renew", changes, todo });

@@ -8,7 +8,6 @@ import { renderFindings } from "../../onboarding/doctor/finding.ts";
 import { openGitHub } from "../../onboarding/doctor/open-github.ts";
 import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
 import { withSettings } from "../../onboarding/init/propose-settings.ts";
-import { applySteps, formatSteps, withUserTokenHint } from "../../onboarding/setup/apply-steps.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../../onboarding/setup/choose.ts";
 import { editSettings } from "../../onboarding/setup/edit-settings.ts";
 import { findAction } from "../../onboarding/setup/find-action.ts";
@@ -17,11 +16,12 @@ import { planRepository } from "../../onboarding/setup/plan-repository.ts";
 import { neededSecrets, planSecrets } from "../../onboarding/setup/plan-secrets.ts";
 import { findSetupLayout } from "../../onboarding/setup/plan-settings.ts";
 import { planStart, type StartPlan } from "../../onboarding/setup/plan-start.ts";
+import { planReceipt } from "../../onboarding/setup/receipt.ts";
+import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
 import { hasEnvironments, readSetupState, type SetupState } from "../../onboarding/setup/setup-state.ts";
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
 import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
-import { logText } from "../../report/text/plain-text.ts";
-import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
+import { logLine, wrapText } from "../../report/text/terminal.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";
@@ -36,7 +36,7 @@ interface SetupPlan {
 /** Plans the setup, applies it after one confirmation, and checks the result with `doctor`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
   try {
-    const state = await readSetupState(call);
+    const state = await readSetupState(call, "setup");
     const { steps, start } = await planSetup(call, state);
     const changes = steps.filter(({ apply }) => apply);
 
@@ -44,7 +44,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     if (call.options.flag("dryRun")) return report(call, steps, {});
     if (changes.length > 0 && !call.options.flag("yes")) await confirm(call, {});
 
-    await applySteps(call, changes, "setup");
+    await applySteps(call, "setup", changes);
     return await checkSetup(call, state, { steps, start });
   } catch (error) {
     throw withUserTokenHint(error);
@@ -81,7 +81,7 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPla
   if (settings.clusters.some(({ approvals }) => approvals.change === "comment")) {
     call.output.say("note: Nobody can approve their own command by comment. If you work alone, use --mode solo.");
   }
-  return { steps, start: apps?.start };
+  return { steps: [...(await planReceipt(call, state, steps)), ...steps], start: apps?.start };
 }
 
 /** Says before the confirmation who else can change the cluster. */
@@ -92,18 +92,6 @@ async function showRisks({ output, signal }: CommandCall, state: SetupState): Pr
     output.say(wrapText(logLine(`warning: ${message}. ${hint}`), output.terminal.width, ""));
 
   for (const warning of await findUpgraders(files, signal)) output.say(formatNote(warning, output.color.stderr));
-}
-
-function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
-  for (const { path, text } of steps.flatMap(({ files = [] }) => files)) {
-    if (text === undefined) continue;
-
-    const lines = text
-      .trimEnd()
-      .split("\n")
-      .map((line) => `  | ${logText(line)}`);
-    output.say(`\n${paint(logLine(path), "bold", output.terminal)}\n${lines.join("\n")}`);
-  }
 }
 
 function describeRepository({ clients: { repository }, remote }: SetupState): string {
@@ -119,7 +107,7 @@ async function checkSetup(
   { steps, start }: SetupPlan,
 ): Promise<ExitCode> {
   const { output } = call;
-  const proposed = remote && (await findSetupBranch(remote.github, remote.login, call));
+  const proposed = remote && (await findSetupBranch(remote.github, { command: "setup", login: remote.login }, call));
   // Opened again, because there may now be an App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);

@@ -14,6 +14,8 @@ export type StepName =
   | "disarm"
   | "drain"
   | "install"
+  | "job-after"
+  | "job-before"
   | "kubelet"
   | "leave-etcd"
   | "lock"

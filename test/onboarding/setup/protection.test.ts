@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { startTestGitHub } from "../../support/github.ts";
 import { appRelease, homeOpsFiles, runnerRelease, runnerRoles } from "../../support/home-ops-files.ts";
+import { jobManifest } from "../../support/job-manifest.ts";
 import { cloneForSetup } from "../../support/setup-scene.ts";
 
 const settings = ".github/talos-chatops.yaml";
@@ -62,6 +63,14 @@ describe("setup gives a code owner to", () => {
       path: "hack/wait.sh",
       more: { [helmfile]: `${files[helmfile]}hooks: [{ command: ../../hack/wait.sh }]\n` },
     },
+    {
+      what: "the manifest of a Job",
+      path: "hack/noout.yaml",
+      more: {
+        [settings]: `${files[settings]}    jobs: [{ file: hack/noout.yaml, when: before }]\n`,
+        "hack/noout.yaml": jobManifest("noout"),
+      },
+    },
     { what: "the values of a release", path: "kubernetes/apps/kube-system/cilium/values.yaml.gotmpl", more: {} },
     { what: "a folder where bootstrap would look", path: "kubernetes/bootstrap/helmfile.yaml", more: {} },
     {
@@ -94,7 +103,7 @@ describe("the code owners", () => {
     { flags: "--mode solo --protect-branch", more: "", names: "@alice" },
   ])("are $names after setup $flags", async ({ flags, more, names }) => {
     const { text } = await setUp({ [settings]: files[settings] + more }, flags);
-    expect(text).toContain(`\n/talos/ ${names}\n`);
+    expect(text).toContain(`\n/talos/ ${names} # added by talos-chatops\n`);
   });
 
   test.each([

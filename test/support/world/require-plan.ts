@@ -78,6 +78,7 @@ function talosWrites(world: World): Writes<NodeControl> {
     pullImage: sends("ImageService.Pull"),
     reboot: sends("Reboot"),
     recordInstall: sends("MetaWrite"),
+    removeInstallRecord: sends("MetaDelete"),
     removeMember: (_, id) => {
       const node = world.members.get(id);
       return node === undefined ? undefined : { method: "EtcdRemoveMemberByID", node };
@@ -104,6 +105,11 @@ function kubernetesWrites(world: World): Writes<KubernetesControl> {
   return {
     applyObject: put,
     cordon: (node) => ({ method: "Cordon", node }),
+    createJob: put,
+    deleteJob: (job) => ({ method: "DeleteObject", object: { ...job, kind: "Job" } }),
+    findJobs: nothing,
+    readJob: nothing,
+    readJobLog: nothing,
     deletePod: removesPod("DeletePod"),
     evict: removesPod("Evict"),
     kubeconfig: nothing,
