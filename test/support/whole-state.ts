@@ -22,11 +22,11 @@ export function githubState(state: State, repository: Repository): readonly stri
   });
 }
 
-/** Leaves out what Kubernetes changes by itself: Events, statuses, the pods of controllers, and heartbeats. */
+/** Leaves out what Kubernetes changes by itself: Events, statuses, heartbeats, and the pods and endpoints of controllers. */
 export function clusterState({ kubernetes: { api }, nodes }: SimulatedCluster): readonly string[] {
   const objects = api.kinds.all().flatMap((kind) => api.store.list(kind));
   const lasting = objects.filter(
-    ({ kind, metadata }) => kind !== "Event" && !(kind === "Pod" && metadata.ownerReferences),
+    ({ kind, metadata }) => kind !== "Event" && !(["Pod", "EndpointSlice"].includes(kind) && metadata.ownerReferences),
   );
   return [
     ...lasting.flatMap(

@@ -18,8 +18,8 @@ export function removeJobs({ text, tasks }: Workflow): RemainingWorkflow | undef
   if (needs.length === 0) return undefined;
 
   const targets = resolveAliases(document);
-  for (const name of tasks.keys()) document.deleteIn(["jobs", name]);
-  removeVersion(document);
+  removeEntries(document, "jobs", [...tasks.keys()]);
+  removeEntries(document, "env", [versionVariable]);
   replaceBrokenAliases(document, targets);
 
   // GitHub rejects a workflow in which a job needs one that doesn't exist.
@@ -37,14 +37,15 @@ export function removeJobs({ text, tasks }: Workflow): RemainingWorkflow | undef
   };
 }
 
-function removeVersion(document: Document): void {
-  const variables = document.get("env");
-  if (!isMap(variables)) return;
+/** Removes entries of a top-level mapping with their comments, and the mapping itself if it is then empty. */
+function removeEntries(document: Document, section: string, keys: readonly string[]): void {
+  const entries = document.get(section);
+  if (!isMap(entries)) return;
 
-  // The comment above the first variable belongs to the mapping.
-  if (String(variables.items[0]?.key) === versionVariable) variables.commentBefore = null;
-  variables.delete(versionVariable);
-  if (variables.items.length === 0) document.delete("env");
+  // The comment above the first entry belongs to the mapping.
+  if (keys.includes(String(entries.items[0]?.key))) entries.commentBefore = null;
+  for (const key of keys) entries.delete(key);
+  if (entries.items.length === 0) document.delete(section);
 }
 
 function resolveAliases(document: Document): ReadonlyMap<Alias, Node | undefined> {
