@@ -11,6 +11,7 @@ import type { MachineView } from "./controllers/machine-view.ts";
 import { versionOfImage } from "./controllers/read-components.ts";
 import { type KubernetesTiming, usualTiming } from "./controllers/timing.ts";
 import { createKindRegistry } from "./objects/kind-registry.ts";
+import type { KubeObject } from "./objects/kube-object.ts";
 import { ObjectStore } from "./objects/object-store.ts";
 import { seedCluster } from "./seed-cluster.ts";
 import { answerRequest, type ServingOptions } from "./server/answer-request.ts";
@@ -39,6 +40,8 @@ export interface KubernetesOptions {
   readonly timing?: Partial<KubernetesTiming>;
   /** Whether a machine's etcd member is available. Default: always. */
   readonly etcdAnswers?: (machineName: string) => boolean;
+  /** Whether etcd has the NOSPACE alarm. Default: never. */
+  readonly isEtcdFull?: () => boolean;
   /** Subscribes to changes of `etcdAnswers`. */
   readonly onEtcdChange?: (listener: () => void) => () => void;
   /** Called when the state of a machine's Node changes. */
@@ -57,6 +60,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
     faults: new ApiFaults(),
     log: new RequestLog(),
     readers: new Set<string>(),
+    logOf: (pod: KubeObject) => life.programs.logOf(pod),
     podUrls: new Map<string, string>(),
   };
   const servers = await placeServers(options, api, (machine) => ({
@@ -98,7 +102,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   });
 }
 
-type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "podUrls" | "machines" | "version">;
+type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "logOf" | "podUrls" | "machines" | "version">;
 
 async function placeServers(
   options: KubernetesOptions,
@@ -118,6 +122,7 @@ async function placeServers(
       server: machine.name,
       address: `${host}:${port}`,
       etcdAnswers: () => etcdAnswers(machine.name),
+      isEtcdFull: options.isEtcdFull ?? (() => false),
       etcdTimeoutMs: timing?.etcdTimeoutMs ?? usualTiming.etcdTimeoutMs,
     };
     const server = new ApiServer({

@@ -59,7 +59,8 @@ export async function startNoticeScene(options: NoticeOptions = {}) {
   const cliOptions = { environment: { ...playgroundStore, ...environment } };
 
   const starters: Readonly<Record<Source, () => Promise<unknown>>> = {
-    comment: () => pull.say("/talos upgrade talos-m02", runner),
+    // The workflow answers by itself, as it does without the bot.
+    comment: () => scene.bot.stop().then(() => pull.say("/talos upgrade talos-m02", runner)),
     async label() {
       world.addLabel(pull.issue, "talos/upgrade/talos-m02", "alice");
       await scene.until(() => scene.requests().length > 0);

@@ -61,6 +61,7 @@ export const quotaKind = describeKind({
   hasGeneration: false,
 });
 
+export const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
 export const serviceKind = describeKind({
   ...core,
   hasGeneration: false,
@@ -76,8 +77,6 @@ export const endpointSliceKind = describeKind({
   plural: "endpointslices",
   hasStatus: false,
 });
-
-const eventKind = describeKind({ ...core, ...plain, kind: "Event", plural: "events" });
 
 export const deploymentKind = describeKind({
   ...apps,
@@ -98,6 +97,8 @@ export const statefulSetKind = describeKind({
 });
 
 export const daemonSetKind = describeKind({ ...apps, kind: "DaemonSet", plural: "daemonsets" });
+
+export const jobKind = describeKind({ group: "batch", version: "v1", kind: "Job", plural: "jobs" });
 
 export const budgetKind = describeKind({
   group: "policy",
@@ -154,7 +155,6 @@ const others: readonly KindDescription[] = [
     kind: "PersistentVolumeClaim",
     plural: "persistentvolumeclaims",
   },
-  { group: "batch", version: "v1", kind: "Job", plural: "jobs" },
   { group: "batch", version: "v1", kind: "CronJob", plural: "cronjobs" },
   { ...rbac, kind: "Role", plural: "roles" },
   { ...rbac, kind: "RoleBinding", plural: "rolebindings" },
@@ -190,6 +190,7 @@ export const builtInKinds: readonly ResourceKind[] = [
   replicaSetKind,
   statefulSetKind,
   daemonSetKind,
+  jobKind,
   budgetKind,
   leaseKind,
   definitionKind,

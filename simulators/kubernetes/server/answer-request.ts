@@ -2,8 +2,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
+import { getObject } from "../api/api-state.ts";
 import type { MachineView } from "../controllers/machine-view.ts";
 import { asObject, asText } from "../objects/json.ts";
+import type { KubeObject } from "../objects/kube-object.ts";
 import {
   type Failure,
   internal,
@@ -20,11 +22,12 @@ import { isKubeletProxy, isPodProxy, type ParsedRequest, parseRequest, type Reso
 import { proxyKubelet } from "./proxy-kubelet.ts";
 import { type ProxiedPods, proxyPod } from "./proxy-pod.ts";
 import { readContent } from "./read-content.ts";
-import type { RecordedRequest, RequestLog } from "./request-log.ts";
+import { isWrite, type RecordedRequest, type RequestLog } from "./request-log.ts";
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 
 export interface ServingOptions extends ProxiedPods {
   readonly machines: readonly MachineView[];
+  readonly logOf: (pod: KubeObject) => readonly string[];
   /** The clock for connections. The cluster's clock may run faster. */
   readonly networkClock: Clock;
   readonly faults: ApiFaults;
@@ -38,6 +41,7 @@ export interface ServingOptions extends ProxiedPods {
   readonly version: () => string;
   /** Whether the etcd behind the server answers. */
   readonly etcdAnswers: () => boolean;
+  readonly isEtcdFull: () => boolean;
   /** How long a request waits for an unavailable etcd. */
   readonly etcdTimeoutMs: number;
 }
@@ -179,6 +183,8 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   if (parsed.kind === "method") throw methodNotAllowed();
   authorize(exchange.user, options.readers, parsed.request);
   await reachEtcd(options);
+  const stores = isWrite(record) && record.verb !== "delete";
+  if (stores && options.isEtcdFull()) throw internal("etcdserver: mvcc: database space exceeded");
   const reply = await prepareReply(exchange, parsed.request);
   options.log.answered(record, reply.code);
   if (isLost) request.socket.destroy();
@@ -189,6 +195,11 @@ async function prepareReply({ options, request, url, content }: Exchange, asked:
   if (isPodProxy(asked.kind, asked.subresource))
     return proxyPod(options, asked, { ...content, method: request.method });
   if (isKubeletProxy(asked.subresource)) return { code: 200, send: proxyKubelet(options, asked) };
+  if (asked.subresource === "log") {
+    const lines = options.logOf(getObject(options.api, asked.kind, asked));
+    const tail = lines.slice(-Number(url.searchParams.get("tailLines") ?? lines.length));
+    return { code: 200, send: (response) => sendText(response, 200, tail.map((line) => `${line}\n`).join("")) };
+  }
 
   const userAgent = request.headers["user-agent"] ?? "";
   const { code, body } = answerResource(options.api, asked, url.searchParams, content, userAgent);

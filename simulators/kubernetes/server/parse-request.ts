@@ -69,7 +69,10 @@ export const isPodProxy = ({ plural }: Pick<ResourceKind, "plural">, subresource
   plural === "pods" && subresource.startsWith("proxy/");
 
 export function subresources(kind: ResourceKind): readonly string[] {
-  return [...(kind.hasStatus ? ["status"] : []), ...(kind.plural === "pods" && kind.group === "" ? ["eviction"] : [])];
+  return [
+    ...(kind.hasStatus ? ["status"] : []),
+    ...(kind.plural === "pods" && kind.group === "" ? ["eviction", "log"] : []),
+  ];
 }
 
 const proxyVerbs: Readonly<Record<string, Verb>> = { GET: "get", POST: "create", DELETE: "delete" };
@@ -77,7 +80,7 @@ const proxyVerbs: Readonly<Record<string, Verb>> = { GET: "get", POST: "create",
 function verbOf(method: string, { plural, name, subresource }: ResourcePath, query: URLSearchParams): Verb | undefined {
   if (isPodProxy({ plural }, subresource)) return proxyVerbs[method];
   if (subresource === "eviction") return method === "POST" ? "create" : undefined;
-  if (isKubeletProxy(subresource)) return method === "GET" ? "get" : undefined;
+  if (isKubeletProxy(subresource) || subresource === "log") return method === "GET" ? "get" : undefined;
   if (name === "") return collectionVerb(method, query);
   switch (method) {
     case "GET":

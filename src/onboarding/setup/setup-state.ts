@@ -41,9 +41,11 @@ export interface RemoteState {
 }
 
 /** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
-export async function readSetupState(call: CommandCall, command: SetupState["command"]): Promise<SetupState> {
+export async function readSetupState(call: CommandCall, name: SetupState["command"] | "renew"): Promise<SetupState> {
   const local = await openRepository(call);
-  requireUsualPlaces(call, command, local);
+  requireUsualPlaces(call, name, local);
+  // `renew` changes no file. It serves what `setup` has written or proposed.
+  const command = name === "renew" ? "setup" : name;
 
   const clients = await openGitHub(call, local.root);
   const remote = clients.github && (await readRemote(clients.github, command, call));
@@ -59,7 +61,7 @@ export function hasEnvironments({ remote }: SetupState): boolean {
   return remote?.rules.kind !== "unavailable";
 }
 
-function requireUsualPlaces(call: CommandCall, command: SetupState["command"], { root }: Repository): void {
+function requireUsualPlaces(call: CommandCall, command: string, { root }: Repository): void {
   if (!existsSync(join(root, ".git"))) {
     const hint = `Run ${command} in a clone of the repository with your machine configs.`;
     throw new UserError(`Cannot run ${command} in ${root}: it isn't the root of a Git repository`, {

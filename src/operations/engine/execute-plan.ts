@@ -25,6 +25,7 @@ import {
   timeLimitCode,
   wasCordoned,
 } from "../state/operation-record.ts";
+import { runAfterJobs } from "../steps/run-hooks.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -183,6 +184,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     waysBack: new Map(),
     maxWaitSeconds: (ports.jobSeconds ?? Number.POSITIVE_INFINITY) / 2,
     pulled: new Set(),
+    jobs: plan.jobs ?? [],
+    passedJobs: new Set(),
     clock,
     runnerNode: plan.runnerNode,
     runnerPod: runner.pod,
@@ -245,6 +248,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
     rounds: plan.rounds && (previous?.rounds ?? plan.rounds),
     verifiedKinds: previous?.verifiedKinds,
     undone: plan.undone?.length ? plan.undone : undefined,
+    owesAfterJobs: plan.owesAfterJobs || undefined,
     oldConfigs: previous ? previous.oldConfigs : listOldConfigs(plan, found),
     digest: previous?.digest ?? digest.value,
     digestParts: shortParts(previous?.digestParts ?? digest.parts),
@@ -294,6 +298,10 @@ async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan
 }
 
 async function changeCluster(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
+  return runAfterJobs(await changeNodes(plan, execution), execution);
+}
+
+async function changeNodes(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
   try {
     await execution.journal.open(execution);
     return await plan.changeNodes(execution);

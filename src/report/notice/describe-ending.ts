@@ -40,13 +40,14 @@ export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): N
 
   const { command, cluster, state, reason } = ending;
   const hint = [reason?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
+  const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
   return {
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
     title: `${shorten(command, 100)} on ${cluster} ${verbs[state]}`,
     text: [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" "),
-    hint: shortenHint(completeHint(hint, ending, reader)),
+    hint: shortenHint(completeHint(hint, subject, reader)),
     operation: "id" in ending ? ending.id : undefined,
     url,
   };
@@ -89,10 +90,8 @@ function nodesOf(ending: Ending) {
 }
 
 function adviseResuming(ending: Ending): string | undefined {
-  if (!("nodes" in ending) || !canResume(ending)) return undefined;
-
-  const command = resumesByRerun(ending) ? "`<command>`" : "`continue`";
-  return ending.reason?.hint?.includes(command) ? undefined : `To resume, run ${command}.`;
+  const isSaid = ending.reason?.hint?.includes("`continue`");
+  return "nodes" in ending && canResume(ending) && !isSaid ? "To resume, run `continue`." : undefined;
 }
 
 /** `Done: m01, m03. Not started: w01.` A single node is in the title or in the reason already. */

@@ -2,9 +2,9 @@
 
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { link, mention } from "../text/markdown.ts";
+import { link, mention, type ReportContext, runbookText } from "../text/markdown.ts";
 
-export interface NoticeContext {
+export interface NoticeContext extends Pick<ReportContext, "docsUrl"> {
   /** Logins. */
   readonly people: readonly string[];
   /** The comment with the operation's progress. */
@@ -14,9 +14,11 @@ export interface NoticeContext {
 const icons: Partial<Record<Notice["event"], string>> = { failed: "❌", paused: "⏸️", blocked: "✋" };
 
 /** Renders a notice as Markdown that mentions the people. */
-export function renderNotice({ event, title, text, hint, url }: Notice, { people, detailsUrl }: NoticeContext): string {
+export function renderNotice({ event, topic, title, text, hint, url }: Notice, context: NoticeContext): string {
+  const { people, detailsUrl } = context;
   const headline = [icons[event], mention(people), `**${escapeMarkdown(title)}.**`].filter(Boolean).join(" ");
   const links = [detailsUrl && link("Steps and logs", detailsUrl), url && link("Workflow run", url)];
-  const paragraphs = [headline, hintText(text), hintText(hint ?? ""), links.filter(Boolean).join(" · ")];
+  const help = event === "failed" && topic === "operation" ? runbookText(context) : undefined;
+  const paragraphs = [headline, hintText(text), hintText(hint ?? ""), links.filter(Boolean).join(" · "), help];
   return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
 }

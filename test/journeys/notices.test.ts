@@ -1,0 +1,123 @@
+/** Notices without a pull request, alerts and silences, and the history, through the example workflows. */
+import { describe, expect, it } from "vitest";
+import { readExampleWorkflow } from "../../playground/example-workflow.ts";
+import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { installAlertmanager } from "../../simulators/kubernetes/install-alertmanager.ts";
+import { startHttpService } from "../../simulators/services/start-http-service.ts";
+import { atEnd } from "../support/at-end.ts";
+import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { nightly, startNoticeScene } from "../support/notice-scene.ts";
+
+const issuesOf = ({ repository }: Pick<ChatopsScene, "repository">) =>
+  [...repository.issues.values()].filter(({ pull, title }) => !pull && !title.startsWith("Drift"));
+
+describe.concurrent("without a pull request", () => {
+  it("a failed backup opens one issue, however often it fails", async () => {
+    const phone = await startHttpService(() => ({ status: 200 }));
+    atEnd(phone.close);
+    const scene = await startChatops({ settings: (text) => `${text}    notifications: [{ type: ntfy }]\n` });
+    const options = {
+      workflow: readExampleWorkflow("schedule"),
+      event: scheduleEvent(scene.from, "43 2 * * *"),
+      environment: { TALOS_NTFY_URL: phone.url },
+      allJobs: true,
+    };
+
+    for (let night = 0; night < 2; night++) await scene.dispatch({}, options);
+
+    expect(issuesOf(scene)).toMatchObject([
+      {
+        title: "The etcd backup failed",
+        state: "open",
+        body: expect.stringMatching(/@alice.*is temporary/s),
+        comments: [],
+      },
+    ]);
+    expect(phone.requests).toHaveLength(1);
+  });
+
+  it("a scheduled run whose runner dies opens an issue, and the next one closes it", async () => {
+    const scene = await startNoticeScene();
+    const backup = () => scene.pull.schedule(scene.runner, "43 2 * * *");
+    scene.kill("runner");
+    await backup();
+    expect(issuesOf(scene)).toMatchObject([{ state: "open", body: expect.stringContaining("without a result") }]);
+
+    scene.reviveRunner();
+    scene.settle((text) => `${text}    snapshots: { directory: ${scene.root}/../snapshots }\n`);
+    await backup();
+    expect(issuesOf(scene)).toMatchObject([{ state: "closed" }]);
+    expect(scene.messages()).toMatchObject([{ event: "failed", topic: "backup" }]);
+  });
+
+  it("each failed operation is announced in one issue, which a success closes", async () => {
+    const scene = await startChatops({ speed: 200 });
+    const node = scene.cluster.node("talos-m02");
+    node.machine.faults.set({ kind: "rolled-back" });
+    await scene.dispatch({ command: "upgrade talos-m02" });
+    await scene.dispatch({ command: "upgrade talos-m02" });
+
+    const mention = expect.stringContaining("@alice @bob");
+    expect(issuesOf(scene)).toMatchObject([{ state: "open", body: mention, comments: [{ body: mention }] }]);
+
+    node.repair("rolled-back");
+    await scene.dispatch({ command: "upgrade talos-m02" });
+    expect(issuesOf(scene)).toMatchObject([{ state: "closed" }]);
+  });
+});
+
+describe.concurrent("an operation", () => {
+  it("that is refused after its approval tells both people, and a dead target is only a warning", async () => {
+    const scene = await startChatops({ settings: (text) => `${text}    notifications: [{ type: slack }]\n` });
+    const node = scene.cluster.node("talos-m02");
+    const meanwhile = () => node.setConfig(new TextDecoder().decode(node.config).replace('"8192"', '"4096"'));
+
+    const { notices, jobs } = await scene.answer(scene.say("/talos apply talos-m02"), { meanwhile, allJobs: true });
+
+    expect(notices).toEqual([expect.stringMatching(/@alice @bob \*\*apply talos-m02 on main didn't start/)]);
+    expect(JSON.stringify(jobs)).toContain("Cannot notify slack (TALOS_SLACK_URL): TALOS_SLACK_URL isn't set");
+  });
+
+  it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {
+    const silence = "[{ alertname: KubeNodeNotReady }]";
+    const scene = await startNoticeScene({
+      operations: "installTimeout: 2s, rebootTimeout: 2s",
+      targets: [`{ type: alertmanager, service: observability/alertmanager-operated, silence: ${silence} }`],
+    });
+    const { kubernetes } = scene.cluster;
+    const alertmanager = await installAlertmanager(kubernetes, { replicas: 2 });
+    atEnd(alertmanager.stop);
+    const firing = () => [
+      ...new Set(alertmanager.replicas.flatMap((one) => one.firing()).map(({ labels }) => labels["alertname"])),
+    ];
+    const silences = () => alertmanager.replicas[0]?.silences();
+
+    scene.node.machine.faults.set({ kind: "never-returns" });
+    await Promise.all([scene.upgrade("comment"), expect.poll(silences).toHaveLength(1)]);
+    expect(scene.pull.issue.comments.map(({ body }) => body).join()).toContain("are silenced: KubeNodeNotReady");
+    expect(silences()).toEqual([]);
+    expect(firing()).toEqual(["TalosOperationFailed"]);
+
+    for (const replica of alertmanager.replicas) replica.restart();
+    await scene.pull.schedule(scene.runner, nightly);
+    expect(firing()).toContain("TalosOperationFailed");
+    expect(scene.messages().filter(({ topic }) => topic === "operation")).toHaveLength(1);
+
+    scene.node.repair("never-returns");
+    scene.settle((text) => text.replace("installTimeout: 2s, rebootTimeout: 2s, ", ""));
+    await scene.pull.say("/talos continue", scene.runner);
+    expect(firing()).not.toContain("TalosOperationFailed");
+
+    await scene.pull.say("/talos history talos-m02\n/talos history talos-m01", scene.runner);
+    const answer = scene.pull.issue.comments.at(-1)?.body;
+    expect(answer).toMatch(
+      /continue: upgrade talos-m02.*✅ done.*❌ failed.*v1\.11\.4 → v1\.11\.5.*alice, approved by bob/s,
+    );
+    expect(answer).toMatch(/history talos-m01.*No operation is on record/s);
+
+    const reasons = kubernetes.list("events").filter((event) => Object(event["involvedObject"]).name === "talos-m02");
+    expect(reasons.map((event) => event["reason"])).toEqual(
+      expect.arrayContaining(["TalosCordon", "TalosUpgrade", "TalosChangeFailed", "TalosChangeDone"]),
+    );
+  });
+});
