@@ -86,12 +86,12 @@ describe.concurrent("action on schedule", () => {
     expectNoSecrets(scene, run);
   });
 
-  it("neither opens nor closes the issue while a node cannot be read", async () => {
+  it("reports a failed check, and no drift, while a node cannot be read", async () => {
     const scene = await start();
     await scene.cluster.node("talos-m03").stop();
     const run = await scene.run(scheduleEvent(scene.from), { inputs: { "fail-on-unreachable": "true" } });
     expect(run.exitCode).toBe(1);
-    expect(scene.repository.issues.size).toBe(0);
+    expect([...scene.repository.issues.values()]).toMatchObject([{ title: "The drift check failed" }]);
   });
 
   it("fails without a talosconfig", async () => {
