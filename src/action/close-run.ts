@@ -44,18 +44,18 @@ async function closeOperation(operation: PlannedOperation, task: Task, jobs: rea
   const { github, run, signal } = job.repository;
   const { number, command, environment } = operation;
   const deployment = { runId: Number(run.id), environment };
-  const reviews = environment === "" ? [] : ((await awaitDeploymentReviews(github, deployment, { signal })) ?? []);
-  const approvedBy = reviews.filter(({ state }) => state === "approved").map(({ login }) => login);
+  const reviews = environment === "" ? undefined : await awaitDeploymentReviews(github, deployment, { signal });
+  const loginsThat = (decision: string) => reviews?.filter(({ state }) => state === decision).map(({ login }) => login);
+  const approvedBy = loginsThat("approved");
+  const [rejectedBy] = loginsThat("rejected") ?? [];
+  if (rejectedBy !== undefined) return showUnapproved(operation, rejectedBy, task, job);
+  if (await wasReported(number, jobs, job.repository)) return;
+  // Without its approval, no job changes anything.
+  if (approvedBy?.length === 0) return showUnapproved(operation, undefined, task, job);
 
   // The owner may have renamed the job, so one that isn't found may have started.
   const own = jobs.filter(({ name }) => name === command);
   const neverStarted = own.length > 0 && own.every(({ hasRunner }) => !hasRunner);
-  const rejection = reviews.find(({ state }) => state === "rejected");
-  if (rejection || (environment !== "" && approvedBy.length === 0 && neverStarted)) {
-    return showUnapproved(operation, rejection?.login, task, job);
-  }
-  if (await wasReported(number, jobs, job.repository)) return;
-
   const cluster = await findCluster(operation.cluster, job);
   const error = neverStarted ? noRunner() : runnerLost();
   const ending = endingOfError(error, neverStarted ? "refused" : "cancelled", { operation, cluster }, job.publisher);
@@ -63,15 +63,15 @@ async function closeOperation(operation: PlannedOperation, task: Task, jobs: rea
   const detailsUrl = pullRequest === undefined ? undefined : await endComments(pullRequest, ending, job);
   await tellEnding(
     ending,
-    { number, audience: { pullRequest, people: [...people, ...approvedBy] }, cluster, detailsUrl },
+    { number, audience: { pullRequest, people: [...people, ...(approvedBy ?? [])] }, cluster, detailsUrl },
     job,
   );
 }
 
 function noRunner(): UserError {
-  return new UserError("No runner took the job, so nothing was changed", {
+  return new UserError("The job was cancelled before it started, or no runner took it. Nothing was changed", {
     code: "runner_lost",
-    hint: "Check that the runner is online. Then run `<command>`.",
+    hint: "If nobody cancelled it, check that the runner is online. To try again, run `<command>`.",
   });
 }
 

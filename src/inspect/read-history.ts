@@ -9,6 +9,7 @@ import type { AuditTrail } from "../operations/ports/audit-trail.ts";
 import type { LockState } from "../operations/ports/cluster-lock.ts";
 import type { HistoryEntry, HistoryReport, PastOperation } from "../operations/state/history.ts";
 import type { Safe } from "../redaction/redact-data.ts";
+import { isCommit } from "../report/text/markdown.ts";
 import type { InspectAccess, InspectPorts, InspectRequest } from "./inspect-cluster.ts";
 
 export type HistoryAccess = InspectAccess & { readonly audit: Pick<AuditTrail, "readHistory"> };
@@ -36,6 +37,9 @@ export async function readHistory(
     // An operation ends its entry after it has released the lock, so the lock is read first.
     const lock = await access.lock.read({ signal });
     const { entries, unverified } = await access.audit.readHistory({ signal });
+    // A commit's hash looks like a secret.
+    for (const { revision } of entries) if (isCommit(revision)) redactor.allow(revision);
+
     const all = entries.map((entry, index) => withOutcome(entry, entries.slice(0, index), lock));
     const operations = chosen === undefined ? all : all.flatMap((operation) => limitTo(chosen, operation));
     return redactor.data({ operations, unverified });

@@ -119,6 +119,7 @@ describe.concurrent("an operation", () => {
     expect(answer).toMatch(
       /continue: upgrade talos-m02.*✅ done.*❌ failed.*v1\.11\.4 → v1\.11\.5.*alice, approved by bob/s,
     );
+    expect(answer).toContain(`/commit/${scene.pull.issue.pull?.headSha})`);
     expect(answer).toMatch(/history talos-m01.*No operation is on record/s);
 
     const reasons = kubernetes.list("events").filter((event) => Object(event["involvedObject"]).name === "talos-m02");

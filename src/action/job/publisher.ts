@@ -19,8 +19,8 @@ export interface Publisher {
   readonly links: { readonly repositoryUrl: string; readonly runUrl: string; readonly docsUrl?: string };
   /** The posts that failed, in order. */
   readonly problems: readonly UserError[];
-  /** What `conclude` has failed the step for. */
-  readonly failures: readonly SafeText[];
+  /** What has gone wrong, for the notice about a scheduled run. `conclude` adds its reasons. */
+  readonly failures: SafeText[];
   /** The operations whose outcome this job has dealt with. */
   readonly concluded: Set<number>;
   /** The login to mention if no person has asked for the work. */

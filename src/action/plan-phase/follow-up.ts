@@ -19,9 +19,13 @@ export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job):
   if (!connector.hasTalosconfig) return;
 
   try {
-    await connector.withCluster(cluster, repository.filesAt(repository.run.sha), async ({ write: { lock }, audit }) => {
-      await act(await reviewLastOperation({ lock, audit }, repository), { cluster, matchesGit }, job);
-    });
+    await connector.withCluster(
+      cluster,
+      repository.filesAt(repository.run.sha),
+      async ({ write: { lock }, audit, clock }) => {
+        await act(await reviewLastOperation({ lock, audit, clock }, repository), { cluster, matchesGit }, job);
+      },
+    );
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     publisher.log.warn(`Cannot check the last operation of ${cluster.name}. ${error.message}`);

@@ -49,6 +49,7 @@ export async function planMerges(job: Job): Promise<boolean> {
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
   // A failed plan job would skip the syncs of the other clusters.
   if (operations.length === 0) publisher.conclude(failures);
+  else publisher.failures.push(...publisher.redactor.data(failures));
   return operations.length > 0;
 }
 

@@ -1,8 +1,9 @@
 /** Plans where a new certificate goes: into each secret that `setup` created, and into the user's own talosconfig. */
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { TalosAuthority } from "../../adapters/talos/talosconfig/read-authority.ts";
 import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
 import type { CommandCall } from "../../terminal/command.ts";
@@ -29,7 +30,8 @@ const runAgain = "Run talos-chatops renew again.";
  * One secret holds all clusters. So the settings come from GitHub, because an old checkout could lack a cluster.
  * @throws UserError unless a node of every cluster accepts its new certificate
  */
-export async function planRenewal(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
+export async function planRenewal(call: CommandCall, proposed: SetupState): Promise<readonly SetupStep[]> {
+  const state = await atDefaultBranch(call, proposed);
   const { clusters } = await readSettings(state.files, { signal: call.signal });
   const hint = whyNoContexts(call, clusters, "renew");
   if (hint) throw new UserError("Cannot tell which context belongs to which cluster", { code: "input_invalid", hint });
@@ -91,3 +93,12 @@ function planOwnContext({ authority, own }: Renewal): readonly SetupStep[] {
 }
 
 const dayOf = (date: Date): string => date.toISOString().slice(0, 10);
+
+/** A forgotten pull request of `setup` could lack a cluster too, so it counts only until the first one is merged. */
+async function atDefaultBranch({ signal }: CommandCall, state: SetupState): Promise<SetupState> {
+  if (state.remote === undefined) return state;
+
+  const files = openRepositoryFiles(state.remote.github, state.remote.branch.sha);
+  const hasSettings = (await files.read(defaultSettingsPath, { signal })) !== undefined;
+  return hasSettings ? { ...state, files } : state;
+}

@@ -45,6 +45,10 @@ export function refuseBusy(
       : `Check the node, then run: ${byHand}`;
     throw refuse("operation_refused", `an unfinished operation has left ${cordoned.join(", ")} cordoned`, hint);
   }
+  if (record?.owesAfterJobs) {
+    const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its Jobs for afterwards`;
+    throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
+  }
   if (record && !isStopped(record)) {
     const hint = `Finish it with: ${line("continue")}\nOr cancel it with: ${line("abort")}`;
     throw refuse("operation_refused", `the operation "${record.command}" on ${cluster.name} is unfinished`, hint);

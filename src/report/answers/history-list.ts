@@ -30,16 +30,16 @@ const maxRows = 30;
 /** Lists the newest operations as a Markdown table. */
 export function composeHistory(report: Report, context: ReportContext): readonly Piece[] {
   const rows = report.operations.slice(0, maxRows).map((entry) => toRow(entry, context));
-  const header = ["Started (UTC)", "Operation", "Outcome", "Changes", "People"];
+  const header = ["Operation", "Outcome", "Changes", "People"];
   const table = rows.length === 0 ? [paragraph(none, "the history")] : tablePieces(header, rows);
   return [...table, ...listNotes(report).map((note) => paragraph(note, "the history"))];
 }
 
 function toRow(entry: Entry, context: ReportContext): readonly string[] {
   const { icon } = outcomes[entry.state];
+  const time = `${timeOf(entry).replace(" ", "\u00a0")} UTC`;
   return [
-    safeLink(timeOf(entry), entry.url),
-    `${codeSpan(commandOf(entry))} at ${linkRevision(entry.revision, context)}`,
+    `${codeSpan(commandOf(entry))}<br>${safeLink(time, entry.url)} at ${linkRevision(entry.revision, context)}`,
     [`${icon} ${outcomeOf(entry)}`, escapeMarkdown(entry.reason ?? "")].filter(Boolean).join("<br>"),
     changesOf(entry).map(escapeMarkdown).join("<br>"),
     escapeMarkdown(peopleOf(entry)),

@@ -134,7 +134,7 @@ describe("talos-chatops setup", () => {
       expect(workflowsIn(texts)).toEqual([chatops, diff, schedule]);
       expect(on.schedule).toEqual(crons.map((cron) => ({ cron })));
       expect(Object.keys(jobs)).toEqual(
-        crons.length === 1 ? ["drift"] : ["drift", "snapshot", "plan", "operate", "close"],
+        crons.length === 1 ? ["drift", "report"] : ["drift", "snapshot", "plan", "operate", "close", "report"],
       );
       expect([...new Set(texts[schedule]?.match(/(?<=secrets\.)\w+|id-token/g))]).toEqual([
         "TALOSCONFIG",

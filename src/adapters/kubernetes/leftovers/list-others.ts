@@ -21,7 +21,10 @@ export function hasOurLabel({ metadata }: KubernetesObject): boolean {
 /** Names the objects in a namespace that are neither ours nor built in, and each API that fails to list its objects. */
 export async function listOthers(call: CallApi, namespace: string, abortable: Abortable): Promise<readonly string[]> {
   const { groups } = await requestJson<V1APIGroupList>(call, { path: "/apis" }, abortable);
-  const versions = expectPresent(groups).map(({ preferredVersion }) => expectPresent(preferredVersion).groupVersion);
+  // A group's preferred version can lack some of its kinds, as it does for Flux.
+  const versions = expectPresent(groups).flatMap((group) =>
+    expectPresent(group.versions).map((one) => one.groupVersion),
+  );
 
   const objects: KubernetesObject[] = [];
   const unread: string[] = [];
@@ -37,7 +40,7 @@ export async function listOthers(call: CallApi, namespace: string, abortable: Ab
   const others = objects
     .filter((object) => !isOurs(object, objects))
     .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
-  return [...others.filter((title) => !builtIn.includes(title)), ...unread];
+  return [...[...new Set(others)].filter((title) => !builtIn.includes(title)), ...unread];
 }
 
 async function listVersion(
