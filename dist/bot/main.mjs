@@ -26188,52 +26188,6 @@ var init_mini = __esm({
   }
 });
 
-// src/shared/nearest-name.ts
-function nearestName(word3, candidates) {
-  const typed2 = word3.toLowerCase();
-  const limit2 = Math.max(1, Math.floor(typed2.length / 3));
-  let nearest;
-  let shortest = limit2 + 1;
-  for (const candidate of candidates) {
-    const distance = editDistance(typed2, candidate.toLowerCase(), shortest);
-    if (distance < shortest) {
-      nearest = candidate;
-      shortest = distance;
-    }
-  }
-  return nearest ?? candidates.find((candidate) => typed2.length >= 3 && candidate.toLowerCase().startsWith(typed2));
-}
-function editDistance(from, to, limit2) {
-  if (Math.abs(from.length - to.length) >= limit2) return limit2;
-  let beforePrevious = [];
-  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let row = 1; row <= from.length; row++) {
-    const current2 = [row];
-    for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      current2.push(
-        Math.min(
-          at(previous, column) + 1,
-          at(current2, column - 1) + 1,
-          at(previous, column - 1) + (same ? 0 : 1),
-          swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY
-        )
-      );
-    }
-    [beforePrevious, previous] = [previous, current2];
-  }
-  return Math.min(limit2, at(previous, to.length));
-}
-function at(row, column) {
-  return row[column] ?? Number.POSITIVE_INFINITY;
-}
-var init_nearest_name = __esm({
-  "src/shared/nearest-name.ts"() {
-    "use strict";
-  }
-});
-
 // src/chatops/command.ts
 var rebootModes, stageNames;
 var init_command = __esm({
@@ -26670,6 +26624,22 @@ var init_maintenance_commands = __esm({
         description: "Verifies the snapshot's length and hash, then encrypts and saves it as set in the settings.",
         examples: [{ line: "etcd snapshot", does: "one snapshot, from a healthy member" }]
       },
+      "etcd defrag": {
+        name: "etcd defrag",
+        aliases: [],
+        risk: "change",
+        usesCommit: true,
+        sources: everywhere,
+        args: [],
+        flags: [
+          dryRun,
+          acceptDowntime,
+          { ...withoutLock, description: "proceed without the cluster lock if etcd is out of space" }
+        ],
+        summary: "free the unused space in etcd's database",
+        description: "Defragments one member at a time, and the leader last. Then disarms a NOSPACE alarm.",
+        examples: [{ line: "etcd defrag", does: "all members, with their sizes before and after" }]
+      },
       bootstrap: {
         name: "bootstrap",
         aliases: [],
@@ -26909,6 +26879,21 @@ var init_read_commands = __esm({
         description: "Runs all gates, and the health checks from the settings.",
         examples: [{ line: "health", does: "all gates and checks" }]
       },
+      history: {
+        name: "history",
+        aliases: [],
+        risk: "read",
+        usesCommit: false,
+        sources: everywhere2,
+        args: [someNodes],
+        flags: [],
+        summary: "list past operations",
+        description: "Shows when each operation ran, what it changed, who asked for it and approved it, and how it ended.",
+        examples: [
+          { line: "history", does: "the newest operations" },
+          { line: "history talos-m02", does: "what was done to one node" }
+        ]
+      },
       diff: {
         name: "diff",
         aliases: ["plan"],
@@ -27008,27 +26993,30 @@ function flagsOf({ flags }) {
 function findCommand(name3) {
   return commandTable.find((spec) => namesOf(spec).includes(name3));
 }
+function findCommandOfLine(line) {
+  return commandTable.find(({ name: name3 }) => line === name3 || line.startsWith(`${name3} `));
+}
 function namesOf({ name: name3, aliases: aliases2 }) {
   return [name3, ...aliases2];
 }
-function riskOf(command) {
-  if ("dryRun" in command && command.dryRun) return "read";
-  if ("confirm" in command && command.confirm !== void 0) return "destroy";
-  return risks.get(command.name) ?? "destroy";
+function riskOf(command2) {
+  if ("dryRun" in command2 && command2.dryRun) return "read";
+  if ("confirm" in command2 && command2.confirm !== void 0) return "destroy";
+  return risks.get(command2.name) ?? "destroy";
 }
-function isApprovable(command) {
-  const risk = riskOf(command);
-  return (risk === "change" || risk === "destroy") && command.name !== "lock" && command.name !== "abort";
+function isApprovable(command2) {
+  const risk = riskOf(command2);
+  return (risk === "change" || risk === "destroy") && command2.name !== "lock" && command2.name !== "abort";
 }
-function isCredentialCommand(command) {
-  return command.name in credentialCommands;
+function isCredentialCommand(command2) {
+  return command2.name in credentialCommands;
 }
-function selectorsOf(command) {
-  if ("nodes" in command) return command.nodes;
-  return "node" in command && command.node !== void 0 ? [command.node] : [];
+function selectorsOf(command2) {
+  if ("nodes" in command2) return command2.nodes;
+  return "node" in command2 && command2.node !== void 0 ? [command2.node] : [];
 }
-function nameToConfirm(command, cluster3) {
-  const node3 = "node" in command ? command.node : void 0;
+function nameToConfirm(command2, cluster3) {
+  const node3 = "node" in command2 ? command2.node : void 0;
   return node3?.slice(node3.indexOf("/") + 1) ?? cluster3;
 }
 var entries, commandTable, commandNames, clusterFlag, risks;
@@ -27055,6 +27043,52 @@ var init_command_table = __esm({
       description: "cluster name (default: the only cluster, or the one in <cluster>/<node>)"
     };
     risks = new Map(commandTable.map(({ name: name3, risk }) => [name3, risk]));
+  }
+});
+
+// src/shared/nearest-name.ts
+function nearestName(word3, candidates) {
+  const typed2 = word3.toLowerCase();
+  const limit2 = Math.max(1, Math.floor(typed2.length / 3));
+  let nearest;
+  let shortest = limit2 + 1;
+  for (const candidate of candidates) {
+    const distance = editDistance(typed2, candidate.toLowerCase(), shortest);
+    if (distance < shortest) {
+      nearest = candidate;
+      shortest = distance;
+    }
+  }
+  return nearest ?? candidates.find((candidate) => typed2.length >= 3 && candidate.toLowerCase().startsWith(typed2));
+}
+function editDistance(from, to, limit2) {
+  if (Math.abs(from.length - to.length) >= limit2) return limit2;
+  let beforePrevious = [];
+  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
+  for (let row = 1; row <= from.length; row++) {
+    const current2 = [row];
+    for (let column = 1; column <= to.length; column++) {
+      const same = from[row - 1] === to[column - 1];
+      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
+      current2.push(
+        Math.min(
+          at(previous, column) + 1,
+          at(current2, column - 1) + 1,
+          at(previous, column - 1) + (same ? 0 : 1),
+          swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY
+        )
+      );
+    }
+    [beforePrevious, previous] = [previous, current2];
+  }
+  return Math.min(limit2, at(previous, to.length));
+}
+function at(row, column) {
+  return row[column] ?? Number.POSITIVE_INFINITY;
+}
+var init_nearest_name = __esm({
+  "src/shared/nearest-name.ts"() {
+    "use strict";
   }
 });
 
@@ -27107,6 +27141,7 @@ var init_consents = __esm({
       "unhealthy-nodes": "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
       "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
       "failing-checks": "The operation doesn't wait for your checks. A reboot can make the cause of a failing one worse.",
+      "no-hooks": "Your Jobs before and after the operation don't run. Nothing prepares the cluster, or undoes that.",
       "lose-fallback": "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
       "manifest-delete": "Kubernetes objects that no bootstrap manifest has any more are deleted, with all that they hold.",
       "manifest-overwrite": "A bootstrap manifest replaces what another manager, such as Flux, Helm or kubectl, has set."
@@ -34575,8 +34610,8 @@ var init_diff_budget = __esm({
 function isRuled(entry) {
   return permissionRisks.some((risk) => risk === entry.risk);
 }
-function ruleMatches({ commands, nodes: nodes3 }, command, nodeRole) {
-  const isNamed = commands === void 0 || commands.includes(command.name) || commands.includes(command.risk);
+function ruleMatches({ commands, nodes: nodes3 }, command2, nodeRole) {
+  const isNamed = commands === void 0 || commands.includes(command2.name) || commands.includes(command2.risk);
   return isNamed && (nodes3 === void 0 || nodes3 === nodeRole);
 }
 var permissionRisks, permissionNames;
@@ -34623,7 +34658,7 @@ var init_windows = __esm({
 function optional2(schema11, description) {
   return exactOptional(description === void 0 ? schema11 : schema11.check(described(description)));
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/cluster/settings-schema.ts"() {
     "use strict";
@@ -34785,6 +34820,11 @@ var init_settings_schema = __esm({
       ),
       description: optional2(string2(), "The check's name in reports (default: kind and name).")
     });
+    job = strictObject({
+      file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
+      when: _enum(["check", "before", "after"]).check(described("Run it as a check, or before or after an operation that takes a node down.")),
+      timeout: optional2(duration3, "How long the Job may take, and how long an operation waits for a check (default: 10m).")
+    });
     approvals = strictObject({
       change: optional2(_enum(["environment", "comment", "none"]), "For changes, such as upgrade (default: environment)."),
       destroy: optional2(
@@ -34936,6 +34976,35 @@ var init_settings_schema = __esm({
       ),
       timeout: optional2(duration3, "Time limit for each of the stages crds, apps and flux (default: 10m, 30m and 10m).")
     });
+    alertLabel = matching2(/^[A-Za-z_]\w*$/, "must be the name of a label, such as alertname");
+    alertMatchers = record(alertLabel, nonEmpty).check(refine((labels) => Object.keys(labels).length > 0, "must name a label, such as alertname"));
+    notification = strictObject({
+      type: _enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
+      secret: optional2(
+        // No other secret can be sent to a service by mistake.
+        matching2(/^TALOS_[A-Z0-9_]+_URL$/, "must be the name of a secret such as TALOS_NTFY_URL, and not the URL itself"),
+        "Name of the secret or environment variable with the URL (default: TALOS_NTFY_URL for ntfy, and so on)."
+      ),
+      also: optional2(
+        array(_enum(["started", "succeeded"])),
+        "Further events to send (default: only those that need a person). Not for Alertmanager."
+      ),
+      service: optional2(
+        matching2(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
+        "For an Alertmanager in the cluster: its namespace and Service. It then needs no secret."
+      ),
+      silence: optional2(
+        array(alertMatchers),
+        "For Alertmanager: the alerts to silence while nodes are down. Each entry maps labels to regular expressions."
+      )
+    }).check(
+      refine(
+        ({ type, service, silence }) => type === "alertmanager" || (service ?? silence) === void 0,
+        "can have service and silence only with the type alertmanager"
+      ),
+      refine(({ type, also }) => type !== "alertmanager" || also === void 0, "can't have also for Alertmanager"),
+      refine(({ secret: secret3, service }) => !(secret3 && service), "must have only one of secret and service")
+    );
     cluster2 = strictObject({
       context: optional2(string2(), "Context of the talosconfig (default: the active context)."),
       environment: optional2(string2(), "GitHub environment whose reviewers approve changes."),
@@ -34961,6 +35030,8 @@ var init_settings_schema = __esm({
       factory: optional2(url2, "Image factory (default: https://factory.talos.dev)."),
       secrets: optional2(secrets, "How secret references are looked up."),
       checks: optional2(array(checkSchema), "Additional health checks."),
+      jobs: optional2(array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
+      notifications: optional2(array(notification), "Where to send a message when a person is needed, besides GitHub."),
       approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
       onMerge: optional2(
         _enum(["plan", "ask", "sync"]),
@@ -40167,8 +40238,8 @@ var require_Queues = __commonJS({
           return this.Events.trigger("zero");
         }
       }
-      push(job) {
-        return this._lists[job.options.priority].push(job);
+      push(job2) {
+        return this._lists[job2.options.priority].push(job2);
       }
       queued(priority) {
         if (priority != null) {
@@ -42390,7 +42461,7 @@ var require_Bottleneck = __commonJS({
             return false;
           }
         }
-        _free(index, job, options2, eventInfo) {
+        _free(index, job2, options2, eventInfo) {
           var _this = this;
           return _asyncToGenerator2(function* () {
             var e, running;
@@ -42407,20 +42478,20 @@ var require_Bottleneck = __commonJS({
             }
           })();
         }
-        _run(index, job, wait2) {
+        _run(index, job2, wait2) {
           var clearGlobalState, free, run3;
-          job.doRun();
+          job2.doRun();
           clearGlobalState = this._clearGlobalState.bind(this, index);
-          run3 = this._run.bind(this, index, job);
-          free = this._free.bind(this, index, job);
+          run3 = this._run.bind(this, index, job2);
+          free = this._free.bind(this, index, job2);
           return this._scheduled[index] = {
             timeout: setTimeout(() => {
-              return job.doExecute(this._limiter, clearGlobalState, run3, free);
+              return job2.doExecute(this._limiter, clearGlobalState, run3, free);
             }, wait2),
-            expiration: job.options.expiration != null ? setTimeout(function() {
-              return job.doExpire(clearGlobalState, run3, free);
-            }, wait2 + job.options.expiration) : void 0,
-            job
+            expiration: job2.options.expiration != null ? setTimeout(function() {
+              return job2.doExpire(clearGlobalState, run3, free);
+            }, wait2 + job2.options.expiration) : void 0,
+            job: job2
           };
         }
         _drainOne(capacity) {
@@ -42483,8 +42554,8 @@ var require_Bottleneck = __commonJS({
           });
         }
         _dropAllQueued(message) {
-          return this._queues.shiftAll(function(job) {
-            return job.doDrop({
+          return this._queues.shiftAll(function(job2) {
+            return job2.doDrop({
               message
             });
           });
@@ -42541,20 +42612,20 @@ var require_Bottleneck = __commonJS({
           }, () => {
             return waitForExecuting(1);
           });
-          this._receive = function(job) {
-            return job._reject(new Bottleneck6.prototype.BottleneckError(options2.enqueueErrorMessage));
+          this._receive = function(job2) {
+            return job2._reject(new Bottleneck6.prototype.BottleneckError(options2.enqueueErrorMessage));
           };
           this.stop = () => {
             return this.Promise.reject(new Bottleneck6.prototype.BottleneckError("stop() has already been called"));
           };
           return done;
         }
-        _addToQueue(job) {
+        _addToQueue(job2) {
           var _this2 = this;
           return _asyncToGenerator2(function* () {
             var args, blocked, error, options2, reachedHWM, shifted, strategy;
-            args = job.args;
-            options2 = job.options;
+            args = job2.args;
+            options2 = job2.options;
             try {
               var _ref2 = yield _this2._store.__submit__(_this2.queued(), options2.weight);
               reachedHWM = _ref2.reachedHWM;
@@ -42567,43 +42638,43 @@ var require_Bottleneck = __commonJS({
                 options: options2,
                 error
               });
-              job.doDrop({
+              job2.doDrop({
                 error
               });
               return false;
             }
             if (blocked) {
-              job.doDrop();
+              job2.doDrop();
               return true;
             } else if (reachedHWM) {
-              shifted = strategy === Bottleneck6.prototype.strategy.LEAK ? _this2._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck6.prototype.strategy.OVERFLOW_PRIORITY ? _this2._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck6.prototype.strategy.OVERFLOW ? job : void 0;
+              shifted = strategy === Bottleneck6.prototype.strategy.LEAK ? _this2._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck6.prototype.strategy.OVERFLOW_PRIORITY ? _this2._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck6.prototype.strategy.OVERFLOW ? job2 : void 0;
               if (shifted != null) {
                 shifted.doDrop();
               }
               if (shifted == null || strategy === Bottleneck6.prototype.strategy.OVERFLOW) {
                 if (shifted == null) {
-                  job.doDrop();
+                  job2.doDrop();
                 }
                 return reachedHWM;
               }
             }
-            job.doQueue(reachedHWM, blocked);
-            _this2._queues.push(job);
+            job2.doQueue(reachedHWM, blocked);
+            _this2._queues.push(job2);
             yield _this2._drainAll();
             return reachedHWM;
           })();
         }
-        _receive(job) {
-          if (this._states.jobStatus(job.options.id) != null) {
-            job._reject(new Bottleneck6.prototype.BottleneckError(`A job with the same id already exists (id=${job.options.id})`));
+        _receive(job2) {
+          if (this._states.jobStatus(job2.options.id) != null) {
+            job2._reject(new Bottleneck6.prototype.BottleneckError(`A job with the same id already exists (id=${job2.options.id})`));
             return false;
           } else {
-            job.doReceive();
-            return this._submitLock.schedule(this._addToQueue, job);
+            job2.doReceive();
+            return this._submitLock.schedule(this._addToQueue, job2);
           }
         }
         submit(...args) {
-          var cb, fn, job, options2, ref, ref1, task;
+          var cb, fn, job2, options2, ref, ref1, task;
           if (typeof args[0] === "function") {
             var _ref3, _ref4, _splice$call, _splice$call2;
             ref = args, _ref3 = ref, _ref4 = _toArray(_ref3), fn = _ref4[0], args = _ref4.slice(1), _ref3, _splice$call = splice.call(args, -1), _splice$call2 = _slicedToArray2(_splice$call, 1), cb = _splice$call2[0], _splice$call;
@@ -42620,8 +42691,8 @@ var require_Bottleneck = __commonJS({
               });
             });
           };
-          job = new Job(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
-          job.promise.then(function(args2) {
+          job2 = new Job(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
+          job2.promise.then(function(args2) {
             return typeof cb === "function" ? cb(...args2) : void 0;
           }).catch(function(args2) {
             if (Array.isArray(args2)) {
@@ -42630,10 +42701,10 @@ var require_Bottleneck = __commonJS({
               return typeof cb === "function" ? cb(args2) : void 0;
             }
           });
-          return this._receive(job);
+          return this._receive(job2);
         }
         schedule(...args) {
-          var job, options2, task;
+          var job2, options2, task;
           if (typeof args[0] === "function") {
             var _args = args;
             var _args2 = _toArray(_args);
@@ -42647,9 +42718,9 @@ var require_Bottleneck = __commonJS({
             task = _args4[1];
             args = _args4.slice(2);
           }
-          job = new Job(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
-          this._receive(job);
-          return job.promise;
+          job2 = new Job(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
+          this._receive(job2);
+          return job2.promise;
         }
         wrap(fn) {
           var schedule2, wrapped;
@@ -55331,8 +55402,8 @@ var require_light = __commonJS({
             return this.Events.trigger("zero");
           }
         }
-        push(job) {
-          return this._lists[job.options.priority].push(job);
+        push(job2) {
+          return this._lists[job2.options.priority].push(job2);
         }
         queued(priority) {
           if (priority != null) {
@@ -56104,7 +56175,7 @@ var require_light = __commonJS({
               return false;
             }
           }
-          async _free(index, job, options2, eventInfo) {
+          async _free(index, job2, options2, eventInfo) {
             var e, running;
             try {
               ({ running } = await this._store.__free__(index, options2.weight));
@@ -56117,20 +56188,20 @@ var require_light = __commonJS({
               return this.Events.trigger("error", e);
             }
           }
-          _run(index, job, wait2) {
+          _run(index, job2, wait2) {
             var clearGlobalState, free, run3;
-            job.doRun();
+            job2.doRun();
             clearGlobalState = this._clearGlobalState.bind(this, index);
-            run3 = this._run.bind(this, index, job);
-            free = this._free.bind(this, index, job);
+            run3 = this._run.bind(this, index, job2);
+            free = this._free.bind(this, index, job2);
             return this._scheduled[index] = {
               timeout: setTimeout(() => {
-                return job.doExecute(this._limiter, clearGlobalState, run3, free);
+                return job2.doExecute(this._limiter, clearGlobalState, run3, free);
               }, wait2),
-              expiration: job.options.expiration != null ? setTimeout(function() {
-                return job.doExpire(clearGlobalState, run3, free);
-              }, wait2 + job.options.expiration) : void 0,
-              job
+              expiration: job2.options.expiration != null ? setTimeout(function() {
+                return job2.doExpire(clearGlobalState, run3, free);
+              }, wait2 + job2.options.expiration) : void 0,
+              job: job2
             };
           }
           _drainOne(capacity) {
@@ -56180,8 +56251,8 @@ var require_light = __commonJS({
             });
           }
           _dropAllQueued(message) {
-            return this._queues.shiftAll(function(job) {
-              return job.doDrop({ message });
+            return this._queues.shiftAll(function(job2) {
+              return job2.doDrop({ message });
             });
           }
           stop(options2 = {}) {
@@ -56236,56 +56307,56 @@ var require_light = __commonJS({
             }, () => {
               return waitForExecuting(1);
             });
-            this._receive = function(job) {
-              return job._reject(new Bottleneck6.prototype.BottleneckError(options2.enqueueErrorMessage));
+            this._receive = function(job2) {
+              return job2._reject(new Bottleneck6.prototype.BottleneckError(options2.enqueueErrorMessage));
             };
             this.stop = () => {
               return this.Promise.reject(new Bottleneck6.prototype.BottleneckError("stop() has already been called"));
             };
             return done;
           }
-          async _addToQueue(job) {
+          async _addToQueue(job2) {
             var args, blocked, error, options2, reachedHWM, shifted, strategy;
-            ({ args, options: options2 } = job);
+            ({ args, options: options2 } = job2);
             try {
               ({ reachedHWM, blocked, strategy } = await this._store.__submit__(this.queued(), options2.weight));
             } catch (error1) {
               error = error1;
               this.Events.trigger("debug", `Could not queue ${options2.id}`, { args, options: options2, error });
-              job.doDrop({ error });
+              job2.doDrop({ error });
               return false;
             }
             if (blocked) {
-              job.doDrop();
+              job2.doDrop();
               return true;
             } else if (reachedHWM) {
-              shifted = strategy === Bottleneck6.prototype.strategy.LEAK ? this._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck6.prototype.strategy.OVERFLOW_PRIORITY ? this._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck6.prototype.strategy.OVERFLOW ? job : void 0;
+              shifted = strategy === Bottleneck6.prototype.strategy.LEAK ? this._queues.shiftLastFrom(options2.priority) : strategy === Bottleneck6.prototype.strategy.OVERFLOW_PRIORITY ? this._queues.shiftLastFrom(options2.priority + 1) : strategy === Bottleneck6.prototype.strategy.OVERFLOW ? job2 : void 0;
               if (shifted != null) {
                 shifted.doDrop();
               }
               if (shifted == null || strategy === Bottleneck6.prototype.strategy.OVERFLOW) {
                 if (shifted == null) {
-                  job.doDrop();
+                  job2.doDrop();
                 }
                 return reachedHWM;
               }
             }
-            job.doQueue(reachedHWM, blocked);
-            this._queues.push(job);
+            job2.doQueue(reachedHWM, blocked);
+            this._queues.push(job2);
             await this._drainAll();
             return reachedHWM;
           }
-          _receive(job) {
-            if (this._states.jobStatus(job.options.id) != null) {
-              job._reject(new Bottleneck6.prototype.BottleneckError(`A job with the same id already exists (id=${job.options.id})`));
+          _receive(job2) {
+            if (this._states.jobStatus(job2.options.id) != null) {
+              job2._reject(new Bottleneck6.prototype.BottleneckError(`A job with the same id already exists (id=${job2.options.id})`));
               return false;
             } else {
-              job.doReceive();
-              return this._submitLock.schedule(this._addToQueue, job);
+              job2.doReceive();
+              return this._submitLock.schedule(this._addToQueue, job2);
             }
           }
           submit(...args) {
-            var cb, fn, job, options2, ref, ref1, task;
+            var cb, fn, job2, options2, ref, ref1, task;
             if (typeof args[0] === "function") {
               ref = args, [fn, ...args] = ref, [cb] = splice.call(args, -1);
               options2 = parser$5.load({}, this.jobDefaults);
@@ -56300,8 +56371,8 @@ var require_light = __commonJS({
                 });
               });
             };
-            job = new Job$1(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
-            job.promise.then(function(args2) {
+            job2 = new Job$1(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
+            job2.promise.then(function(args2) {
               return typeof cb === "function" ? cb(...args2) : void 0;
             }).catch(function(args2) {
               if (Array.isArray(args2)) {
@@ -56310,19 +56381,19 @@ var require_light = __commonJS({
                 return typeof cb === "function" ? cb(args2) : void 0;
               }
             });
-            return this._receive(job);
+            return this._receive(job2);
           }
           schedule(...args) {
-            var job, options2, task;
+            var job2, options2, task;
             if (typeof args[0] === "function") {
               [task, ...args] = args;
               options2 = {};
             } else {
               [options2, task, ...args] = args;
             }
-            job = new Job$1(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
-            this._receive(job);
-            return job.promise;
+            job2 = new Job$1(task, args, options2, this.jobDefaults, this.rejectOnDrop, this.Events, this._states, this.Promise);
+            this._receive(job2);
+            return job2.promise;
           }
           wrap(fn) {
             var schedule2, wrapped;
@@ -59058,10 +59129,10 @@ var require_pushgateway = __commonJS({
         return useGateway.call(this, "DELETE", params.jobName, params.groupings);
       }
     };
-    async function useGateway(method, job, groupings) {
+    async function useGateway(method, job2, groupings) {
       const gatewayUrlParsed = url3.parse(this.gatewayUrl);
       const gatewayUrlPath = gatewayUrlParsed.pathname && gatewayUrlParsed.pathname !== "/" ? gatewayUrlParsed.pathname : "";
-      const jobPath = job ? `/job/${encodeURIComponent(job)}${generateGroupings(groupings)}` : "";
+      const jobPath = job2 ? `/job/${encodeURIComponent(job2)}${generateGroupings(groupings)}` : "";
       const path5 = `${gatewayUrlPath}/metrics${jobPath}`;
       const target = url3.resolve(this.gatewayUrl, path5);
       const requestParams = url3.parse(target);
@@ -62686,18 +62757,17 @@ async function removeLabel(github, { number: number2, label }, options2) {
 }
 
 // src/chatops/parse-command.ts
-init_nearest_name();
 init_command();
 init_command_table();
 
 // src/chatops/format-command.ts
 init_command_table();
-function formatCommand(command) {
-  const entry = commandTable.find(({ name: name3 }) => name3 === command.name);
-  const fields = { ...command };
+function formatCommand(command2) {
+  const entry = commandTable.find(({ name: name3 }) => name3 === command2.name);
+  const fields = { ...command2 };
   const flags = [...entry?.flags ?? [], clusterFlag].flatMap((flag) => formatFlag(flag, fields[flag.field]));
-  const commit = command.commit === void 0 ? [] : [`@${command.commit}`];
-  return [command.name, ...formatArguments(entry, fields), ...flags, ...commit].join(" ");
+  const commit = command2.commit === void 0 ? [] : [`@${command2.commit}`];
+  return [command2.name, ...formatArguments(entry, fields), ...flags, ...commit].join(" ");
 }
 function formatArguments(entry, fields) {
   return (entry?.args ?? []).flatMap(({ field: field2 }) => {
@@ -62772,6 +62842,27 @@ function shortDigest(digest) {
   return digest.slice(0, 32);
 }
 
+// src/chatops/guess-command.ts
+init_nearest_name();
+var maxEdits = 2;
+function guessCommand(word3, commands) {
+  const typed2 = word3.toLowerCase();
+  const isPlausible = (name3) => name3.startsWith(typed2) || editDistance(typed2, name3, maxEdits + 1) <= maxEdits;
+  const candidates = commands.flatMap(
+    (command2) => [command2.name, ...command2.aliases ?? []].filter(isPlausible).map((name3) => ({ name: name3, reach: reachOf(command2) }))
+  );
+  const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
+  const names2 = candidates.filter(({ reach }) => reach === least).map(({ name: name3 }) => name3);
+  return nearestName(typed2, names2);
+}
+var reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 };
+function reachOf({ name: name3, risk = "read", changesAllNodes, installsMachines }) {
+  if (risk === "destroy" || installsMachines) return reaches.data;
+  if (changesAllNodes || name3 === "sync") return reaches.cluster;
+  const changesNothing = risk === "read" || risk === "none" || name3 === "etcd snapshot";
+  return changesNothing ? reaches.nothing : reaches.nodes;
+}
+
 // src/chatops/parse-command.ts
 init_parsed_command();
 
@@ -62780,7 +62871,7 @@ init_nearest_name();
 init_command_table();
 init_parsed_command();
 init_read_value();
-function sortWords(command, words2) {
+function sortWords(command2, words2) {
   const flags = [];
   const args = [];
   const commits = [];
@@ -62792,7 +62883,7 @@ function sortWords(command, words2) {
       else args.push(word3);
       continue;
     }
-    const flag = takeFlag(word3, rest, flagsOf(command));
+    const flag = takeFlag(word3, rest, flagsOf(command2));
     const isRepeated = flags.some(({ spec }) => spec === flag.spec);
     if (isRepeated && !["risks", "selector"].includes(flag.spec.value.kind)) {
       throw new ParseError("flag_repeated", "Duplicate flag", flag.name);
@@ -62850,12 +62941,12 @@ function addValue({ spec, value }, earlier) {
   const read = readFlagValue(value, spec.value);
   return spec.value.kind === "selector" ? [earlier, read].flat() : read;
 }
-function requireCompatibleFlags(command, given, fields) {
+function requireCompatibleFlags(command2, given, fields) {
   for (const { spec, name: name3 } of given) {
     if (given.some((other) => other.spec.name === spec.excludes)) {
       throw new ParseError("flag_conflict", `--${spec.name} and --${spec.excludes} can't be used together`, name3);
     }
-    const condition = command.flags.find((flag) => flag.name === spec.onlyWith?.flag);
+    const condition = command2.flags.find((flag) => flag.name === spec.onlyWith?.flag);
     if (condition && fields[condition.field] !== spec.onlyWith?.value) {
       const needed = `--${condition.name} ${spec.onlyWith?.value}`;
       throw new ParseError("flag_conflict", `--${spec.name} is only for ${needed}`, name3, { hint: `Add ${needed}.` });
@@ -62900,6 +62991,59 @@ function readQuoted(line, start, ends2) {
   throw new ParseError("quote_open", "This quote is never closed", { offset: start, length: line.length - start });
 }
 
+// src/chatops/translate-recipe.ts
+var nodeRecipes = /* @__PURE__ */ new Map([
+  ["apply-node", ["apply"]],
+  ["gen-schematic-id", ["schematic"]],
+  ["machine-controller", ["render"]],
+  ["machine-image", ["schematic"]],
+  ["machine-nvidia", ["render"]],
+  ["machine-worker", ["render"]],
+  ["reboot-node", ["reboot", "--mode", "powercycle"]],
+  ["render-config", ["render"]],
+  ["reset-node", ["reset"]],
+  ["schematic-id", ["schematic"]],
+  ["shutdown-node", ["shutdown"]],
+  ["upgrade-node", ["upgrade", "--mode", "powercycle"]]
+]);
+var stageRecipes = /* @__PURE__ */ new Map([
+  ["base", ["wait", "namespaces", "resources", "crds"]],
+  ["cluster", []],
+  ["default", []],
+  ["k8s", ["kubernetes"]],
+  ["kube", ["kubernetes"]],
+  ["nodes", ["talos"]],
+  ["nodes-ready", ["wait"]]
+]);
+var appRecipes = /* @__PURE__ */ new Map([
+  ["cnpg", "Keep that recipe, and run it after the bootstrap. It belongs to one app, so it has no stage."],
+  ["rook-ceph-external", "Move the objects that its script creates to `bootstrap.resources` in the settings."]
+]);
+function translateRecipe([name3 = "", ...rest]) {
+  if (name3 === "bootstrap") return translateStages(rest);
+  const [first = "", ...others] = rest;
+  if (name3 === "download-image" && /^v\d+\.\d+\.\d+$/.test(first)) return command(name3, "--version", first, ...others);
+  const isInsecure = name3 === "apply-node" && rest.includes("--insecure");
+  const recipe = isInsecure ? ["join"] : nodeRecipes.get(name3);
+  if (recipe === void 0) return void 0;
+  const [ours, ...flags] = recipe;
+  const node3 = first === "" || first.startsWith("-") ? ["<node>"] : [];
+  const given = rest.filter((word3) => !(isInsecure && word3 === "--insecure"));
+  return command(ours, ...node3, ...given, ...given.some((word3) => word3.startsWith("--mode")) ? [] : flags);
+}
+function translateStages(words2) {
+  const firstFlag = words2.findIndex((word3) => /^[-@]/.test(word3));
+  const stages = firstFlag === -1 ? words2 : words2.slice(0, firstFlag);
+  const [hint] = stages.flatMap((stage) => appRecipes.get(stage) ?? []);
+  if (hint !== void 0) return { kind: "none", hint };
+  if (!stages.some((stage) => stageRecipes.has(stage))) return void 0;
+  const ours = stages.flatMap((stage) => stageRecipes.get(stage) ?? [stage]);
+  return command("bootstrap", ...ours, ...words2.slice(stages.length));
+}
+function command(...words2) {
+  return { kind: "command", words: words2 };
+}
+
 // src/chatops/parse-command.ts
 var maxLineLength = 4e3;
 function parseCommand(line) {
@@ -62916,6 +63060,8 @@ function readCommand(all) {
   const words2 = all[0]?.text === "/talos" ? all.slice(1) : all;
   const [first, second] = words2;
   if (first === void 0) return { kind: "command", command: { name: "help" }, selectors: [] };
+  const recipe = adviseOnRecipe(words2.map(({ text: text3 }) => text3));
+  if (recipe !== void 0) throw recipeName(first, second, recipe);
   const subcommand = second && findCommand(`${first.text} ${second.text}`);
   const spec = subcommand ?? findCommand(first.text);
   if (spec === void 0) throw unknownCommand(first, second);
@@ -62923,14 +63069,25 @@ function readCommand(all) {
   const nameSpan = spanOf(first, subcommand && second);
   return readFields(spec, rest, nameSpan);
 }
+function adviseOnRecipe(words2) {
+  const translation = translateRecipe(words2);
+  if (translation?.kind !== "command") return translation?.hint;
+  const line = translation.words.map((word3) => /\s/.test(word3) ? JSON.stringify(word3) : word3).join(" ");
+  return `Run \`${line}\`.`;
+}
+function recipeName(first, second, hint) {
+  const span = spanOf(first, findCommand(first.text) && second);
+  return new ParseError("command_unknown", "This is a just recipe, not a command", span, { hint });
+}
 function unknownCommand(first, second) {
-  const group = commandNames.filter((name3) => name3.startsWith(`${first.text} `));
+  const group = commandTable.filter(({ name: name3 }) => name3.startsWith(`${first.text} `));
   if (group.length > 0) {
-    const nearest2 = nearestName(second ? `${first.text} ${second.text}` : first.text, group) ?? group[0];
-    return new ParseError("command_unknown", `Use ${group.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
+    const names2 = group.map(({ name: name3 }) => name3);
+    const nearest2 = guessCommand(second ? `${first.text} ${second.text}` : first.text, group) ?? names2[0];
+    return new ParseError("command_unknown", `Use ${names2.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
   }
-  const nearest = nearestName(first.text, commandTable.flatMap(namesOf));
-  const advice = nearest ? { nearest } : { hint: "Run /talos help to list the commands." };
+  const nearest = guessCommand(first.text, commandTable);
+  const advice = nearest ? { nearest } : { hint: "Run `help` to list the commands." };
   return new ParseError("command_unknown", "There is no such command", first, advice);
 }
 function readFields(spec, words2, nameSpan) {
@@ -62939,12 +63096,12 @@ function readFields(spec, words2, nameSpan) {
   const commit = readCommit(spec, commits);
   const { fields, selectors } = readArguments(spec, args, nameSpan);
   requireCompatibleFlags(spec, flags, flagFields);
-  const command = { name: spec.name, ...flagFields, ...fields, ...commit };
-  requireOneCluster(spec, command, selectors);
-  const isDestructive = spec.risk === "destroy" || "confirm" in command;
-  if (!isDestructive) return { kind: "command", command, selectors };
+  const command2 = { name: spec.name, ...flagFields, ...fields, ...commit };
+  requireOneCluster(spec, command2, selectors);
+  const isDestructive = spec.risk === "destroy" || "confirm" in command2;
+  if (!isDestructive) return { kind: "command", command: command2, selectors };
   const span = flags.find((flag) => flag.spec.field === "confirm")?.value ?? selectors[0] ?? nameSpan;
-  return checkConfirmation(command, selectors, span);
+  return checkConfirmation(command2, selectors, span);
 }
 function readCommit({ name: name3, usesCommit }, [word3, second]) {
   if (word3 === void 0) return {};
@@ -62961,30 +63118,30 @@ function requireOneCluster({ risk }, { cluster: cluster3 }, selectors) {
   if (!other) return;
   throw new ParseError("flag_conflict", "This is a different cluster", other, { hint: "Use one command per cluster." });
 }
-function checkConfirmation(command, selectors, span) {
-  if (!("node" in command)) return checkClusterConfirmation(command, span);
-  const { name: name3, node: node3, confirm: confirm2, dryRun: dryRun2 } = command;
+function checkConfirmation(command2, selectors, span) {
+  if (!("node" in command2)) return checkClusterConfirmation(command2, span);
+  const { name: name3, node: node3, confirm: confirm2, dryRun: dryRun2 } = command2;
   const bare = node3.slice(node3.indexOf("/") + 1);
   const isConfirmed = confirm2 === node3 || confirm2 === bare;
-  if (isConfirmed || confirm2 === void 0 && dryRun2) return { kind: "command", command, selectors };
+  if (isConfirmed || confirm2 === void 0 && dryRun2) return { kind: "command", command: command2, selectors };
   if (confirm2 !== void 0) {
     throw new ParseError("confirmation_wrong", "--confirm doesn't match the node's name", span, { nearest: bare });
   }
   const message = `${name3} must be confirmed with the node's name`;
-  const hint = `Type: ${confirmedLine(command)}`;
+  const hint = `Type: ${confirmedLine(command2)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint };
-  return { kind: "unconfirmed", command, selectors, problem };
+  return { kind: "unconfirmed", command: command2, selectors, problem };
 }
-function checkClusterConfirmation(command, span) {
-  if (command.confirm !== void 0 || command.dryRun) return { kind: "command", command, selectors: [] };
-  const message = `${command.name} must be confirmed with the cluster's name`;
-  const hint = `Type: ${confirmedLine(command)}`;
+function checkClusterConfirmation(command2, span) {
+  if (command2.confirm !== void 0 || command2.dryRun) return { kind: "command", command: command2, selectors: [] };
+  const message = `${command2.name} must be confirmed with the cluster's name`;
+  const hint = `Type: ${confirmedLine(command2)}`;
   const problem = { code: "confirmation_missing", message, ...spanOf(span), hint };
-  return { kind: "unconfirmed", command, selectors: [], problem };
+  return { kind: "unconfirmed", command: command2, selectors: [], problem };
 }
-function confirmedLine(command) {
-  const confirm2 = nameToConfirm(command, command.cluster ?? "<cluster>");
-  return `/talos ${formatCommand({ ...command, confirm: confirm2 })}`;
+function confirmedLine(command2) {
+  const confirm2 = nameToConfirm(command2, command2.cluster ?? "<cluster>");
+  return `/talos ${formatCommand({ ...command2, confirm: confirm2 })}`;
 }
 function readArguments({ args: [spec], name: name3 }, all, nameSpan) {
   const words2 = spec?.kind === "nodes" ? all.flatMap(splitAtCommas) : all;
@@ -63019,7 +63176,7 @@ function readTopic(words2, span) {
   const typed2 = words2.map(({ text: text3 }) => text3).join(" ");
   const found = findCommand(typed2.replace(/^\/talos /, ""));
   if (found !== void 0) return found.name;
-  const nearest = nearestName(typed2, commandTable.flatMap(namesOf));
+  const nearest = guessCommand(typed2, commandTable);
   throw new ParseError("command_unknown", "There is no such command", span, { nearest });
 }
 function missing(name3, { kind, description }, span) {
@@ -63031,7 +63188,6 @@ function surplus(message, word3) {
 }
 
 // src/chatops/parse-label.ts
-init_nearest_name();
 init_command_table();
 init_parsed_command();
 function parseLabel(label) {
@@ -63039,7 +63195,7 @@ function parseLabel(label) {
   if (prefix3?.text.toLowerCase() !== "talos" || name3 === void 0) return void 0;
   const typed2 = labelName(name3.text.toLowerCase());
   const spec = commandTable.find((candidate) => labelNames([candidate]).includes(typed2));
-  if (spec === void 0) return suggestCommand(typed2, name3);
+  if (spec === void 0) return suggestCommand(typed2, name3, rest);
   const parsed = parseWords([...spec.name.split(" ").map((text3) => ({ ...name3, text: text3 })), ...restWords(spec, rest)]);
   if (!spec.sources.includes("label")) return suggestComment(spec, parsed, name3);
   if (parsed.kind !== "problem" || parsed.problem.code !== "argument_missing") return parsed;
@@ -63048,11 +63204,12 @@ function parseLabel(label) {
 function labelNames(specs) {
   return specs.flatMap(namesOf).map(labelName);
 }
-function suggestCommand(typed2, name3) {
-  const byLabel = commandTable.filter(({ sources: sources2 }) => sources2.includes("label"));
-  const nearest = nearestName(typed2, labelNames(byLabel)) ?? nearestName(typed2, labelNames(commandTable));
+function suggestCommand(typed2, name3, rest) {
   const problem = { code: "command_unknown", message: "There is no such command", ...spanOf(name3) };
-  return nearest === void 0 ? void 0 : { kind: "problem", problem: { ...problem, nearest } };
+  const hint = adviseOnRecipe([typed2, rest.map(({ text: text3 }) => text3).join("/")].filter(Boolean));
+  if (hint !== void 0) return { kind: "problem", problem: { ...problem, hint } };
+  const guess = guessCommand(typed2.replace(/^etcd-/, "etcd "), commandTable);
+  return guess === void 0 ? void 0 : { kind: "problem", problem: { ...problem, nearest: labelName(guess) } };
 }
 function suggestComment(spec, parsed, name3) {
   const confirmed = parsed.kind === "unconfirmed" ? confirmedLine(parsed.command) : void 0;
@@ -63080,8 +63237,8 @@ function restWords({ args }, rest) {
 init_errors();
 var retryHint = "Post the command again in a new comment.";
 var accessHint = "Ask a repository admin. Access is set under `permissions` in the settings.";
-function notAllowed(command, cluster3, reason) {
-  return new UserError(`You may not run ${command} on ${cluster3}. ${reason}`, {
+function notAllowed(command2, cluster3, reason) {
+  return new UserError(`You may not run ${command2} on ${cluster3}. ${reason}`, {
     code: "permission_denied",
     hint: accessHint
   });
@@ -63089,10 +63246,10 @@ function notAllowed(command, cluster3, reason) {
 function notAllowedAnything() {
   return new UserError("You may not run any command here", { code: "permission_denied", hint: accessHint });
 }
-function onlyInTerminal(command) {
+function onlyInTerminal(command2) {
   return new UserError("Command not run: credentials are never handed out on GitHub", {
     code: "operation_unsupported",
-    hint: `Run \`talos-chatops ${command}\` in a terminal.`
+    hint: `Run \`talos-chatops ${command2}\` in a terminal.`
   });
 }
 function fromFork(number2) {
@@ -63192,8 +63349,8 @@ function requestKey(origin2) {
   return origin2.kind === "comment" ? `comment-${origin2.commentId}-${origin2.number}` : `label-${origin2.eventId}`;
 }
 var maxNameLength = 100;
-function requestName({ command }) {
-  const name3 = `talos ${command}`;
+function requestName({ command: command2 }) {
+  const name3 = `talos ${command2}`;
   return name3.length > maxNameLength ? `${name3.slice(0, maxNameLength - 1)}\u2026` : name3;
 }
 function formatRecord(record2) {
@@ -63708,16 +63865,19 @@ function commentMarker(key, part) {
   return `${markerStart(key)}${part} -->`;
 }
 async function listOwnComments(github, { number: number2, key }, options2) {
+  return (await listComments(github, number2, options2)).flatMap((comment) => {
+    const part = markedPart(comment.body, key);
+    return part === void 0 ? [] : [{ ...comment, part }];
+  });
+}
+async function listComments(github, number2, options2) {
   const { rest, repo, paginate: paginate2, onceFound } = await openApi(github, options2);
   const identity2 = await readIdentity(github, options2);
   const call = onceFound(
     () => paginate2(
       rest.issues.listComments,
       { ...repo, issue_number: number2, per_page: 100 },
-      ({ data }) => data.flatMap(({ id: id5, body = "", html_url: url3, user: user2 }) => {
-        const part = markedPart(body, key);
-        return part !== void 0 && isAuthor(identity2, user2) ? [{ id: id5, body, url: url3, part }] : [];
-      })
+      ({ data }) => data.flatMap(({ id: id5, body = "", html_url: url3, user: user2 }) => isAuthor(identity2, user2) ? [{ id: id5, body, url: url3 }] : [])
     )
   );
   return (await awaitApi(call, "read the comments", "pull-requests: write")).toSorted((a, b) => a.id - b.id);
@@ -67562,8 +67722,8 @@ init_command_table();
 // src/chatops/decide-permission.ts
 init_command_table();
 init_permission();
-function decidePermission(command, person, rules, nodeRoles) {
-  const subject = { name: command.name, risk: riskOf(command) };
+function decidePermission(command2, person, rules, nodeRoles) {
+  const subject = { name: command2.name, risk: riskOf(command2) };
   if (subject.risk === "none") return decideOpen(person, rules);
   if (!isRuled(subject)) return needsRequest(subject.name);
   const decisions = rolesToCheck(subject.name, nodeRoles).map((role2) => decideFor(subject, person, rules, role2));
@@ -67662,10 +67822,10 @@ function findWrongRule(rules) {
 function reachedRules(rules) {
   const commands = commandTable.filter(isRuled);
   return new Set(
-    commands.flatMap((command) => {
-      const isForNodes = command.args.some(({ kind }) => kind === "node" || kind === "nodes");
-      const roles2 = rolesToCheck(command.name, isForNodes ? ["controlplane", "worker"] : []);
-      return roles2.map((role2) => rules.findIndex((rule) => ruleMatches(rule, command, role2)));
+    commands.flatMap((command2) => {
+      const isForNodes = command2.args.some(({ kind }) => kind === "node" || kind === "nodes");
+      const roles2 = rolesToCheck(command2.name, isForNodes ? ["controlplane", "worker"] : []);
+      return roles2.map((role2) => rules.findIndex((rule) => ruleMatches(rule, command2, role2)));
     })
   );
 }
@@ -67707,6 +67867,11 @@ function toOperations(raw) {
     maxUnavailable: raw?.maxUnavailable,
     topologyKey: raw?.topologyKey
   };
+}
+function toNotifications(raw) {
+  return raw?.map(({ type, secret: secret3 = `TALOS_${type.toUpperCase()}_URL`, service, also = [], silence = [] }) => {
+    return { type, address: service === void 0 ? { secret: secret3 } : { service }, also, silence };
+  });
 }
 function toBot({ appId, workflow, expires }) {
   return { appId, workflow: workflow ?? "talos-chatops.yaml", expiresSeconds: seconds(expires, 24 * 3600) };
@@ -67924,6 +68089,8 @@ async function completeCluster(source, name3, raw, files, options2) {
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name3, raw.checks),
+    jobs: raw.jobs && await Promise.all(raw.jobs.map((job2) => readJob(job2, files, options2))),
+    notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
     after: typeof after === "string" ? [after] : after,
@@ -68041,6 +68208,9 @@ async function toChecks(source, cluster3, raw = []) {
     return check3;
   });
 }
+async function readJob({ file, when, timeout = "" }, files, { signal }) {
+  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, text: await files.read(file, { signal }) };
+}
 function describePosition(line, column) {
   if (column === void 0) return "";
   if (line === 1) return ` (column ${column} of the expression)`;
@@ -68076,13 +68246,13 @@ function createSettingsCache(path5) {
 
 // src/chatops/authorize-command.ts
 init_command_table();
-function authorizeCommand(command, cluster3, { person, rules }) {
-  const selectors = selectorsOf(command);
-  const byDefault = "nodes" in command ? cluster3.nodes : [];
+function authorizeCommand(command2, cluster3, { person, rules }) {
+  const selectors = selectorsOf(command2);
+  const byDefault = "nodes" in command2 ? cluster3.nodes : [];
   const nodes3 = selectors.length === 0 ? byDefault : selectNodes(cluster3.name, cluster3.nodes, selectors);
   const trustedRoles = new Map(cluster3.defaultBranchNodes.map(({ name: name3, role: role2 }) => [name3, role2]));
   const nodeRoles = nodes3.map(({ name: name3, role: role2 }) => trustedRoles.get(name3) === role2 ? role2 : void 0);
-  return decidePermission(command, person, rules, nodeRoles);
+  return decidePermission(command2, person, rules, nodeRoles);
 }
 function decideAccess(rights, { role: role2, isPublic }) {
   if (rights === void 0) return isWriter(role2) ? "allowed" : "ignored";
@@ -68161,8 +68331,8 @@ init_command_table();
 // src/chatops/require-own-comment.ts
 init_errors();
 init_command_table();
-function requireOwnComment(command, lines) {
-  if (!isApprovable(command) || lines.filter(mayChange).length <= 1) return;
+function requireOwnComment(command2, lines) {
+  if (!isApprovable(command2) || lines.filter(mayChange).length <= 1) return;
   throw new UserError("Command not run: its comment has another command that changes the cluster or is invalid", {
     code: "several_operations",
     hint: "Post each operation in its own comment, after the previous one has ended."
@@ -68232,9 +68402,9 @@ function hasNodes({ name: name3, nodes: nodes3 }, selectors) {
 }
 
 // src/cluster/check-nodes.ts
-function checkNodes({ command, selectors }, clusters) {
+function checkNodes({ command: command2, selectors }, clusters) {
   for (const placed of selectors) {
-    const problem = checkSelector(placed, command.cluster, clusters);
+    const problem = checkSelector(placed, command2.cluster, clusters);
     if (problem !== void 0) return problem;
   }
   return void 0;
@@ -68307,8 +68477,55 @@ function answerRights(cluster3, { person, rules }, redactor) {
   };
 }
 
-// src/report/render-error.ts
-init_errors();
+// src/chatops/change-flags.ts
+init_command_table();
+function changeFlags(command2, { add = "", remove: remove2 = "" }) {
+  const line = formatCommand({ ...command2, commit: void 0 });
+  const spec = findCommandOfLine(line);
+  const specOf = ([name3]) => (spec ? flagsOf(spec) : []).find((flag) => `--${flag.name}` === name3.text);
+  const { start, flags: given } = splitFlags(line);
+  const added = splitFlags(add).flags;
+  const removed = splitFlags(remove2).flags;
+  const isRemoved = (flag) => removed.some((other) => other.every(({ text: text3 }, at2) => text3 === flag[at2]?.text));
+  const isReplaced = (flag) => !isRepeatable(specOf(flag)) && added.some((other) => isSameName(flag, other));
+  const kept2 = given.filter((flag) => !isRemoved(flag) && !isReplaced(flag));
+  const flags = [...kept2, ...added.map((flag) => withEarlierWorkers(flag, specOf(flag), given))];
+  const texts3 = flags.map(textOf2);
+  const isNeeded = (flag) => {
+    const condition = specOf(flag)?.onlyWith;
+    return condition === void 0 || texts3.includes(`--${condition.flag} ${condition.value}`);
+  };
+  const unique2 = flags.filter((flag, index) => texts3.indexOf(textOf2(flag)) === index);
+  const parsed = parseWords([...start, ...unique2.filter(isNeeded).flat()]);
+  return parsed.kind === "problem" ? void 0 : { ...parsed.command, commit: command2.commit };
+}
+function splitFlags(line) {
+  const start = [];
+  const flags = [];
+  for (const word3 of splitWords(line)) {
+    if (!word3.quoted && word3.text.startsWith("--")) flags.push([word3]);
+    else (flags.at(-1) ?? start).push(word3);
+  }
+  return { start, flags };
+}
+function isRepeatable(spec) {
+  return spec?.value.kind === "risks" || spec?.value.kind === "selector";
+}
+function withEarlierWorkers(flag, spec, given) {
+  const [name3, value] = flag;
+  const earlier = given.find((other) => isSameName(flag, other))?.[1];
+  if (spec?.value.kind !== "workers" || earlier === void 0 || value === void 0) return flag;
+  return [name3, { ...value, text: `${earlier.text},${value.text}` }];
+}
+function isSameName([name3], [other]) {
+  return name3.text === other.text;
+}
+function textOf2(flag) {
+  return flag.map(({ text: text3 }) => text3).join(" ");
+}
+
+// src/report/complete-hint.ts
+init_command_table();
 
 // src/report/text/plain-text.ts
 function visibleText(text3) {
@@ -68446,17 +68663,92 @@ function safeLink(label, url3) {
   return url3 !== void 0 && /^https?:\/\/[\w.:-]+(\/[\w.~%+@-]+)*\/?(#[\w-]+)?$/.test(url3) ? `[${label}](${url3})` : label;
 }
 
+// src/report/text/shell-quote.ts
+function shellQuote(text3) {
+  return `'${text3.replaceAll("'", "'\\''")}'`;
+}
+
+// src/report/complete-hint.ts
+var inComment = { kind: "comment" };
+function completeHint(hint, subject, reader) {
+  const completed = hint.replace(/`([^`]+)`/g, (span, code2) => {
+    if (hasOpenQuote(code2)) return span;
+    if (code2.startsWith("<command>")) return repeatCommand(code2, subject, reader);
+    if (code2 === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
+    const line = completeCommand(code2, subject, reader);
+    return line === void 0 ? span : `\`${line}\``;
+  });
+  return completed;
+}
+function completeCommand(text3, subject, reader) {
+  const line = text3.replace(/^\/talos /, "");
+  const spec = findCommandOfLine(line);
+  if (spec === void 0) return void 0;
+  const command2 = readLine(line);
+  const hasPlaceholder = /<[a-z]+>/.test(line);
+  if (command2 === void 0 && !hasPlaceholder) return void 0;
+  const lacksCluster = takesCluster(spec) && !line.includes(" --cluster ") && !(command2 && clusterNamedBy(command2));
+  const cluster3 = lacksCluster ? clusterToName(subject) : void 0;
+  const scoped = cluster3 === void 0 ? line : `${line} --cluster ${cluster3}`;
+  const isComment = text3 !== line || reader.kind === "comment" || !spec.sources.includes("cli");
+  if (isComment && spec.sources.includes("comment")) return `/talos ${scoped}`;
+  const options2 = reader.kind === "terminal" ? reader.options : [];
+  const words2 = splitWords(scoped).filter(({ text: text4, quoted }) => quoted || !text4.startsWith("@"));
+  return shellLine([...words2.map(({ text: text4 }) => text4), ...options2]);
+}
+function repeatCommand(code2, subject, reader) {
+  const [add = "", remove2 = ""] = code2.slice("<command>".length).split(" without ").map((flags) => flags.trim());
+  const current2 = subject.command === void 0 ? void 0 : readLine(subject.command);
+  const changed = current2 && changeFlags(current2, { add, remove: remove2 });
+  const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
+  if (line !== void 0) return `\`${line}\``;
+  const changes = [add && `with \`${add}\``, remove2 && `without \`${remove2}\``].filter(Boolean);
+  return `the command ${changes.join(" and ") || "again"}`;
+}
+function withOwnOptions(reader) {
+  if (reader.kind === "comment") return reader;
+  return { kind: "terminal", options: [...reader.ownOptions ?? [], ...reader.options] };
+}
+function hasOpenQuote(code2) {
+  const parsed = parseCommand(code2);
+  return parsed.kind === "problem" && ["quote_open", "line_too_long"].includes(parsed.problem.code);
+}
+function readLine(line) {
+  const parsed = parseCommand(line);
+  return parsed.kind === "problem" ? void 0 : parsed.command;
+}
+function takesCluster({ risk }) {
+  return risk !== "none" && risk !== "approval";
+}
+function clusterToName({ command: command2, cluster: cluster3, ...subject }) {
+  if (cluster3 !== void 0) return subject.hasNeighbors ? cluster3 : void 0;
+  const current2 = command2 === void 0 ? void 0 : readLine(command2);
+  return current2 && clusterNamedBy(current2);
+}
+function clusterNamedBy(command2) {
+  const qualified = selectorsOf(command2).find((selector2) => selector2.includes("/"));
+  return command2.cluster ?? qualified?.split("/")[0];
+}
+function shellLine(words2) {
+  const quoted = words2.map((word3) => /^([\w@%+:,./-][\w@%+=:,./-]*|<[a-z]+>)$/.test(word3) ? word3 : shellQuote(word3));
+  return ["talos-chatops", ...quoted].join(" ");
+}
+
+// src/report/render-error.ts
+init_errors();
+
 // src/report/text/terminal.ts
 var import_node_util3 = __toESM(require_node_util(), 1);
 
 // src/report/render-error.ts
-function renderErrorComment(error, context) {
+function renderErrorComment(error, context, subject = {}) {
   const run3 = link2("the workflow run", context.runUrl);
   if (error.kind === "bug")
     return `${alertBlock("CAUTION", `**Internal error in talos-chatops.** See the log of ${run3}.`)}
 `;
   const place = error.location && `In ${codeSpan(formatLocation(error.location))}`;
-  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(error.hint ?? ""));
+  const hint = completeHint(error.hint ?? "", subject, inComment);
+  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(hint));
   return `${alert}
 
 ${footerLine([codeSpan(error.code)], context)}`;
@@ -68599,14 +68891,14 @@ function listNames2(names2) {
 // src/report/answers/render-answers.ts
 function renderAnswers(answers, context) {
   const pieces = answers.flatMap(
-    ({ command, answer: answer3 }) => answer3.kind === "problem" ? [paragraph(problemText(command, answer3.problem), "a problem")] : [paragraph(codeSpan(command), "a command"), ...composeAnswer(answer3, context)]
+    ({ command: command2, answer: answer3 }) => answer3.kind === "problem" ? [paragraph(problemText(command2, answer3.problem), "a problem")] : [paragraph(codeSpan(command2), "a command"), ...composeAnswer(answer3, command2, context)]
   );
   const { parts, omitted } = packPieces(pieces, commentLimits);
   const facts = context.revision === void 0 ? [] : [`Revision ${linkRevision(context.revision, context)}`];
   const end2 = omissionNotice(omitted, "the output of `talos-chatops render`") + footerLine(facts, context);
   return parts.map((part, index) => index === parts.length - 1 ? part + end2 : part);
 }
-function composeAnswer(answer3, context) {
+function composeAnswer(answer3, command2, context) {
   switch (answer3.kind) {
     case "config":
       return composeConfig(answer3.node, answer3.documents);
@@ -68615,16 +68907,24 @@ function composeAnswer(answer3, context) {
     case "help":
       return [paragraph(helpText(answer3.topic), "help")];
     case "said":
-      return [paragraph(`${hintText(answer3.message)} ${hintText(answer3.hint ?? "")}`.trimEnd(), "an answer")];
+      return [
+        paragraph(
+          `${adviceText(answer3.message, command2)} ${adviceText(answer3.hint ?? "", command2)}`.trimEnd(),
+          "an answer"
+        )
+      ];
     case "rights":
       return [paragraph(rightsText(answer3), "your permissions")];
     case "pieces":
       return answer3.pieces;
     case "error":
-      return [paragraph(renderErrorComment(answer3.error, context).trimEnd(), "an error")];
+      return [paragraph(renderErrorComment(answer3.error, context, { command: command2 }).trimEnd(), "an error")];
     default:
       return answer3;
   }
+}
+function adviceText(hint, command2) {
+  return hintText(completeHint(hint, { command: command2 }, inComment));
 }
 var maxLineLength2 = 1e3;
 function composeConfig(node3, documents) {
@@ -68650,9 +68950,9 @@ function schematicText({ schematic, image: image3 }) {
   if (image3) rows.push(["image", codeSpan(image3)]);
   return tableText(["", ""], rows);
 }
-function problemText(command, { code: code2, message, place, nearest, hint }) {
-  const line = place === void 0 ? visibleText(command) : underlineWord(command, place);
-  const sentences = [`${message}.`, nearest && `Did you mean ${codeSpan(nearest)}?`, hint && hintText(hint)];
+function problemText(command2, { code: code2, message, place, nearest, hint }) {
+  const line = place === void 0 ? visibleText(command2) : underlineWord(command2, place);
+  const sentences = [`${message}.`, nearest && `Did you mean ${codeSpan(nearest)}?`, hint && adviceText(hint, command2)];
   return `${codeBlock(line, "text")}
 ${sentences.filter(Boolean).join(" ")}
 
@@ -68675,10 +68975,10 @@ function explainProblem(line, problem, redactor) {
 
 // src/report/operation/describe-consequences.ts
 init_command_table();
-function describeDestruction(command) {
-  const name3 = nameToConfirm(command, "the cluster");
+function describeDestruction(command2) {
+  const name3 = nameToConfirm(command2, "the cluster");
   const overwrites = `Installing Talos overwrites a disk of the new ${name3}.`;
-  switch (command.name) {
+  switch (command2.name) {
     case "bootstrap":
       return ["Installing Talos overwrites a disk of each machine in maintenance mode."];
     case "reset-cluster":
@@ -68690,11 +68990,11 @@ function describeDestruction(command) {
     case "replace":
       return [`Removes the old ${name3} from etcd and Kubernetes.`, overwrites];
     case "reset":
-      return wiped(command, name3);
+      return wiped(command2, name3);
     case "shutdown":
       return [`${name3} stays off until you power it on again.`];
     default:
-      return command;
+      return command2;
   }
 }
 function wiped({ partitions, reboot }, name3) {
@@ -68702,6 +69002,9 @@ function wiped({ partitions, reboot }, name3) {
     `Wipes ${partitions.length === 1 ? "partition" : "partitions"} ${partitions.join(", ")} on ${name3}.`,
     ...partitions.includes("EPHEMERAL") ? ["Wiping EPHEMERAL deletes the pods' local data: host paths, local volumes and container images."] : [],
     ...partitions.includes("STATE") ? [`Wiping STATE deletes the machine config: ${name3} comes back in maintenance mode, without a role.`] : [],
+    ...partitions.includes("STATE") && reboot ? [
+      `${name3} then asks DHCP for an address. If it gets another one, it needs maintenanceAddresses in the settings.`
+    ] : [],
     ...reboot ? [] : [`${name3} halts afterwards.`]
   ];
 }
@@ -68802,26 +69105,26 @@ function decide({ line, parsed, origin: origin2 }, input) {
     return { kind: "reply", code: problem.code, answers: [explainProblem(line, problem, redactor), ...more] };
   };
   if (parsed.kind === "problem") return explain3(parsed.problem);
-  const { command } = parsed;
-  if (command.name === "help") return reply([{ kind: "help", topic: command.topic }]);
-  if (isCredentialCommand(command)) throw onlyInTerminal(formatCommand(command));
+  const { command: command2 } = parsed;
+  if (command2.name === "help") return reply([{ kind: "help", topic: command2.topic }]);
+  if (isCredentialCommand(command2)) throw onlyInTerminal(formatCommand(command2));
   if (settings2 instanceof UserError) throw settings2;
-  if (command.name === "whoami") return replyToWhoami(settings2, input);
+  if (command2.name === "whoami") return replyToWhoami(settings2, input);
   if (settings2.bot === void 0) throw botNotConfigured(settings2.path);
-  if (command.name === "approve" || command.name === "reject") return toApproval2(command, origin2, settings2, input);
+  if (command2.name === "approve" || command2.name === "reject") return toApproval2(command2, origin2, settings2, input);
   const allLines = input.event.lines.map((entry) => entry.line);
-  requireOwnComment(command, allLines);
-  const clusters = clustersOf(command, settings2);
-  for (const cluster3 of clusters) requireAnyPermission(command, cluster3, input);
+  requireOwnComment(command2, allLines);
+  const clusters = clustersOf(command2, settings2);
+  for (const cluster3 of clusters) requireAnyPermission(command2, cluster3, input);
   const unknownNode = checkNodes(parsed, clusters);
   if (unknownNode !== void 0) return explain3(unknownNode);
-  for (const cluster3 of clusters) requirePermission(command, cluster3, input);
+  for (const cluster3 of clusters) requirePermission(command2, cluster3, input);
   if (parsed.kind === "unconfirmed") {
     const message = redactor.text(describeDestruction(parsed.command).join(" "));
     return explain3(parsed.problem, { kind: "said", message });
   }
-  requireSeenCommit(command, input);
-  return { kind: "request", record: { ...toRecord(command, clusters, settings2.bot, input), origin: origin2 } };
+  requireSeenCommit(command2, input);
+  return { kind: "request", record: { ...toRecord(command2, clusters, settings2.bot, input), origin: origin2 } };
 }
 function reply(answers) {
   return { kind: "reply", answers };
@@ -68836,7 +69139,7 @@ function botNotConfigured(path5) {
     hint: "Add `bot: { appId: \u2026 }` with this App's ID on the default branch."
   });
 }
-function toApproval2(command, origin2, settings2, input) {
+function toApproval2(command2, origin2, settings2, input) {
   const source = commentOf(origin2);
   if (source === void 0) throw new Error("an approval must come from a comment");
   const { event, pull, rights } = input;
@@ -68846,46 +69149,46 @@ function toApproval2(command, origin2, settings2, input) {
     createdAt: event.requestedAt,
     author: event.requester
   };
-  return { kind: "approval", command, comment: { ...comment, pull, settings: settings2, rights } };
+  return { kind: "approval", command: command2, comment: { ...comment, pull, settings: settings2, rights } };
 }
-function clustersOf(command, settings2) {
-  if (["diff", "render", "schematic"].includes(command.name)) {
-    return chooseClusters(settings2, selectionOf(command, ["all"]));
+function clustersOf(command2, settings2) {
+  if (["diff", "render", "schematic"].includes(command2.name)) {
+    return chooseClusters(settings2, selectionOf(command2, ["all"]));
   }
-  return [chooseCluster(settings2, selectionOf(command, []))];
+  return [chooseCluster(settings2, selectionOf(command2, []))];
 }
-function selectionOf(command, fallback) {
-  const selectors = selectorsOf(command);
-  return { name: command.cluster, selectors: selectors.length > 0 ? selectors : fallback };
+function selectionOf(command2, fallback) {
+  const selectors = selectorsOf(command2);
+  return { name: command2.cluster, selectors: selectors.length > 0 ? selectors : fallback };
 }
 function rightsIn({ name: name3 }, { rights }) {
   const found = rights.get(name3);
   if (found === void 0) throw new Error(`permissions for ${name3} weren't resolved`);
   return found;
 }
-function requireAnyPermission(command, cluster3, context) {
+function requireAnyPermission(command2, cluster3, context) {
   const { person, rules } = rightsIn(cluster3, context);
-  const decideOn = (...roles2) => decidePermission(command, person, rules, roles2);
+  const decideOn = (...roles2) => decidePermission(command2, person, rules, roles2);
   if ([decideOn(), decideOn("controlplane"), decideOn("worker")].some(({ kind }) => kind === "allowed")) return;
-  throw notAllowed(command.name, cluster3.name, decideOn().reason);
+  throw notAllowed(command2.name, cluster3.name, decideOn().reason);
 }
-function requirePermission(command, cluster3, context) {
-  const { kind, reason } = authorizeCommand(command, cluster3, rightsIn(cluster3, context));
-  if (kind === "denied") throw notAllowed(command.name, cluster3.name, reason);
+function requirePermission(command2, cluster3, context) {
+  const { kind, reason } = authorizeCommand(command2, cluster3, rightsIn(cluster3, context));
+  if (kind === "denied") throw notAllowed(command2.name, cluster3.name, reason);
 }
-function requireSeenCommit(command, { pull, activity }) {
+function requireSeenCommit(command2, { pull, activity }) {
   if (pull.merged) return;
-  if (command.commit && !pull.headSha.startsWith(command.commit)) throw commitDiffers(pull.number, pull.headSha);
-  if (riskOf(command) === "read") return;
+  if (command2.commit && !pull.headSha.startsWith(command2.commit)) throw commitDiffers(pull.number, pull.headSha);
+  if (riskOf(command2) === "read") return;
   if (pull.fork) throw fromFork(pull.number);
   if (activity.pushedSince) throw headMoved(pull.number);
 }
-function toRecord(command, [cluster3, other], bot2, { event, pull }) {
-  const risk = riskOf(command);
-  if (risk === "none" || risk === "approval") throw new Error(`${command.name} can't be a request`);
+function toRecord(command2, [cluster3, other], bot2, { event, pull }) {
+  const risk = riskOf(command2);
+  if (risk === "none" || risk === "approval") throw new Error(`${command2.name} can't be a request`);
   return {
     version: 1,
-    command: formatCommand(command),
+    command: formatCommand(command2),
     risk,
     cluster: other === void 0 ? cluster3?.name : void 0,
     pullRequest: pull.number,
@@ -68939,22 +69242,22 @@ function list3(waiting, name3) {
   }).join(", ");
 }
 function refuse(attempt, target) {
-  const { person, command, now } = attempt;
+  const { person, command: command2, now } = attempt;
   const { request: request3, approval, right } = target;
   const { record: record2 } = request3;
   const isRequester = person.id === record2.requester.id;
-  const isWithdrawal = isRequester && command.name === "reject";
+  const isWithdrawal = isRequester && command2.name === "reject";
   if (right.kind === "denied" && !isWithdrawal) {
-    return refusal("permission_denied", `You may not ${command.name} ${record2.command}. ${right.reason}`);
+    return refusal("permission_denied", `You may not ${command2.name} ${record2.command}. ${right.reason}`);
   }
   if (approval !== void 0) return alreadyDecided(record2, approval);
   if (Date.parse(now) >= Date.parse(record2.expiresAt)) {
     return refusal("request_expired", `The request ${record2.command} has expired`, retryHint);
   }
-  return command.name === "reject" ? void 0 : refuseApproval(attempt, target, isRequester);
+  return command2.name === "reject" ? void 0 : refuseApproval(attempt, target, isRequester);
 }
-function alreadyDecided({ command }, { decision, person }) {
-  return refusal("already_decided", `${command} was already ${decision} by ${person.login}`);
+function alreadyDecided({ command: command2 }, { decision, person }) {
+  return refusal("already_decided", `${command2} was already ${decision} by ${person.login}`);
 }
 function refuseApproval({ comment, headSha, lastPushAt }, { approvalMode, pending, request: { record: record2 } }, isRequester) {
   if (approvalMode === "environment") return refusal("approval_elsewhere", ...whereToApprove(pending));
@@ -69185,23 +69488,22 @@ async function listJobs(github, runId, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
   const call = paginate2(rest.actions.listJobsForWorkflowRun, { ...repo, run_id: runId, filter: "all", per_page: 100 });
   const jobs = await awaitApi(call.catch(ignoreStatus(404)), "read the run's jobs", "actions: read");
-  return (jobs ?? []).filter(({ run_attempt: attempt = 1 }) => attempt === 1).toSorted((a, b) => a.id - b.id).map((job) => ({
-    id: job.id,
-    name: job.name,
-    startedAt: job.started_at,
-    url: job.html_url ?? "",
-    status: job.status,
-    conclusion: job.conclusion ?? void 0,
-    labels: job.labels,
-    hasRunner: job.runner_id !== null && job.runner_id > 0
+  return (jobs ?? []).filter(({ run_attempt: attempt = 1 }) => attempt === 1).toSorted((a, b) => a.id - b.id).map((job2) => ({
+    id: job2.id,
+    name: job2.name,
+    startedAt: job2.started_at,
+    url: job2.html_url ?? "",
+    status: job2.status,
+    conclusion: job2.conclusion ?? void 0,
+    labels: job2.labels,
+    hasRunner: job2.runner_id !== null && job2.runner_id > 0
   }));
 }
 var actionsApp = "github-actions";
 async function readRunNotes(github, { jobs, request: request3 }, options2) {
   const notes = [];
   for (const { id: id5 } of jobs) {
-    const call = readJobNotes(github, id5, options2).catch(ignoreStatus(404));
-    const found = await awaitApi(call, "read the run's notes", "checks: read") ?? [];
+    const found = await readJobNotes(github, id5, options2);
     notes.push(...consistentNotes(found.filter((note) => note.request === request3)));
   }
   return notes;
@@ -69214,12 +69516,19 @@ function consistentNotes(notes) {
     return allAgree ? [first] : [];
   });
 }
-async function readJobNotes(github, job, options2) {
+async function readJobNotes(github, job2, options2) {
+  const messages = await readAnnotations(github, { job: job2, title: runNoteTitle }, options2);
+  return messages.flatMap((message) => parseRunNote(message) ?? []);
+}
+async function readAnnotations(github, { job: job2, title }, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
-  const { data: check3 } = await rest.checks.get({ ...repo, check_run_id: job });
-  if (check3.app?.slug !== actionsApp || check3.output.annotations_count === 0) return [];
-  const annotations = await paginate2(rest.checks.listAnnotations, { ...repo, check_run_id: job, per_page: 100 });
-  return annotations.filter(({ title }) => title === runNoteTitle).flatMap(({ message }) => parseRunNote(message ?? "") ?? []);
+  const read = async () => {
+    const { data: check3 } = await rest.checks.get({ ...repo, check_run_id: job2 });
+    if (check3.app?.slug !== actionsApp || check3.output.annotations_count === 0) return [];
+    return paginate2(rest.checks.listAnnotations, { ...repo, check_run_id: job2, per_page: 100 });
+  };
+  const annotations = await awaitApi(read().catch(ignoreStatus(404)), "read the run's notes", "checks: read");
+  return (annotations ?? []).filter((one) => one.title === title).map(({ message }) => message ?? "");
 }
 async function cancelRun(github, id5, options2) {
   const { rest, repoWithoutRetry, onceFound } = await openApi(github, options2);
@@ -69230,6 +69539,9 @@ async function cancelRun(github, id5, options2) {
 }
 function isPlanJob({ name: name3 }) {
   return /(^|\/ )plan$/.test(name3);
+}
+function isCloseJob({ name: name3 }) {
+  return /(^|\/ )close( |$)/.test(name3);
 }
 
 // src/report/operation/command-status.ts
@@ -69255,8 +69567,8 @@ ${planMarker}
   const end2 = text3.endsWith(collapsed.close) ? -collapsed.close.length : void 0;
   return text3.slice(start + 1 + planMarker.length, end2);
 }
-function commandTitle({ command, cluster: cluster3 }) {
-  return `${codeSpan(`/talos ${command}`)}${cluster3 ? ` on ${codeSpan(cluster3)}` : ""}`;
+function commandTitle({ command: command2, cluster: cluster3 }) {
+  return `${codeSpan(`/talos ${command2}`)}${cluster3 ? ` on ${codeSpan(cluster3)}` : ""}`;
 }
 
 // src/bot/requests/read-snapshot.ts
@@ -69282,10 +69594,10 @@ async function readPlan2(repo, notes) {
 }
 async function readDetails(repo, run3, request3) {
   const { id: id5, url: url3, status, conclusion, createdAt } = run3;
-  const jobs = (await listJobs(repo.github, id5, repo)).filter((job) => job.conclusion !== "skipped");
+  const jobs = (await listJobs(repo.github, id5, repo)).filter((job2) => job2.conclusion !== "skipped");
   const plan3 = jobs.find(isPlanJob) ?? jobs[0];
-  const operate = jobs.findLast((job) => job !== plan3);
-  const ended = jobs.filter((job) => job.status === "completed" && job.hasRunner);
+  const operate = jobs.findLast((job2) => job2 !== plan3 && !isCloseJob(job2));
+  const ended = jobs.filter((job2) => job2.status === "completed" && job2.hasRunner);
   const awaitsReview = status === "waiting" || operate?.status === "waiting";
   const [notes, pending, reviews = []] = await Promise.all([
     readRunNotes(repo.github, { jobs: ended, request: request3 }, repo),
@@ -69298,12 +69610,12 @@ async function readDetails(repo, run3, request3) {
 }
 
 // src/bot/commands/record-approval.ts
-async function recordApproval(repo, { command, comment }, follower, clock2) {
+async function recordApproval(repo, { command: command2, comment }, follower, clock2) {
   const { headRef, headSha } = comment.pull;
   const [plans, push] = await Promise.all([listPlans(repo, comment, clock2), readLastPush(repo.github, headRef, repo)]);
   const now = new Date(clock2.now()).toISOString();
   const result = decideApproval(
-    { command, person: comment.author, comment, headSha, lastPushAt: push?.at, now },
+    { command: command2, person: comment.author, comment, headSha, lastPushAt: push?.at, now },
     plans
   );
   for (const { request: request3 } of plans) {
@@ -83453,7 +83765,7 @@ markdown.validateLink = () => true;
 function visibleCommentText(comment) {
   const html = markdown.render(comment);
   if (html.split("<").length > maxTags) return "";
-  const text3 = parseFragment(html).childNodes.map(textOf2).join("").replace(formula, quote2);
+  const text3 = parseFragment(html).childNodes.map(textOf3).join("").replace(formula, quote2);
   const lines = text3.split("\n");
   const last = lines.findIndex(hasUnparsedTag);
   return last === -1 ? text3 : lines.slice(0, last + 1).join("\n");
@@ -83474,11 +83786,11 @@ function keepEscapes({ tokens: tokens2 }) {
     if (token2.info === "escape") token2.content = token2.markup;
   }
 }
-function textOf2(node3) {
+function textOf3(node3) {
   if ("value" in node3) return node3.value;
   if (!("tagName" in node3)) return "";
   if (node3.tagName === "br") return "\n";
-  const text3 = node3.childNodes.map(textOf2).join("");
+  const text3 = node3.childNodes.map(textOf3).join("");
   if (node3.attrs.some(({ name: name3 }) => name3 !== "start")) return quote2(text3);
   if (node3.tagName === "li") return `- ${text3.trimStart()}`;
   return prose.has(node3.tagName) ? text3 : quote2(text3);
@@ -83744,13 +84056,13 @@ async function refuseRerun(repo, payload, settings2, metrics) {
   if (event?.check_run.app?.id !== repo.appId || event.sender.type === "Bot") return;
   const request3 = await readRequest(repo.github, event.check_run.id, repo);
   if (request3 === void 0) return;
-  const { pullRequest, command } = request3.record;
+  const { pullRequest, command: command2 } = request3.record;
   const { access } = await readCommandContext(repo, { pullRequest, requester: event.sender }, settings2);
   if (access === "ignored") return;
   const redactor = createRedactor();
   const error = new UserError("Cannot re-run: a request runs only once", { code: "rerun_refused", hint: retryHint });
   metrics.request(error.code);
-  const reply2 = { line: `/talos ${command}`, ...refuseWith(error, redactor) };
+  const reply2 = { line: `/talos ${command2}`, ...refuseWith(error, redactor) };
   await postReplies(repo, { number: pullRequest, key: `rerun ${request3.id}` }, [reply2], redactor);
 }
 
@@ -83799,7 +84111,7 @@ async function withdraw(repo, request3, dispatcher) {
   const { runId, status } = request3;
   if (status === "completed") return;
   const jobs = runId === void 0 ? [] : await listJobs(repo.github, runId, repo);
-  const hasOperationStarted = jobs.some((job) => job.hasRunner && !isPlanJob(job));
+  const hasOperationStarted = jobs.some((job2) => job2.hasRunner && !isPlanJob(job2));
   if (hasOperationStarted) return;
   await dispatcher.end(repo, request3, "comment_changed");
   if (runId !== void 0) await cancelRun(repo.github, runId, repo);
@@ -83812,15 +84124,15 @@ var import_bottleneck = __toESM(require_lib(), 1);
 // src/report/request/reason-text.ts
 var plan2 = "See the plan comment for details.";
 var answer = "See the reply on the pull request for details.";
-var gate = "Fix the errors in the plan, then comment the command again.";
+var gate = "Fix the errors in the plan, then comment `<command>`.";
 var log = "See the workflow run's log for details.";
-var settings = "Fix the settings on the default branch, then comment the command again.";
+var settings = "Fix the settings on the default branch, then comment `<command>`.";
 var reasons = {
   canary_failed: { text: "a node failed with the change and was reverted", next: answer },
   canary_not_reverted: { text: "a node failed with the change and hasn't recovered", next: answer },
   approval_missing: {
     text: "the required approval is missing",
-    next: "Comment the command again, and ask a second person to approve it."
+    next: "Comment `<command>`, and ask a second person to approve it."
   },
   approval_unavailable: { text: "nobody can approve it", next: answer },
   cancelled: { text: "it was cancelled", next: "Comment `/talos continue` to resume." },
@@ -83828,7 +84140,7 @@ var reasons = {
   command_invalid: { text: "invalid command", next: answer },
   comment_changed: { text: "the comment was edited or deleted", next: retryHint, again: true },
   config_invalid: { text: "a machine config is invalid", next: plan2 },
-  config_rejected: { text: "a node rejected the config", next: "Fix the config, then comment the command again." },
+  config_rejected: { text: "a node rejected the config", next: "Fix the config, then comment `<command>`." },
   confirmation_missing: { text: "--confirm with the node's name is missing", next: answer },
   credential_invalid: { text: "the runner's credential is invalid", next: log },
   drain_blocked: { text: "a node's drain is blocked", next: answer },
@@ -83840,6 +84152,7 @@ var reasons = {
     next: "Review the new commits, then comment the command again.",
     again: true
   },
+  job_failed: { text: "a Kubernetes Job failed", next: "Fix the cause, then resume with `/talos continue`." },
   kubernetes_failed: { text: "a Kubernetes API call failed", next: log },
   kubernetes_unreachable: { text: "the runner can't reach the Kubernetes API", next: log },
   lock_held: {
@@ -83865,7 +84178,7 @@ var reasons = {
   plan_unseen: { text: "its plan wasn't visible in full", next: answer },
   plan_changed: {
     text: "the approved plan is out of date",
-    next: "Review the new plan, then comment the command again.",
+    next: "Review the new plan, then comment `<command>`.",
     again: true
   },
   ref_refused: { text: "the workflow did not run on the default branch", next: "Let the bot start the workflow." },
@@ -83894,6 +84207,9 @@ var gateTexts = {
   check_error: "a health check can't be evaluated",
   check_false: "a health check failed",
   check_matches_nothing: "a health check matches no objects",
+  check_not_run: "a check Job hasn't run",
+  job_invalid: "the manifest of a Job can't be used",
+  job_skipped: "the operation doesn't run a Job",
   cordoned_by_other: "someone else cordoned a node",
   credential_expiring: "the talosconfig's certificate is about to expire",
   credential_role: "the talosconfig lacks the required role",
@@ -83911,6 +84227,7 @@ var gateTexts = {
   etcd_alarm: "etcd has an active alarm",
   etcd_degraded: "an etcd member is unhealthy",
   etcd_foreign_member: "a node is a member of another etcd cluster",
+  etcd_fragmented: "etcd is due for a defragmentation",
   etcd_has_quorum: "etcd still has a quorum",
   etcd_lag: "an etcd member is lagging",
   etcd_learner: "a node is still joining etcd",
@@ -84024,21 +84341,22 @@ function nextStep({ record: record2, snapshot, progress }) {
       return `someone other than ${bold(login)} with permission for this command reads the plan below, then comments ${codeSpan(`/talos approve ${plan3}`)} or ${codeSpan(`/talos reject ${plan3}`)}.`;
     }
     case "ended":
-      return afterEnd(progress, run3);
+      return afterEnd(progress, run3, record2.command);
     default:
       return void 0;
   }
 }
-function afterEnd({ outcome, code: code2, begun }, run3) {
+function afterEnd({ outcome, code: code2, begun }, run3, command2) {
+  const advise = (hint) => hintText(completeHint(hint, { command: command2 }, inComment));
   switch (outcome) {
     case "refused":
     case "failed":
-      if (code2 !== void 0) return lowerFirst2(reasonText(code2).next);
-      return `see the log of ${run3}.${begun ? " If the runner was lost, resume with `/talos continue`." : ""}`;
+      if (code2 !== void 0) return advise(lowerFirst2(reasonText(code2).next));
+      return `see the log of ${run3}.${begun ? ` ${advise("If the runner was lost, resume with `continue`.")}` : ""}`;
     case "cancelled":
     case "timed-out":
     case "expired":
-      return begun ? "comment `/talos continue` to resume." : "post the command again in a new comment.";
+      return advise(begun ? "comment `continue` to resume." : "post `<command>` in a new comment.");
     case "paused":
       return "see the operation's comment on the pull request. It says what the operation waits for, and how it goes on.";
     case "rejected":
@@ -84066,9 +84384,9 @@ function planSection({ progress, snapshot: { plan: plan3, run: run3 } }) {
 
 ${fits2 ? plan3.trim() : elsewhere}`;
 }
-function lead({ command, cluster: cluster3, headSha }) {
+function lead({ command: command2, cluster: cluster3, headSha }) {
   const where = cluster3 === void 0 ? "" : ` on ${codeSpan(cluster3)}`;
-  return `${codeSpan(`/talos ${command}`)}${where}, at ${codeSpan(headSha.slice(0, 7))}.`;
+  return `${codeSpan(`/talos ${command2}`)}${where}, at ${codeSpan(headSha.slice(0, 7))}.`;
 }
 var steps = ["requested", "run", "plan", "approval", "operation"];
 var marks2 = { done: "\u2705", now: "\u23F3", later: "\u25AB\uFE0F", not: "\u274C", off: "\u2796" };

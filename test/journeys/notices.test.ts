@@ -45,7 +45,7 @@ describe.concurrent("without a pull request", () => {
     expect(issuesOf(scene)).toMatchObject([{ state: "open", body: expect.stringContaining("without a result") }]);
 
     scene.reviveRunner();
-    scene.settle((text) => `${text}    snapshots: { directory: ${scene.root}/../snapshots }\n`);
+    scene.settle((text) => text.replace("onMerge: sync", `snapshots: { directory: ${scene.root}/../snapshots }`));
     await backup();
     expect(issuesOf(scene)).toMatchObject([{ state: "closed" }]);
     expect(scene.messages()).toMatchObject([{ event: "failed", topic: "backup" }]);
