@@ -1,16 +1,17 @@
 /** Attempts to change nodes against their owner's intent, through the shipped workflow. carol can write, but not sync. */
+
 import { describe, expect, it } from "vitest";
 import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
-import { type AnswerOptions, startChatops } from "../support/chatops-scene.ts";
+import { type AnswerOptions, isNotice, startChatops } from "../support/chatops-scene.ts";
 import { settings } from "../support/drive-action.ts";
 import { calm } from "../support/github.ts";
 
 const template = "talos/machineconfig.yaml.j2";
 const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";
-const last = (issue: Issue) => issue.comments.at(-1)?.body;
+const last = (issue: Issue) => issue.comments.findLast(({ body }) => !isNotice(body))?.body;
 
 async function start(more = rules) {
   const scene = await startChatops({ settings: (text) => `${text}${more}` });

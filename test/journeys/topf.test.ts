@@ -91,9 +91,9 @@ labels: { a: x{{ .Data.registryPassword }}, b: "ref+sops://new.sops.yaml#/regist
     );
     expect(await diff()).toMatchObject({ code: 2, stdout: expect.not.stringContaining("KubeletConfig") });
     await editFile(at(install), () => example[install] ?? "");
-    expect(await diff()).toMatchObject(ending(2, "Use sync instead of apply"));
+    expect(await diff()).toMatchObject(ending(2, "It upgrades the node first"));
     await appendFile(at(settings), "    onMerge: sync");
-    expect(await diff()).toMatchObject({ code: 2, stdout: expect.not.stringContaining("Use sync instead") });
+    expect(await diff()).toMatchObject({ code: 2, stdout: expect.not.stringContaining("It upgrades the node first") });
     expect(await run("apply worker-1 --yes")).toMatchObject({ code: 1 });
     expect(await run("sync worker-1 --yes")).toMatchObject(ending(0, "KubeletConfig"));
     expect(await diff()).toMatchObject({ code: 0 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";
 import { bundles } from "../support/bundles.ts";
-import { startChatops } from "../support/chatops-scene.ts";
+import { isNotice, startChatops } from "../support/chatops-scene.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -28,7 +28,7 @@ async function mergeDuringBackup() {
   await pull.plan();
   await pull.merge("squash");
 
-  const progress = pull.issue.comments.at(-1);
+  const progress = pull.issue.comments.findLast(({ body }) => !isNotice(body));
   const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
   return { scene, pull, setBackup, progress, outcomes };
 }
@@ -44,7 +44,8 @@ describe.concurrent("a merge that pauses for a check", () => {
     await pull.schedule();
     expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
     expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
-    expect(pull.issue.comments).toHaveLength(2);
+    // The plan, the progress, and one notice for both pauses.
+    expect(pull.issue.comments.map(({ body }) => isNotice(body))).toEqual([false, false, true]);
     expect([...scene.repository.runs.values()].filter(({ event }) => event === "workflow_dispatch")).toEqual([]);
   });
 
