@@ -211,7 +211,8 @@ test("it refuses while the cluster is locked or an operation is unfinished, and 
   expect(day.writes()).toHaveLength(writes);
   expect((await follow(day, unfinished.hint, "continue")).code).toBe(0);
 
-  kubernetes.apply({ apiVersion: "batch/v1", kind: "Job", metadata: { name: "check", labels: managedBy } });
+  const spec = { template: { spec: { restartPolicy: "Never", containers: [{ name: "check", image: "busybox" }] } } };
+  kubernetes.apply({ apiVersion: "batch/v1", kind: "Job", metadata: { name: "check", labels: managedBy }, spec });
   kubernetes.apply({ apiVersion: "v1", kind: "Secret", metadata: { name: "mine", namespace: "talos-chatops" } });
   expect(await day.uninstall()).toMatch(/It keeps:.*namespace talos-chatops in main\s+It contains Secret mine\./s);
   expect(kubernetes.list("jobs")).toEqual([]);
