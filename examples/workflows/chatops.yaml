@@ -174,3 +174,21 @@ jobs:
         with:
           phase: close
           operation: ${{ toJSON(matrix.operation) }}
+
+  # Tells people if an operation has started this run to continue in it, and the job plan couldn't go on.
+  report:
+    needs: [plan]
+    if: always() && inputs.operation && (needs.plan.result == 'failure' || needs.plan.result == 'cancelled')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    continue-on-error: true
+    permissions:
+      contents: read
+      actions: read
+      checks: read
+      issues: write
+      pull-requests: write
+    steps:
+      - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
+        with:
+          phase: close

@@ -22,7 +22,9 @@ import {
 /** Runs jobs in file order until all are done or one is left waiting. Matrix jobs respect `max-parallel`. */
 export async function executeRun(execution: Execution, scope: JobScope): Promise<readonly JobResult[]> {
   const { site } = execution;
+  site.run.isExecuting = true;
   const results = await executeJobs(execution, scope);
+  site.run.isExecuting = false;
   if (jobsOf(site.run).every(({ status }) => status === "completed")) completeRun(site);
   return results;
 }

@@ -14,7 +14,9 @@ import { bold, hintText } from "../report/text/escape-markdown.ts";
 import { footerLine } from "../report/text/markdown.ts";
 import { UserError } from "../shared/errors.ts";
 import type { Task } from "./choose-task.ts";
+import { audienceOfPlanned } from "./command/audience.ts";
 import { commandPlace } from "./command/command-context.ts";
+import type { CommandEvent } from "./command/command-event.ts";
 import { type PlannedOperation, parseOperation } from "./command/planned-operation.ts";
 import { mergeNoticePlace } from "./command/post-merge-notice.ts";
 import { writeStatus } from "./command/show-status.ts";
@@ -24,20 +26,42 @@ import { wasReported } from "./job/tell.ts";
 import { endingOfError, tellEnding } from "./operate-phase/tell-ending.ts";
 import { reportTask } from "./report-task.ts";
 
-/** Reports the end of the operation in the job's inputs, or else of the scheduled task, unless its own job has. */
+/** GitHub gives up a job that has waited for a runner for a day. One that ends earlier was cancelled by a person. */
+const runnerWaitMs = 23 * 3_600_000;
+
+/** Reports the end of the operation in the job's inputs, or else of the run's task, unless its own job has. */
 export async function closeRun(task: Task, job: Job): Promise<void> {
   const { inputs, repository } = job;
   const { github, run, signal } = repository;
-  const operation = inputs.operation === "" ? undefined : parseOperation(inputs.operation);
-  const jobs = await listJobs(github, Number(run.id), { signal });
   // A re-run changes nothing, and only the first attempt's jobs are listed.
   if (run.attempt !== "1") return;
 
-  if (operation !== undefined) return closeOperation(operation, task, jobs, job);
+  const jobs = await listJobs(github, Number(run.id), { signal });
+  if (inputs.operation !== "") return closeOperation(parseOperation(inputs.operation), task, jobs, job);
   if (await wasReported("task", jobs, repository)) return;
+
+  const event = eventOf(task);
+  if (event?.handOver) return tellUnresumed(event, job);
 
   const message = "Its job ended without a result. The runner is offline or was lost, or the job was cancelled";
   await reportTask(task, [job.publisher.redactor.text(message)], job);
+}
+
+function eventOf(task: Task): CommandEvent | undefined {
+  if (task.kind === "request") return task.handedOver;
+  return task.kind === "command" ? task.event : undefined;
+}
+
+/** An operation has started this run to continue in it, and the plan job has failed. */
+async function tellUnresumed({ pullRequest, cluster: name = "" }: CommandEvent, job: Job): Promise<void> {
+  const error = new UserError("It was to continue in a new run, but that run has failed or got no runner", {
+    code: "runner_lost",
+    hint: "Check that the runner is online. Run `status` to see the nodes, and `continue` to resume.",
+  });
+  const cluster = await findCluster(name, job);
+  const operation = { command: "The operation", cluster: name };
+  const ending = endingOfError(error, "paused", { operation, cluster }, job.publisher);
+  await tellEnding(ending, { number: 1, audience: { pullRequest, people: [] }, cluster }, job);
 }
 
 async function closeOperation(operation: PlannedOperation, task: Task, jobs: readonly RunJob[], job: Job) {
@@ -48,30 +72,30 @@ async function closeOperation(operation: PlannedOperation, task: Task, jobs: rea
   const loginsThat = (decision: string) => reviews?.filter(({ state }) => state === decision).map(({ login }) => login);
   const approvedBy = loginsThat("approved");
   const [rejectedBy] = loginsThat("rejected") ?? [];
-  if (rejectedBy !== undefined) return showUnapproved(operation, rejectedBy, task, job);
+  if (rejectedBy !== undefined) return showUnstarted(operation, rejectedBy, task, job);
   if (await wasReported(number, jobs, job.repository)) return;
   // Without its approval, no job changes anything.
-  if (approvedBy?.length === 0) return showUnapproved(operation, undefined, task, job);
+  if (approvedBy?.length === 0) return showUnstarted(operation, undefined, task, job);
 
   // The owner may have renamed the job, so one that isn't found may have started.
   const own = jobs.filter(({ name }) => name === command);
   const neverStarted = own.length > 0 && own.every(({ hasRunner }) => !hasRunner);
+  const wasWithdrawn = neverStarted && own.every(({ createdAt }) => Date.now() - Date.parse(createdAt) < runnerWaitMs);
+  if (wasWithdrawn) return showUnstarted(operation, undefined, task, job);
+
   const cluster = await findCluster(operation.cluster, job);
   const error = neverStarted ? noRunner() : runnerLost();
   const ending = endingOfError(error, neverStarted ? "refused" : "cancelled", { operation, cluster }, job.publisher);
-  const { pullRequest, people = [] } = operation.audience ?? {};
+  const audience = audienceOfPlanned(operation, approvedBy);
+  const { pullRequest } = audience;
   const detailsUrl = pullRequest === undefined ? undefined : await endComments(pullRequest, ending, job);
-  await tellEnding(
-    ending,
-    { number, audience: { pullRequest, people: [...people, ...(approvedBy ?? [])] }, cluster, detailsUrl },
-    job,
-  );
+  await tellEnding(ending, { number, audience, cluster, detailsUrl }, job);
 }
 
 function noRunner(): UserError {
-  return new UserError("The job was cancelled before it started, or no runner took it. Nothing was changed", {
+  return new UserError("No runner took the job. Nothing was changed", {
     code: "runner_lost",
-    hint: "If nobody cancelled it, check that the runner is online. To try again, run `<command>`.",
+    hint: "Check that the runner is online. To try again, run `<command>`.",
   });
 }
 
@@ -101,8 +125,8 @@ async function endComments(number: number, ending: Ending, { publisher }: Job): 
   });
 }
 
-/** Removes the call for approval from a plan's comment. The bot does that for its own requests. */
-async function showUnapproved(operation: PlannedOperation, rejectedBy: string | undefined, task: Task, job: Job) {
+/** Ends the plan's comment of an operation that a person has rejected or cancelled. The bot does that for its own requests. */
+async function showUnstarted(operation: PlannedOperation, rejectedBy: string | undefined, task: Task, job: Job) {
   const { publisher } = job;
   const { command, cluster, pullRequest } = operation;
   const safe = publisher.redactor.data({ command, cluster, rejectedBy });

@@ -34,6 +34,6 @@ it("a merge upgrades the other nodes, names the worker that is off, and waits fo
   expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
   expect(lastComment()).toMatch(/desktop is left out: it is off.*Each scheduled run checks again/s);
   expect(outcomes()).toMatchObject([{ conclusion: "neutral" }]);
-  const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-drift"));
+  const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-chatops"));
   expect(drift?.body).toContain("desktop is left out: it is off");
 });

@@ -22,6 +22,11 @@ interface Ending extends NoticeOptions {
 const check = (timeout: string) =>
   `checks: [{ apiVersion: v1, kind: ConfigMap, namespace: default, name: backup, expr: "true", timeout: ${timeout} }]`;
 
+/** Kills after the node has accepted the call. A call that is still under way could outlast the lock. */
+function killAtUpgrade({ cluster, kill }: NoticeScene, what: "process" | "runner"): void {
+  cluster.view.writes.onWrite(({ method }) => method === "Upgrade" && kill(what));
+}
+
 const endings: readonly Ending[] = [
   { name: "succeeds", cause: () => undefined, outcome: "succeeded" },
   {
@@ -55,14 +60,14 @@ const endings: readonly Ending[] = [
   },
   {
     name: "is killed",
-    cause: ({ node, kill }) => node.beforeCall("Upgrade", 1, () => kill("process")),
+    cause: (scene) => killAtUpgrade(scene, "process"),
     event: "failed",
     says: /was interrupted/,
     outcome: "interrupted",
   },
   {
     name: "loses its runner",
-    cause: ({ node, kill }) => node.beforeCall("Upgrade", 1, () => kill("runner")),
+    cause: (scene) => killAtUpgrade(scene, "runner"),
     event: "failed",
     says: /without a result/,
     outcome: "interrupted",

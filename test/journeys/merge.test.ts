@@ -76,9 +76,9 @@ describe.concurrent("Renovate's pull request", () => {
       "alice",
     );
     expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "failed" });
-    expect(lastComment()).toMatch(/@alice @bob .*sync on main failed/s);
+    expect(lastComment()).toMatch(/@alice @bob .*sync failed in cluster main/s);
     expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("needs approval");
-    const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-drift"));
+    const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-chatops"));
     expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
   });
 

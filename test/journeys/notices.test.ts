@@ -5,7 +5,7 @@ import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { installAlertmanager } from "../../simulators/kubernetes/install-alertmanager.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
-import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 
@@ -75,8 +75,26 @@ describe.concurrent("an operation", () => {
 
     const { notices, jobs } = await scene.answer(scene.say("/talos apply talos-m02"), { meanwhile, allJobs: true });
 
-    expect(notices).toEqual([expect.stringMatching(/@alice @bob \*\*apply talos-m02 on main didn't start/)]);
+    expect(notices).toEqual([expect.stringMatching(/@alice @bob \*\*apply talos-m02 didn't start in cluster main/)]);
     expect(JSON.stringify(jobs)).toContain("Cannot notify slack (TALOS_SLACK_URL): TALOS_SLACK_URL isn't set");
+  });
+
+  it.each([
+    { ends: "is cancelled in the queue tells nobody", hours: 1, notices: [], says: "🛑 cancelled" },
+    { ends: "gets no runner for a day says so", hours: 24, notices: [/@alice @bob.*No runner/s], says: "not started" },
+  ])("that $ends", async ({ hours, notices, says }) => {
+    const scene = await startChatops();
+    const review: AnswerOptions["review"] = async (run, name) => {
+      scene.world.review(run, name, "bob", "approved");
+      for (const job of run.jobs)
+        Object.assign(job, { createdAt: new Date(Date.now() - hours * 3_600_000).toISOString() });
+      scene.world.cancelRun(run);
+    };
+
+    const answer = await scene.answer(scene.say("/talos apply talos-m02"), { review, allJobs: true });
+
+    expect(answer.notices).toEqual(notices.map((notice) => expect.stringMatching(notice)));
+    expect(answer.comments.join()).toContain(says);
   });
 
   it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {

@@ -129,6 +129,16 @@ describe.concurrent("a command that needs several jobs", () => {
     expect(reboots(scene)).toBe(1);
   });
 
+  it("calls a person if the next run can't go on, unless a person has stopped the operation", async () => {
+    const { scene, next } = await startPaused();
+    const expired = await runNext(scene, next, { allJobs: true, ...daysLater(15) });
+    expect(expired.notices).toEqual([expect.stringMatching(/@.*is paused in cluster main.*`\/talos continue`/s)]);
+
+    const stopped = await startPaused();
+    await stopped.scene.answer(stopped.scene.say("/talos abort"));
+    expect((await runNext(stopped.scene, stopped.next, { allJobs: true })).notices).toEqual([]);
+  });
+
   it("counts the job's earlier steps, and says what to do if the next run can't be started", async () => {
     const scene = await startChatops({ speed: 200 });
     const fiveHoursAgo = new Date(Date.now() - 5 * 3_600_000).toISOString();

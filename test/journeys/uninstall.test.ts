@@ -135,7 +135,7 @@ test("it keeps the owner's things that have our names, and names each", async ()
     metadata: { name: "talos-chatops", namespace: "talos-chatops" },
   });
   cluster.node("talos-m02").machine.writeMeta(0x0e, "another tool");
-  repository.labels.set("talos-drift", { id: 1, name: "talos-drift", color: "000000" });
+  repository.labels.set("talos-chatops", { id: 1, name: "talos-chatops", color: "000000" });
   repository.secrets["AKEYLESS_ACCESS_KEY"] = "the owner's";
   repository.forkApproval = "all_external_contributors";
   world.addEnvironment(repository, "talos-chatops", {
@@ -164,7 +164,7 @@ test("it keeps the owner's things that have our names, and names each", async ()
     "secret AKEYLESS_ACCESS_KEY in the repository",
     "environment talos-chatops",
     "secret AKEYLESS_ACCESS_ID in talos-chatops",
-    "label talos-drift",
+    "label talos-chatops",
     "branch talos-chatops/setup-0000000",
     `file ${settings}`,
     expect.stringContaining("admin certificate"),

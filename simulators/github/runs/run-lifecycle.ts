@@ -78,7 +78,7 @@ export function cancelRun(site: RunSite): void {
     if (job.status === "queued" || job.status === "waiting") completeJob(site, job, "cancelled");
   }
   const isIdle = jobsOf(run).every(({ status }) => status === "completed");
-  if (isIdle) completeRun(site, "cancelled");
+  if (isIdle && !run.isExecuting) completeRun(site, "cancelled");
   notifyChange(repository);
 }
 

@@ -32,6 +32,8 @@ export interface WorkflowRun {
   updatedAt: string;
   /** Cancellation was requested, so no more jobs start. */
   isCancelled: boolean;
+  /** A runner is going through the workflow. It ends the run, because jobs with `always()` start after a cancel. */
+  isExecuting?: boolean;
   /** The final state of earlier attempts. */
   readonly earlier: RunAttempt[];
   /** The jobs of all attempts. */

@@ -1,6 +1,7 @@
 import type { JournalApproval } from "../../operations/state/operation-record.ts";
 import type { Audience } from "../job/tell.ts";
 import type { CommandEvent } from "./command-event.ts";
+import type { PlannedOperation } from "./planned-operation.ts";
 
 /** Returns who is told about an operation that a command has started. */
 export function audienceOfCommand({ pullRequest, author }: CommandEvent, approvedBy: readonly string[] = []): Audience {
@@ -10,4 +11,9 @@ export function audienceOfCommand({ pullRequest, author }: CommandEvent, approve
 /** Returns who is told about an operation that runs under a merge, or under the approval in its journal. */
 export function audienceOfApproval({ pullRequest, requester, approvedBy }: JournalApproval): Audience {
   return { pullRequest, people: [requester.login, ...approvedBy] };
+}
+
+/** Returns who is told about a planned operation whose job has no result. */
+export function audienceOfPlanned({ audience }: PlannedOperation, approvedBy: readonly string[] = []): Audience {
+  return { pullRequest: audience?.pullRequest, people: [...(audience?.people ?? []), ...approvedBy] };
 }

@@ -1,9 +1,9 @@
 /** Posts a notice on a merged pull request, and keeps the drift issue up to date. */
 
-import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
+import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { hasNeighbors } from "../../cluster/neighbors.ts";
 import type { Merge } from "../../on-merge/merge-ports.ts";
@@ -60,7 +60,7 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
     const details = renderMergeNotice(notice, { ...context, mention: undefined });
     const body = result && `The sync for #${pull.number} ${result}. Post commands there.\n\n${details}`;
     const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
-    await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
+    await publisher.post((github, abortable) => publishStickyIssue(github, issue, abortable));
   }
 
   // The job that has executed the sync has reported these.

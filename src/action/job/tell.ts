@@ -3,8 +3,8 @@
 import { notice as annotate } from "@actions/core";
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
-import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
+import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
@@ -75,7 +75,7 @@ async function postNotice(
   }
 
   const issue = { key: issueKey(notice), title: notice.title, body, incident };
-  const { action, url } = await publishDriftIssue(github, issue, abortable);
+  const { action, url } = await publishStickyIssue(github, issue, abortable);
   log.info(`Notice: ${url}`);
   return action !== "untouched";
 }
@@ -85,7 +85,7 @@ async function closeIssue(notice: Notice, publisher: Publisher): Promise<void> {
   const farewell = renderNotice(notice, { people: [] });
   const issue = { key: issueKey(notice), title: notice.title, body: undefined, farewell };
   const close = (github: GitHub, abortable: Abortable) =>
-    publishDriftIssue(github, issue, abortable).catch((error: unknown) => {
+    publishStickyIssue(github, issue, abortable).catch((error: unknown) => {
       if (!(error instanceof UserError)) throw error;
       publisher.log.info(error.message);
     });
@@ -96,7 +96,7 @@ function issueKey({ topic, cluster = "" }: Notice): string {
   return `notice ${topic} ${cluster}`;
 }
 
-/** What a job is there for: a scheduled task, or the operation with this number. */
+/** What a job is there for: the run's task, or the operation with this number. */
 export type JobSubject = "task" | number;
 
 const annotationTitle = "talos-chatops outcome";

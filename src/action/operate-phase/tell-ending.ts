@@ -4,6 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { hasNeighbors } from "../../cluster/neighbors.ts";
 import { inComment } from "../../report/complete-hint.ts";
 import { describeEnding, type Ending } from "../../report/notice/describe-ending.ts";
+import { audienceOfPlanned } from "../command/audience.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { findCluster } from "../job/find-clusters.ts";
 import type { Job } from "../job/open-job.ts";
@@ -58,8 +59,7 @@ export async function tellRefusal(error: unknown, job: Job, verified?: VerifiedO
   if (job.publisher.concluded.has(operation.number)) return;
 
   const cluster = verified?.cluster ?? (await findCluster(operation.cluster, job));
-  const { pullRequest, people = [] } = operation.audience ?? {};
-  const audience = { pullRequest, people: [...people, ...(verified?.approvedBy ?? [])] };
+  const audience = audienceOfPlanned(operation, verified?.approvedBy);
   const ending = endingOfError(error, "refused", { operation, cluster }, job.publisher);
   await tellEnding(ending, { number: operation.number, audience, cluster }, job);
 }
@@ -68,7 +68,10 @@ export async function tellRefusal(error: unknown, job: Job, verified?: VerifiedO
 export function endingOfError(
   error: unknown,
   state: Ending["state"],
-  { operation, cluster }: { readonly operation: PlannedOperation; readonly cluster: Cluster | undefined },
+  {
+    operation,
+    cluster,
+  }: { readonly operation: Pick<PlannedOperation, "command" | "cluster">; readonly cluster: Cluster | undefined },
   { redactor }: Job["publisher"],
 ): Ending {
   const subject = redactor.data({ command: operation.command, cluster: operation.cluster });

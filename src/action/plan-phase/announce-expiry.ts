@@ -1,6 +1,6 @@
 /** Keeps an issue open while a cluster's talosconfig is due for renewal. */
 
-import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
+import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { ClientCertificate } from "../../adapters/talos/talosconfig/read-credential.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { readClientCertificate } from "../../open-cluster.ts";
@@ -32,7 +32,7 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
     farewell: "The talosconfig was renewed.",
   };
 
-  const posted = await publisher.post((github, abortable) => publishDriftIssue(github, issue, abortable));
+  const posted = await publisher.post((github, abortable) => publishStickyIssue(github, issue, abortable));
   if (isDue) publisher.log.warn(`${title}. Run ${command}.${posted?.url ? ` See ${posted.url}` : ""}`);
 }
 

@@ -2,8 +2,8 @@
 
 import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
 import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
-import { publishDriftIssue } from "../../adapters/github/drift-issue.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
+import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -81,7 +81,7 @@ async function updateDriftIssue({ drift, issue }: ClusterDiff, key: string, { lo
   if (drift === "unknown") return;
 
   const content = { key, title: `Drift in ${key}`, body: drift === "drifted" ? issue : undefined };
-  const posted = await post((github, abortable) => publishDriftIssue(github, content, abortable));
+  const posted = await post((github, abortable) => publishStickyIssue(github, content, abortable));
   if (posted) log.info(`Drift issue ${posted.action}${posted.url === undefined ? "" : `: ${posted.url}`}`);
 }
 

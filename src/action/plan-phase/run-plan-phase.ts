@@ -14,6 +14,7 @@ import type { PhaseOutcome } from "../job/outputs.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
 import type { RunLog } from "../job/run-log.ts";
+import { markReported } from "../job/tell.ts";
 import type { CommandResult } from "./command-result.ts";
 import { outcomeOfPlan } from "./command-result.ts";
 
@@ -37,9 +38,15 @@ export async function runPlanPhase(event: CommandEvent, job: Job): Promise<Phase
   const place = event.pullRequest === undefined ? "job summary" : "pull request";
   const refusal = isRefused && event.reactTo === undefined ? [`The command was refused. See the ${place}.`] : [];
   publisher.conclude([...refusal, ...diffs.flatMap(({ failure }) => failure ?? [])]);
+
   // Only the bot reads the outcome, and its requests have one command.
-  return outcomeOfPlan(results[0] ?? {}, publisher.problems);
+  const outcome = outcomeOfPlan(results[0] ?? {}, publisher.problems);
+  if (event.handOver && overtaken.includes(outcome.code ?? "")) markReported("task");
+  return outcome;
 }
+
+/** A person has stopped or resumed the operation before its next run, so the job `report` has nothing to tell. */
+const overtaken = ["cancelled", "nothing_to_continue", "permission_denied"];
 
 /** Handles the event's commands in order. People without access get no reply and no reaction. */
 async function answerEvent(context: CommandContext, job: Job): Promise<readonly CommandResult[]> {

@@ -24,6 +24,7 @@ export interface WorkflowRun {
 export interface RunJob extends RequestJob {
   readonly id: number;
   readonly name: string;
+  readonly createdAt: string;
   readonly startedAt: string;
 }
 
@@ -76,6 +77,7 @@ export async function listJobs(github: GitHub, runId: number, options: GitHubCal
     .map((job) => ({
       id: job.id,
       name: job.name,
+      createdAt: job.created_at,
       startedAt: job.started_at,
       url: job.html_url ?? "",
       status: job.status,

@@ -20,9 +20,12 @@ const icons: Readonly<Record<Notice["event"], string>> = {
 /** ntfy's default is 3. A phone vibrates longer for 4, and stays silent for 2. */
 const priorities: Partial<Record<Notice["event"], string>> = { started: "2", succeeded: "2", failed: "4" };
 
-/** https://docs.ntfy.sh/publish/. Headers can't hold every character, so the options are in the query. */
+/**
+ * https://docs.ntfy.sh/publish/. Headers can't hold every character, so the options are in the query.
+ * The text is plain, because Markdown from a cluster could disguise a link.
+ */
 const ntfy: Format = (notice) => ({
-  text: bodyOf(notice) || notice.title,
+  text: bodyOf(notice).replaceAll("`", '"') || notice.title,
   query: { title: titleOf(notice), priority: priorities[notice.event] ?? "3", ...linkFor("click", notice) },
 });
 

@@ -1,7 +1,7 @@
 /** The repository settings that commands need. What the token can't read becomes a step for the user. */
 import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
 import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
-import { driftLabel } from "../../adapters/github/drift-issue.ts";
+import { issueLabel } from "../../adapters/github/sticky-issue.ts";
 import type { Settings } from "../../cluster/cluster.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
@@ -44,7 +44,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
 
 /** Lists the labels that a repository needs. Only the bot takes labels as commands. */
 export function labelsOf(bot: Settings["bot"]): readonly string[] {
-  return [driftLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
+  return [issueLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
 }
 
 async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Settings): Steps {

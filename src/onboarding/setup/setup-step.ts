@@ -2,7 +2,7 @@ import type { Creation } from "./creation.ts";
 
 /** Something that is out of date. */
 export interface SetupStep {
-  /** An instruction, such as "Create the label talos-drift". */
+  /** An instruction, such as "Create the label talos-chatops". */
   readonly title: string;
   /** What you should know before you confirm. */
   readonly details?: readonly string[];

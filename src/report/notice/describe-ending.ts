@@ -45,7 +45,7 @@ export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): N
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
-    title: `${shorten(command, 100)} on ${cluster} ${verbs[state]}`,
+    title: `${shorten(command, 100)} ${verbs[state]} in cluster ${cluster}`,
     text: [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" "),
     hint: shortenHint(completeHint(hint, subject, reader)),
     operation: "id" in ending ? ending.id : undefined,

@@ -34,7 +34,7 @@ describe("Notifier.send() formats a message", () => {
   test("for ntfy, and keeps the options in the URL", async () => {
     const { path, query, text } = await receive("ntfy", failed, (base) => `${base}/talos?tags=server`);
 
-    expect([path, text]).toEqual(["/talos", body]);
+    expect([path, text]).toEqual(["/talos", body.replaceAll("`", '"')]);
     expect(query).toEqual({ tags: "server", title: `❌ ${failed.title}`, priority: "4", click: failed.url });
   });
 

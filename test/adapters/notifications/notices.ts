@@ -9,7 +9,7 @@ export const failed = {
   event: "failed",
   topic: "operation",
   cluster: "main",
-  title: "upgrade talos-m02 on main failed",
+  title: "upgrade talos-m02 failed in cluster main",
   text: "talos-m02 didn't come back within 15 minutes. talos-m02 stays cordoned.",
   hint: "To resume, run `/talos continue`.",
   operation: "20261123-084026-upgrade-1f3c",

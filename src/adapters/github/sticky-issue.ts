@@ -4,11 +4,11 @@ import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.t
 import { awaitApi } from "./github-error.ts";
 import { isAuthor, readIdentity } from "./own-comments.ts";
 
-export interface DriftIssue {
-  /** The cluster's name. */
+export interface StickyIssue {
+  /** Names the problem, such as by the cluster that has drifted. */
   readonly key: string;
   readonly title: string;
-  /** Markdown; undefined means that there is no drift. */
+  /** Markdown; undefined means that the problem is gone. */
   readonly body: string | undefined;
   /** The comment that closes the issue (default: the one for drift). */
   readonly farewell?: string;
@@ -23,38 +23,41 @@ export interface PublishedIssue {
 }
 
 /** The issue is found by this label. If you remove it, the next run opens a new issue. */
-export const driftLabel = "talos-drift";
+export const issueLabel = "talos-chatops";
 
-/** Opens, updates, reopens or closes the cluster's drift issue, so that it matches the drift. */
-export function publishDriftIssue(
+/** Opens, updates, reopens or closes the issue with this key, so that it is open while there is a `body`. */
+export function publishStickyIssue(
   github: GitHub,
-  drift: DriftIssue,
+  wanted: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
-  return awaitApi(publish(github, drift, options), "update the drift issue", "issues: write");
+  return awaitApi(publish(github, wanted, options), "update an issue", "issues: write");
 }
 
-async function publish(github: GitHub, drift: DriftIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
+async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
-  const issue = await findIssue(github, drift.key, options);
+  const issue = await findIssue(github, wanted.key, options);
   const isOpen = issue?.state === "open";
-  if (drift.body === undefined) return isOpen ? close(github, issue.number, drift, options) : { action: "untouched" };
+  if (wanted.body === undefined) return isOpen ? close(github, issue.number, wanted, options) : { action: "untouched" };
 
-  const markers = [drift.key, drift.incident].flatMap((key) => (key === undefined ? [] : `${marker(key)}\n`)).join("");
-  const text = { title: drift.title, body: markers + drift.body };
+  const markers = [wanted.key, wanted.incident]
+    .flatMap((key) => (key === undefined ? [] : `${marker(key)}\n`))
+    .join("");
+  const text = { title: wanted.title, body: markers + wanted.body };
   if (issue === undefined) {
     // A retry could open two issues. If this call fails, the next run opens one.
-    const { data } = await rest.issues.create({ ...repoWithoutRetry, ...text, labels: [driftLabel] });
+    const { data } = await rest.issues.create({ ...repoWithoutRetry, ...text, labels: [issueLabel] });
     return { action: "opened", number: data.number, url: data.html_url };
   }
 
   const { number, html_url: url } = issue;
   const isSame = issue.body === text.body && issue.title === text.title;
-  const isKnown = drift.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
+  const isKnown = wanted.incident !== undefined && issue.body?.replaceAll("\r\n", "\n").startsWith(markers);
   if (isOpen && (isSame || isKnown)) return { action: "untouched", number, url };
 
   // GitHub tells nobody about an edit.
-  if (drift.incident) await rest.issues.createComment({ ...repoWithoutRetry, issue_number: number, body: drift.body });
+  if (wanted.incident)
+    await rest.issues.createComment({ ...repoWithoutRetry, issue_number: number, body: wanted.body });
   await rest.issues.update({ ...repo, issue_number: number, ...text, state: "open" });
   return { action: isOpen ? "updated" : "reopened", number, url };
 }
@@ -63,7 +66,7 @@ async function publish(github: GitHub, drift: DriftIssue, options: GitHubCallOpt
 async function findIssue(github: GitHub, key: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
-  return (await paginate(rest.issues.listForRepo, { ...repo, labels: driftLabel, state: "all", per_page: 100 }))
+  return (await paginate(rest.issues.listForRepo, { ...repo, labels: issueLabel, state: "all", per_page: 100 }))
     .toSorted((a, b) => a.number - b.number)
     .find(({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(marker(key)));
 }
@@ -71,7 +74,7 @@ async function findIssue(github: GitHub, key: string, options: GitHubCallOptions
 async function close(
   github: GitHub,
   number: number,
-  { farewell = "The nodes match the repository again." }: DriftIssue,
+  { farewell = "The nodes match the repository again." }: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
@@ -82,5 +85,5 @@ async function close(
 }
 
 function marker(key: string): string {
-  return `<!-- talos-chatops drift ${encodeURIComponent(key)} -->`;
+  return `<!-- talos-chatops issue ${encodeURIComponent(key)} -->`;
 }

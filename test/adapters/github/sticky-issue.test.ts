@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { driftLabel, publishDriftIssue } from "../../../src/adapters/github/drift-issue.ts";
+import { issueLabel, publishStickyIssue } from "../../../src/adapters/github/sticky-issue.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 async function start() {
   const test = await startTestGitHub();
   const github = test.connect();
   const publish = (body: string | undefined, key = "main") =>
-    publishDriftIssue(github, { key, title: `Drift in ${key}`, body }, calm);
+    publishStickyIssue(github, { key, title: `Drift in ${key}`, body }, calm);
   return { ...test, publish };
 }
 
-describe("publishDriftIssue()", () => {
+describe("publishStickyIssue()", () => {
   it("opens, updates, closes and reopens one issue", async () => {
     const { publish, repository } = await start();
     expect(await publish(undefined)).toEqual({ action: "untouched" });
@@ -31,7 +31,7 @@ describe("publishDriftIssue()", () => {
       title: "Drift in main",
       body: "<!-- talos-chatops drift main -->\nmine",
     });
-    foreign.labels.add(driftLabel);
+    foreign.labels.add(issueLabel);
     expect(await publish("a")).toMatchObject({ action: "opened", number: 2 });
     expect(await publish("b", "other")).toMatchObject({ action: "opened", number: 3 });
     expect(await publish(undefined)).toMatchObject({ action: "closed", number: 2 });
