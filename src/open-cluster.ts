@@ -11,12 +11,12 @@ import type { TalosconfigRequest } from "./adapters/talos/writing/issue-taloscon
 import type { Cluster, Node } from "./cluster/cluster.ts";
 import { isGenerated } from "./cluster/layouts.ts";
 import type { RepositoryFiles } from "./cluster/repository-files.ts";
-import { identifyNodes } from "./config/identify-nodes.ts";
 import { openRenderContext } from "./config/open-render-context.ts";
 import type { ImageFactory } from "./config/schematic/image-factory.ts";
 import type { SecretStore } from "./config/secrets/secret-store.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { HistoryAccess } from "./inspect/read-history.ts";
+import { identifyNodes } from "./layouts/identify-nodes.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
 import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";

@@ -3,8 +3,8 @@
  * A talhelper layout does so until the node has been upgraded, because an older Talos rejects a newer form.
  */
 import { hasNodeList } from "../cluster/layouts.ts";
-import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
+import { type Desired, desireNodes } from "../layouts/desire-nodes.ts";
 import type { Note } from "../shared/errors.ts";
 import type { Revision } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { readSettings } from "../../src/cluster/read-settings.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const page = readFileSync("docs/reference/settings.md", "utf8");

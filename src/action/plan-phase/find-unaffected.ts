@@ -2,10 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { clusterAt } from "../../cluster/discover-nodes.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
-import { desireNodes } from "../../config/desire-nodes.ts";
 import {
   changesVariable,
   isTalosFile,
@@ -13,8 +10,11 @@ import {
   mayBuildConfigs,
   maySetVariables,
 } from "../../config/talos-files.ts";
+import { desireNodes } from "../../layouts/desire-nodes.ts";
+import { clusterAt } from "../../layouts/discover-nodes.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { budgetForNodes } from "../../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
@@ -117,7 +117,7 @@ async function buildFromSettings({ base, head, settings }: Changes, used: Used, 
 async function buildDetected(changes: Changes, used: Used, choice: Choice, signal: AbortSignal) {
   const { base, head } = changes;
   const { settingsPath: path, cluster: name, selectors } = choice;
-  const { detectClusters, unknownLayoutName } = await import("../../onboarding/init/detect-clusters.ts");
+  const { detectClusters, unknownLayoutName } = await import("../../settings/detect-clusters.ts");
   const { changesTalosRecipe } = await import("../../recipes/changes-talos-recipe.ts");
 
   for (const file of new Set([...changes.before, ...changes.after])) {

@@ -1,7 +1,6 @@
 /** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
 
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
-import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
 import { writersAreAdmins } from "../../onboarding/doctor/examine-credentials.ts";
 import { renderFindings } from "../../onboarding/doctor/finding.ts";
@@ -22,6 +21,7 @@ import { hasEnvironments, readSetupState, type SetupState } from "../../onboardi
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
 import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
+import { defaultSettingsPath, readSettings } from "../../settings/read-settings.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";

@@ -1,25 +1,25 @@
 /** A repository in, the text of its settings file out. */
 
 import pMap from "p-map";
-import { discoverNodes } from "../../cluster/discover-nodes.ts";
-import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
 import { isIpAddress } from "../../config/fields/parse-scalar.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
 import type { RenderContext } from "../../config/open-render-context.ts";
+import { findLayouts, folderOf } from "../../layouts/base-and-patches/find-layouts.ts";
+import { proposeCluster } from "../../layouts/base-and-patches/propose-cluster.ts";
+import { discoverNodes } from "../../layouts/discover-nodes.ts";
+import { proposeGenConfigs } from "../../layouts/gen-config/propose-gen-config.ts";
+import { identifyNodes } from "../../layouts/identify-nodes.ts";
+import { formatSettings, mainPath, type Proposal } from "../../layouts/proposal.ts";
+import { isCandidate, readTexts } from "../../layouts/read-texts.ts";
+import { belongsToTalconfig, findTalconfigs, proposeTalhelper } from "../../layouts/talhelper/propose-talhelper.ts";
+import { findTopfFiles, proposeTopf } from "../../layouts/topf/propose-topf.ts";
 import type { Texts } from "../../recipes/trace.ts";
+import { defaultSettingsPath, readSettings } from "../../settings/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { createTimeLimit } from "../../templates/jinja/index.ts";
-import { findLayouts, folderOf } from "./find-layouts.ts";
-import { proposeGenConfigs } from "./gen-config/propose-gen-config.ts";
-import { formatSettings, mainPath, type Proposal } from "./proposal.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
-import { proposeCluster } from "./propose-cluster.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
-import { belongsToTalconfig, findTalconfigs, proposeTalhelper } from "./propose-talhelper.ts";
-import { findTopfFiles, proposeTopf } from "./propose-topf.ts";
-import { isCandidate, readTexts } from "./read-texts.ts";
 
 /**
  * Finds the repository's clusters, and returns the text of a settings file for them.

@@ -3,7 +3,7 @@ import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { TalosAuthority } from "../../adapters/talos/talosconfig/read-authority.ts";
 import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath, readSettings } from "../../settings/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
 import type { CommandCall } from "../../terminal/command.ts";

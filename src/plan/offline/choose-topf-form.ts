@@ -1,6 +1,7 @@
 /** Without settings, nothing says which topf a repository uses. Only a newer one generates the form of Talos 1.14. */
-import type { Desired } from "../../config/desire-nodes.ts";
+
 import { atLeast } from "../../config/images/talos-version.ts";
+import type { Desired } from "../../layouts/desire-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
 import type { Revision } from "../open-revision.ts";
 

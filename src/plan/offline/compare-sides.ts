@@ -1,7 +1,6 @@
 /** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
-import { builtOf, type Desired } from "../../config/desire-nodes.ts";
 import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
 import { isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
@@ -13,6 +12,7 @@ import { alignUnknown } from "../../diff/offline/align-unknown.ts";
 import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
 import { compareRevisions } from "../../diff/offline/compare-revisions.ts";
 import { excuseOldErrors } from "../../diff/offline/excuse-old-errors.ts";
+import { builtOf, type Desired } from "../../layouts/desire-nodes.ts";
 import { type ErrorCode, type Note, UserError } from "../../shared/errors.ts";
 import { type Compared, invalid } from "../open-revision.ts";
 import { listUnknownNames, type UncomparedNode } from "./note-gaps.ts";

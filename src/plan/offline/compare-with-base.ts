@@ -1,13 +1,13 @@
 /** Compares two revisions without reading any node or secret. */
 
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import { clusterAt } from "../../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { builtOf, type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { placeholderNames } from "../../config/placeholder.ts";
 import { type ConfigNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
+import { builtOf, type Desired, desireNodes } from "../../layouts/desire-nodes.ts";
+import { clusterAt } from "../../layouts/discover-nodes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { budgetForNodes, checkBudget } from "../../shared/diff-budget.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
