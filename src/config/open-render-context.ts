@@ -1,5 +1,3 @@
-import type { Cluster } from "../cluster/cluster.ts";
-import { hasNodeList } from "../cluster/layouts.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { once } from "../shared/memoize.ts";
 import {
@@ -54,11 +52,6 @@ export async function openRenderContext(
       renderFile(file, { ...values, files, settings: templates, signal }),
     );
   return { files, templates, factory, signal, render };
-}
-
-/** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
-export function templateNotes({ config, detected }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
-  return hasNodeList(config) || detected ? [] : templates.notes;
 }
 
 /**

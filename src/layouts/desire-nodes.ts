@@ -10,6 +10,7 @@ import { checkBudget } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import type { IdentifiedNode } from "./identify-nodes.ts";
 import { renderNode } from "./render-node.ts";
+import { layoutOf } from "./table.ts";
 
 export type Desired =
   | { readonly kind: "built"; readonly name: string; readonly desired: DesiredNode }
@@ -69,4 +70,12 @@ export async function resolveDesired(
     if (result.kind === "failed") return { kind: "failed", name: node.name, error: result.error };
     return { ...node, desired: { ...node.desired, config: result.config } };
   });
+}
+
+/** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
+export function templateNotes(
+  { config, detected }: Cluster,
+  { templates }: RenderContext,
+): RenderContext["templates"]["notes"] {
+  return layoutOf(config).hasNodeList || detected ? [] : templates.notes;
 }

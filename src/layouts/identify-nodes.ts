@@ -2,7 +2,7 @@
 
 import pMap from "p-map";
 import type { Cluster, Node, NodeEntry, Role } from "../cluster/cluster.ts";
-import { hasNodeList } from "../cluster/layouts.ts";
+import { layerPath, nodeSources } from "../cluster/node-sources.ts";
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
 import { findAddress } from "../config/find-address.ts";
 import { nodeVariables } from "../config/node-variables.ts";
@@ -12,8 +12,9 @@ import { type ConfigNode, scalarAt } from "../config/tree/config-node.ts";
 import { parseYaml } from "../config/tree/parse-yaml.ts";
 import { watchBlanks } from "../config/watch-blanks.ts";
 import { UserError } from "../shared/errors.ts";
-import { discoverNodes, layerPath, nodeSources } from "./discover-nodes.ts";
+import { discoverNodes } from "./discover-nodes.ts";
 import { refuseUnfinished } from "./render-node.ts";
+import { layoutOf } from "./table.ts";
 
 /** A node that can't be identified stays in the list, so that its error is reported. */
 export type IdentifiedNode = Node | { readonly name: string; readonly error: UserError };
@@ -23,7 +24,7 @@ const concurrency = 16;
 
 /** Determines the role and address of every node: from the settings, its patches, topf.yaml or talconfig.yaml. */
 export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
-  if (hasNodeList(cluster.config)) return identifyListedNodes(cluster, context);
+  if (layoutOf(cluster.config).hasNodeList) return identifyListedNodes(cluster, context);
 
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
   const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);

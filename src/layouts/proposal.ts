@@ -6,8 +6,8 @@ import type { ProposedSecrets } from "./propose-secrets.ts";
 /** The settings that `init` proposes for one cluster. Undefined and empty entries aren't written. */
 export interface Proposal {
   readonly name: string;
-  /** The folder of the patches, if the config starts from no file. */
-  readonly folder?: string;
+  /** The folder of its configs. It ends in `/`, or is empty for the root. */
+  readonly folder: string;
   /** Where the settings come from, and what else you should know. */
   readonly remarks: readonly string[];
   readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
@@ -32,11 +32,6 @@ export interface ProposedNode {
   readonly schematic?: string;
   readonly patches?: readonly (string | { readonly inline: string })[];
   readonly variables?: Readonly<Record<string, string>>;
-}
-
-/** Returns the path that tells where a cluster is in the repository. */
-export function mainPath({ config, folder }: Proposal): string {
-  return folder ?? String(config["base"] ?? config["topf"] ?? config["talhelper"]);
 }
 
 const akeylessRemark =

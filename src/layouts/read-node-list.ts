@@ -5,6 +5,7 @@ import { parseWithMergeKeys } from "../cluster/parse-documents.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { spendOn } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
+import type { DiscoveredNodes } from "./layout.ts";
 
 const maxNodes = 1000;
 
@@ -16,8 +17,17 @@ export interface NodeList<Item> {
   toEntries(item: Item, index: number): readonly NodeEntry[];
 }
 
-/** Reads the nodes that a file lists. If it is missing or invalid, returns the error instead of throwing it. */
+/** Reads the nodes that a file lists. If it is missing or invalid, the result has that `problem` and no nodes. */
 export async function readNodeList<Item>(
+  list: NodeList<Item>,
+  files: RepositoryFiles,
+  options: { readonly signal?: AbortSignal },
+): Promise<DiscoveredNodes> {
+  const nodes = await readEntries(list, files, options);
+  return nodes instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes } : { nodes, ambiguous: [] };
+}
+
+async function readEntries<Item>(
   { layout, file, schema, toEntries }: NodeList<Item>,
   files: RepositoryFiles,
   options: { readonly signal?: AbortSignal },

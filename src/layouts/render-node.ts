@@ -1,25 +1,19 @@
 /** Renders, merges and validates one node's config. Secret references stay unresolved. */
 
-import type { Cluster, Node, PatchLayer } from "../cluster/cluster.ts";
-import { isGenerated } from "../cluster/layouts.ts";
-import type { ConfigLayers, DesiredNode, DesiredSchematic } from "../config/desired-node.ts";
+import type { Cluster, Node } from "../cluster/cluster.ts";
+import { type NodeSources, nodeSources } from "../cluster/node-sources.ts";
+import type { DesiredNode, DesiredSchematic } from "../config/desired-node.ts";
 import { type InstallImage, readInstallImage } from "../config/images/image-reference.ts";
 import { applyPatches } from "../config/merge/apply-patches.ts";
-import { parsePatch } from "../config/merge/parse-patch.ts";
-import { nodeVariables } from "../config/node-variables.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
-import { placeholder, placeholderScheme } from "../config/placeholder.ts";
-import { resolveSchematicId } from "../config/schematic/schematic-id.ts";
+import { placeholderScheme } from "../config/placeholder.ts";
 import { checkReferences } from "../config/secrets/check-references.ts";
 import { configuredSchemes } from "../config/secrets/find-references.ts";
-import { type MachineConfig, parseMachineConfig } from "../config/tree/machine-config.ts";
 import { checkNewerTalos } from "../config/validation/check-newer-talos.ts";
 import { validateConfig } from "../config/validation/validate-config.ts";
 import { watchBlanks } from "../config/watch-blanks.ts";
 import { type Note, UserError } from "../shared/errors.ts";
-import { once } from "../shared/memoize.ts";
-import type { RenderedText } from "../templates/jinja/index.ts";
-import { layerPath, type NodeSources, nodeSources } from "./discover-nodes.ts";
+import { layoutOf } from "./table.ts";
 
 /** Its merge rules apply if neither the settings nor the install image have a version. */
 const newestTalos = "v1.14.0";
@@ -44,7 +38,8 @@ export async function renderNode(cluster: Cluster, node: Node, context: RenderCo
 }
 
 async function buildNode(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredNode> {
-  const { base, patches, schematic, talosVersion, notes } = await readLayers(cluster, node, context);
+  const layout = layoutOf(cluster.config);
+  const { base, patches, schematic, talosVersion, notes } = await layout.readLayers(cluster, node, context);
   const merged = applyPatches(base, patches, {
     talosVersion: talosVersion ?? readInstallImage(base)?.tag ?? newestTalos,
   });
@@ -68,7 +63,7 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
         secretSchemes: schemes,
         ignores: cluster.detected && (({ text }) => filledInLater.test(text)),
       })),
-      ...checkNewerTalos(talosVersion ?? image?.tag ?? "", { isGenerated: isGenerated(cluster.config) }),
+      ...checkNewerTalos(talosVersion ?? image?.tag ?? "", layout),
       ...checkInstallSchematic(image, schematic),
     ],
   };
@@ -91,121 +86,6 @@ export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSour
     code: "settings_invalid",
     hint: "Resolve each entry of config.todo, then remove it.",
   });
-}
-
-async function readLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
-  const { topf, talhelper, generate } = cluster.config;
-  if (talhelper !== undefined) {
-    const { readTalhelperLayers } = await import("./talhelper/read-talhelper-layers.ts");
-    return readTalhelperLayers(talhelper, cluster, node, context);
-  }
-  if (topf !== undefined) {
-    const { readTopfLayers } = await import("./topf/read-topf-layers.ts");
-    return readTopfLayers(topf, cluster, node, context);
-  }
-
-  const schematic = await renderSchematic(cluster, node, context);
-  const render = await renderer(cluster, node, context, schematic?.id);
-
-  const file = nodePath(cluster.config.base, cluster, node);
-  if (cluster.config.base.includes("{node}") && (await context.files.read(file, context)) === undefined) {
-    throw new UserError(`Cannot find the node's config ${cluster.config.base}`, {
-      code: "file_missing",
-      hint: "Correct config.base in the settings. If a tool generates the file, run that first.",
-    });
-  }
-
-  let base: MachineConfig;
-  if (generate) {
-    const scope = { node: { ...node, schematic: schematic?.id ?? "" }, cluster: { name: cluster.name } };
-    const { generateBase } = await import("./gen-config/generate-base.ts");
-    base = await generateBase(generate, scope, context, cluster.detected?.recipeFile);
-  } else {
-    base = parseBase(file, await render(file));
-  }
-
-  const layers = nodeSources(cluster, node.name).patches.map((layer) =>
-    renderLayer(cluster, layer, node, render, context),
-  );
-  const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
-  const notes = base.documents.length === 0 ? [emptyBase(file)] : [];
-  return { base, patches, schematic, talosVersion: cluster.talosVersion, notes };
-}
-
-function nodePath(path: string, cluster: Cluster, { name, role }: Node): string {
-  return layerPath(path, { name: nodeSources(cluster, name).fileName, role }, cluster.config.roleNames);
-}
-
-/** Nodes with the same role usually render the same files, and can share what is made from them. */
-const parsedBases = new WeakMap<RenderedText, MachineConfig>();
-const parsedPatches = new WeakMap<RenderedText, ReturnType<typeof parsePatch>>();
-const schematicIds = new WeakMap<RenderedText, Promise<string>>();
-
-function parseBase(file: string, rendered: RenderedText): MachineConfig {
-  return once(parsedBases, rendered, () => parseMachineConfig(rendered.text, { file, origins: rendered.origins }));
-}
-
-/** Warns about an empty base. This can be intended, but more often the file lost its content. */
-function emptyBase(file: string): Note {
-  const message = `${file} renders to nothing, so the config consists only of patches`;
-  return { code: "base_empty", severity: "warning", message, location: { file } };
-}
-
-type Render = (path: string) => Promise<RenderedText>;
-
-async function renderer(cluster: Cluster, node: Node, context: RenderContext, schematic = ""): Promise<Render> {
-  const { strict, ...sources } = nodeSources(cluster, node.name);
-  const definitionFiles = (sources.definitionFiles ?? []).map((path) => nodePath(path, cluster, node));
-  const scope = { node: { ...node, schematic }, cluster: { name: cluster.name } };
-  const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
-
-  const options = strict === undefined ? values : { ...values, strict };
-  const mayHaveShellVariables = cluster.detected !== undefined && context.allowsPlaceholders;
-  return async (path) => {
-    const rendered = await context.render(path, options);
-    return mayHaveShellVariables ? withUnknownImages(rendered) : rendered;
-  };
-}
-
-/** Replaces the shell variables in images by placeholders. Unlike other values, an image is parsed to build the node. */
-function withUnknownImages(rendered: RenderedText): RenderedText {
-  const replace = (line: string) =>
-    line.replace(/\$\{(\w+)\}|\$(\w+)/g, (_, braced, bare) => placeholder(braced ?? bare));
-  const text = rendered.text.replace(/^ *image: .*/gm, replace);
-  return text === rendered.text ? rendered : { ...rendered, text };
-}
-
-async function renderSchematic(
-  cluster: Cluster,
-  node: Node,
-  context: RenderContext,
-): Promise<DesiredSchematic | undefined> {
-  const { schematic } = nodeSources(cluster, node.name);
-  if (schematic === undefined) return undefined;
-
-  const file = nodePath(schematic, cluster, node);
-  const render = await renderer(cluster, node, context);
-  const rendered = await render(file);
-  const { text, origins } = rendered;
-  const id = await once(schematicIds, rendered, () => resolveSchematicId(text, { ...context, file, origins }));
-  return { id, text, file };
-}
-
-async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
-  const file = nodePath(layer.path, cluster, node);
-  if (layer.inline !== undefined) return parseInline(layer.inline, cluster.detected?.recipeFile ?? file);
-
-  const source = await context.files.read(file, context);
-  if (source === undefined && layer.optional) return undefined;
-  if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file });
-
-  const rendered = await render(file);
-  return once(parsedPatches, rendered, () => parsePatch(rendered.text, { file, origins: rendered.origins }));
-}
-
-/** Parses an inline patch. Its line numbers aren't those of the file, so it keeps none. */
-function parseInline(text: string, file: string) {
-  return parsePatch(text, { file, origins: text.split("\n").map(() => ({ file })) });
 }
 
 /**

@@ -2,10 +2,10 @@
 
 import { findOptionalWorkers } from "../cluster/optional-workers.ts";
 import { type RepositoryFiles, recordReads } from "../cluster/repository-files.ts";
-import { templateNotes } from "../config/open-render-context.ts";
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
+import { templateNotes } from "../layouts/desire-nodes.ts";
 import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
 import { budgetForNodes } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
@@ -108,7 +108,7 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
   const { request, head, ports, redactor, reads } = planning;
   const { compared, notes, ...gaps } = await compareWithBase({ ...request, base }, head, ports, redactor);
 
-  const read = new Set([...reads.keys(), ...(request.cluster.detected?.partlyFollowed ?? [])]);
+  const read = new Set(reads.keys());
   const coverage = { nodes: compared.map(({ diff }) => diff), read, ...gaps };
   const byFile = await compareByFile(request, coverage, head.context);
   return { compared, notes: [...notes, ...byFile.notes], files: byFile.files };

@@ -4,8 +4,8 @@ import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
 import { formatSettings, type Proposal } from "../layouts/proposal.ts";
 import { readLikelyTexts } from "../layouts/read-likely-texts.ts";
-import { proposeClusters, readProposed } from "../onboarding/init/propose-settings.ts";
 import { isAboutFiles } from "../shared/errors.ts";
+import { proposeClusters, readProposed } from "./propose-clusters.ts";
 
 /** The cluster's name in a diff if no layout is found. */
 export const unknownLayoutName = "main";

@@ -1,18 +1,19 @@
 /** Two revisions without settings come in. What an offline diff compares goes out, for the action and the CLI. */
-import { isIP } from "node:net";
+
 import { posix } from "node:path";
 import { hasNodes } from "../cluster/choose-cluster.ts";
 import type { Cluster, NodeEntry } from "../cluster/cluster.ts";
 import { findChangedFiles } from "../cluster/find-changed-files.ts";
 import { configPaths } from "../cluster/neighbors.ts";
+import { standsForRole } from "../cluster/node-group.ts";
+import { layerPath } from "../cluster/node-sources.ts";
 import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts";
+import { isIpAddress } from "../config/fields/parse-scalar.ts";
 import { mayBeTalosFile } from "../config/talos-files.ts";
-import { layerPath } from "../layouts/discover-nodes.ts";
 import { formatSettings } from "../layouts/proposal.ts";
-import { readProposed } from "../onboarding/init/propose-settings.ts";
 import { UserError } from "../shared/errors.ts";
 import { detectClusters, unknownLayoutName } from "./detect-clusters.ts";
-import { keepComparable, withSharedForm } from "./keep-comparable.ts";
+import { readProposed } from "./propose-clusters.ts";
 
 /** A cluster as each revision has it. On a side that lacks it, it has no nodes. */
 export interface ClusterPair {
@@ -30,7 +31,7 @@ interface PairOptions {
 /**
  * Detects the clusters of both revisions, each on its own, and pairs them.
  *
- * Nodes that only one side understands are left out, so that their files are compared one by one. Without any known
+ * Guessed clusters, and nodes that only one side understands, are left out, so that their files are compared one by one. Without any known
  * layout, the result is one pair without nodes.
  * @throws UserError `cluster_unknown` if no cluster has the given name
  */
@@ -42,8 +43,8 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
   ]);
 
   const pairs: ClusterPair[] = [];
-  for (const match of matchClusters(heads, bases)) {
-    const pair = await withComparableNodes(await completePair(match, revisions, signal), revisions, signal);
+  for (const match of matchClusters(heads, bases).filter(isRead)) {
+    const pair = withSharedForm(await completePair(match, revisions, signal));
     const isTaken = pairs.some(({ cluster }) => cluster.name === pair.cluster.name);
     const name = isTaken ? `${pair.cluster.name}-${pairs.length + 1}` : pair.cluster.name;
     if (pair.cluster.nodes.length + pair.baseCluster.nodes.length > 0)
@@ -89,12 +90,19 @@ function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: reado
 
 function hasAddressOf({ nodes }: Cluster, node: NodeEntry): boolean {
   const addressOf = ({ name, address = name }: NodeEntry) => address;
-  return isIP(addressOf(node)) !== 0 && nodes.some((other) => addressOf(other) === addressOf(node));
+  return isIpAddress(addressOf(node)) && nodes.some((other) => addressOf(other) === addressOf(node));
 }
 
 type Match =
   | { readonly head: Cluster; readonly base?: Cluster }
   | { readonly head?: undefined; readonly base: Cluster };
+
+/** With a guess on either side, a difference between the sides needn't be a change to the nodes. */
+function isRead({ head, base }: Match): boolean {
+  const hasBothSides = head !== undefined && base !== undefined;
+  // A role is never added or removed. It only gets its first patch, or loses its last.
+  return [head, base].every((side) => !side?.detected?.isGuess && (hasBothSides || !side?.nodes.some(standsForRole)));
+}
 
 /** Pairs the most similar clusters first. If each side has only one, they are the same. */
 function matchClusters(heads: readonly Cluster[], bases: readonly Cluster[]): readonly Match[] {
@@ -144,13 +152,17 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
   return { cluster, baseCluster };
 }
 
-async function withComparableNodes(pair: ClusterPair, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
-  const head = { cluster: pair.cluster, paths: new Set(await revisions.head.list("", { signal })) };
-  const base = { cluster: pair.baseCluster, paths: new Set(await revisions.base.list("", { signal })) };
-  return {
-    cluster: withSharedForm(keepComparable(head, base), base.cluster),
-    baseCluster: withSharedForm(keepComparable(base, head), head.cluster),
+/** Gives both sides the guessed form that fits both. If none does, the form really changes. */
+function withSharedForm(pair: ClusterPair): ClusterPair {
+  const [forms, oldForms] = sidesOf(pair).map(({ detected }) => detected?.guessedForms);
+  const talosVersion = forms?.find((form) => oldForms?.includes(form));
+  if (talosVersion === undefined) return pair;
+
+  const withForm = (cluster: Cluster) => {
+    const generate = cluster.config.generate && { ...cluster.config.generate, talosVersion };
+    return { ...cluster, config: { ...cluster.config, generate } };
   };
+  return { cluster: withForm(pair.cluster), baseCluster: withForm(pair.baseCluster) };
 }
 
 /** Finds out why the other revision lacks a cluster: it is broken there, not understood, or really absent. */
@@ -175,10 +187,9 @@ async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: R
   const paths = new Set(await otherFiles.list("", { signal }));
   const hasOwnFiles = ({ patches = cluster.config.patches }: NodeEntry) =>
     patches.some(({ path, optional }) => !optional && path.includes("{node}"));
+  const hasItsFiles = (node: NodeEntry) => hasOwnFiles(node) && filesOf(cluster, node).every((path) => paths.has(path));
   const isOverlooked = (node: NodeEntry) =>
-    hasOwnFiles(node) &&
-    !other.nodes.some(({ name }) => name === node.name) &&
-    filesOf(cluster, node).every((path) => paths.has(path));
+    !other.nodes.some(({ name }) => name === node.name) && (standsForRole(node) || hasItsFiles(node));
   return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
 }
 
@@ -207,7 +218,7 @@ async function withoutLayout(files: RepositoryFiles): Promise<ClusterPair> {
   // Settings must name a base and a node. Neither is ever read.
   const nodes = [{ name: "none", role: undefined, address: undefined }];
   const [read] = await readProposed(
-    formatSettings([{ name: unknownLayoutName, remarks: [], config: { base: "none" }, nodes }]),
+    formatSettings([{ name: unknownLayoutName, folder: "", remarks: [], config: { base: "none" }, nodes }]),
     files,
   );
   if (read === undefined) throw new Error("the settings lost their cluster");

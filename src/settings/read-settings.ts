@@ -11,19 +11,19 @@ import type {
   PatchLayer,
   Settings,
 } from "../cluster/cluster.ts";
-import { hasNodeList } from "../cluster/layouts.ts";
+import { defaultSettingsPath } from "../cluster/cluster.ts";
 import { withNeighbors } from "../cluster/neighbors.ts";
 import { durationSeconds, toBot, toNotifications, toOperations, toPermissions } from "../cluster/operation-settings.ts";
 import { findWrongSelector } from "../cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { type RawCluster, type RawSettings, settingsSchema } from "../cluster/settings-schema.ts";
 import { discoverNodes } from "../layouts/discover-nodes.ts";
+import type { Layout } from "../layouts/layout.ts";
+import { layoutOf } from "../layouts/table.ts";
 import { UserError } from "../shared/errors.ts";
 import { checkOrder } from "./check-order.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { type SettingsDocument, settingsError, settingsProblem } from "./settings-problem.ts";
-
-export const defaultSettingsPath = ".github/talos-chatops.yaml";
 
 const maxCharacters = 256 * 1024;
 const maxAliases = 100;
@@ -152,7 +152,7 @@ async function completeCluster(
   if (raw.nodes !== undefined) checkOptionalWorkers(source, name, raw.operations, nodes);
 
   const patched = nodes.find(({ patches }) => patches !== undefined);
-  const layout = layoutOf(raw.config);
+  const layout = layoutOf(raw.config).setting;
   if (patched !== undefined && !isUsedBy(layout, "patches")) {
     const path = ["clusters", name, "nodes", patched.name, "patches"];
     throw settingsError(source, { path, message: `can't be used together with ${layout}`, atKey: true });
@@ -213,7 +213,7 @@ function toSources(source: SettingsDocument, path: readonly string[], raw: RawCl
     });
   }
 
-  const layout = layoutOf(raw);
+  const layout = layoutOf(raw).setting;
   const unused = Object.keys(raw).find((key) => !isUsedBy(layout, key));
   if (unused !== undefined) {
     const message = `can't be used together with ${layout}`;
@@ -231,15 +231,7 @@ function toSources(source: SettingsDocument, path: readonly string[], raw: RawCl
   };
 }
 
-type Layout = "topf" | "talhelper" | "generate" | "base";
-
-function layoutOf({ topf, talhelper, generate }: RawCluster["config"]): Layout {
-  if (topf) return "topf";
-  if (talhelper) return "talhelper";
-  return generate ? "generate" : "base";
-}
-
-function isUsedBy(layout: Layout, key: string): boolean {
+function isUsedBy(layout: Layout["setting"], key: string): boolean {
   if (key === "envFiles") return layout === "talhelper";
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
@@ -268,7 +260,7 @@ async function findNodes(
 ): Promise<readonly NodeEntry[]> {
   const place = ["clusters", cluster, "config", "patches"];
   const patterns = config.patches.map((patch) => patch.path).filter((path) => path.includes("{node}"));
-  if (patterns.length === 0 && !hasNodeList(config)) {
+  if (patterns.length === 0 && !layoutOf(config).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster],
       message: "names no nodes",

@@ -1,7 +1,6 @@
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
-import { templateNotes } from "../config/open-render-context.ts";
-import { type Desired, desireNodes } from "../layouts/desire-nodes.ts";
+import { type Desired, desireNodes, templateNotes } from "../layouts/desire-nodes.ts";
 import { identifyNodes } from "../layouts/identify-nodes.ts";
 import { UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";

@@ -5,11 +5,12 @@ import { parse, parseAllDocuments } from "yaml";
 import { openRenderContext } from "../../src/config/open-render-context.ts";
 import { encodeMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { renderNode } from "../../src/layouts/render-node.ts";
-import { proposeSettings, readProposed } from "../../src/onboarding/init/propose-settings.ts";
+import { proposeSettings } from "../../src/onboarding/init/propose-settings.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { pairClusters } from "../../src/settings/pair-clusters.ts";
+import { readProposed } from "../../src/settings/propose-clusters.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Record<string, string>;

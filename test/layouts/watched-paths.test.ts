@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
+import { defaultSettingsPath } from "../../src/cluster/cluster.ts";
 import { watchedPaths } from "../../src/layouts/watched-paths.ts";
-import { defaultSettingsPath, readSettings } from "../../src/settings/read-settings.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const version = "{{ files['apps/upgrade.yaml'].version }}";

@@ -8,8 +8,9 @@ import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { defaultSettingsPath, readSettings } from "../../settings/read-settings.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { createDiffBudget, type WithinBudget } from "../../shared/diff-budget.ts";
 import type { Inputs } from "./inputs.ts";
 

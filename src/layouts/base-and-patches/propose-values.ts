@@ -5,7 +5,7 @@ import { entriesAt, readData } from "../../recipes/read-data.ts";
 import type { Layer } from "../../recipes/trace.ts";
 import { findInputs } from "../../templates/jinja/index.ts";
 import { assumeValue } from "./assume-values.ts";
-import type { NodeBuild } from "./find-layouts.ts";
+import type { NodeBuild } from "./find-builds.ts";
 
 type Node = NodeBuild & { readonly schematic: Layer | undefined };
 

@@ -1,20 +1,15 @@
-/** What the recipes and pages of a repository say about the configs of one folder. */
+/** What the recipes of a repository say about the configs of one folder. */
 import { posix } from "node:path";
-import { readCommands } from "../../recipes/read-commands.ts";
-import { readPage } from "../../recipes/read-page.ts";
 import { readRecipes, withoutComments } from "../../recipes/read-recipes.ts";
 import type { Recipe } from "../../recipes/recipe.ts";
 import { type Candidate, type Texts, Trace } from "../../recipes/trace.ts";
-import { clusterFolderOf, findNodePatches, isPatch, type NodePatches, roleIn } from "./find-node-patches.ts";
+import { clusterFolderOf, findNodePatches, type NodePatches, roleIn } from "./find-node-patches.ts";
 import { type Build, followBuilds } from "./follow-talosctl.ts";
 
 export interface Evidence {
   readonly folder: string;
   readonly texts: Texts;
-  readonly pages: Texts;
   readonly nodes: readonly NodePatches[];
-  /** The folder's patches, without those that a recipe uses for another folder. */
-  readonly patches: readonly string[];
   /** What the recipes build if you name no node. */
   readonly builds: readonly Build[];
   /** What they build if you name this node. */
@@ -23,18 +18,17 @@ export interface Evidence {
 
 export const roles = ["controlplane", "worker"] as const;
 
-/** Matches the command that generates configs. */
-export const generates = /\bgen\s+config\b/;
+const generates = /\bgen\s+config\b/;
 const appliesPatches = /apply-config|(machineconfig|mc) patch|talosctl .*\bapply /;
 const noNode = { name: "another-node", file: "", role: undefined };
 
-/** Follows the recipes and pages, and sorts what they build into `folders`. Skips a folder with no sign of talosctl. */
-export function collectEvidence(texts: Texts, pages: Texts, folders: readonly string[]): readonly Evidence[] {
+/** Follows the recipes, and sorts what they build into `folders`. It is empty unless a recipe generates configs. */
+export function collectEvidence(texts: Texts, folders: readonly string[]): readonly Evidence[] {
   const recipes = readRecipes(texts);
-  const written = [...readCommands(texts), ...[...pages].map(([file, text]) => readPage(file, text))];
-  const entries = [...recipes, ...written].filter(({ text }) =>
-    [generates, appliesPatches].some((pattern) => pattern.test(withoutComments(text))),
-  );
+  const has = (pattern: RegExp) => (recipe: Recipe) => pattern.test(withoutComments(recipe.text));
+  if (!recipes.some(has(generates))) return [];
+
+  const entries = recipes.filter((recipe) => [generates, appliesPatches].some((pattern) => has(pattern)(recipe)));
   const follow = (node: Candidate) =>
     entries.flatMap((recipe) =>
       argumentsFor(recipe, node).flatMap((args) => followBuilds(recipe, recipes, new Trace(texts, node), args)),
@@ -42,20 +36,12 @@ export function collectEvidence(texts: Texts, pages: Texts, folders: readonly st
 
   const allNodes = findNodePatches(texts);
   const allBuilds = follow(noNode);
-  const isMentioned =
-    allBuilds.some(isGenerated) || [...texts.values(), ...pages.values()].some((text) => generates.test(text));
   const known = { nodes: allNodes, folders, isOneCluster: clusterNamesOf(allBuilds).length <= 1 };
 
-  return folders.flatMap((folder) => {
+  return folders.map((folder) => {
     const nodes = allNodes.filter((node) => node.folder === folder);
     const builds = allBuilds.filter((build) => (folderOf(build, known) ?? folder) === folder);
-    const foreign = allBuilds.filter((build) => !builds.includes(build)).flatMap(patchFilesOf);
-    const patches = [...texts].flatMap(([file, text]) =>
-      clusterFolderOf(file) === folder && isPatch(file, text) && !foreign.includes(file) ? file : [],
-    );
-
-    const hasNodePatches = nodes.some(({ files }) => files.some((file) => /patch/.test(file)));
-    return isMentioned || hasNodePatches ? { folder, texts, pages, nodes, patches, builds, follow } : [];
+    return { folder, texts, nodes, builds, follow };
   });
 }
 
@@ -73,7 +59,7 @@ function argumentsFor({ tool, text }: Recipe, { name, role }: Candidate): readon
 
 /** Lists the names that the builds with patches give their clusters. */
 export function clusterNamesOf(builds: readonly Build[]): readonly string[] {
-  const patched = prefer(builds.filter(hasPatchFiles), isFromRecipe);
+  const patched = builds.filter(hasPatchFiles);
   return [...new Set(patched.flatMap(({ layers }) => layers[0]?.generation?.options["clusterName"] ?? []))];
 }
 
@@ -101,8 +87,6 @@ function folderOf(
 export const patchFilesOf = ({ layers }: Build) => layers.slice(1).flatMap(({ file }) => file || []);
 /** Checks whether a build has a patch from a file. */
 export const hasPatchFiles = (build: Build) => patchFilesOf(build).length > 0;
-/** Checks whether a build comes from something that you run. A page has examples, which may be out of date. */
-export const isFromRecipe = ({ recipe }: Build) => recipe.tool !== "page";
 /** Checks whether a build starts with `gen config`, and not with a file. */
 export const isGenerated = ({ layers }: Build) => layers[0]?.generation !== undefined;
 /** Returns the role that a build's base is generated for, or named after. */
@@ -125,8 +109,8 @@ export function prefer(builds: readonly Build[], ...tests: readonly ((build: Bui
   return tests.reduce((left, test) => (left.some(test) ? left.filter(test) : left), builds);
 }
 
-/** Picks the most complete build: from a recipe rather than a page, then with the most layers. */
+/** Picks the most complete build: one that starts with `gen config`, then the one with the most layers. */
 export function mostComplete(builds: readonly Build[]): Build | undefined {
-  const generated = prefer(builds, isFromRecipe, isGenerated);
+  const generated = prefer(builds, isGenerated);
   return generated.toSorted((a, b) => b.layers.length - a.layers.length || a.unclear.length - b.unclear.length)[0];
 }

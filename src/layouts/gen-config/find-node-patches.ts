@@ -1,24 +1,22 @@
 /** The repository's files in, the patches that belong to one node out, with what the repository says of its role. */
 import { posix } from "node:path";
 import type { Role } from "../../cluster/cluster.ts";
+import { compareNames } from "../../cluster/node-sources.ts";
 import { namePattern } from "../../cluster/settings-schema.ts";
 import { talosFileKind } from "../../config/talos-files.ts";
 import { type Texts, writtenRole } from "../../recipes/trace.ts";
-import { stemOf } from "../base-and-patches/find-layouts.ts";
-import { compareNames } from "../discover-nodes.ts";
+import { stemOf } from "../file-names.ts";
 import { isReadable } from "./follow-talosctl.ts";
 
 export interface NodePatches {
   readonly name: string;
   readonly folder: string;
   readonly files: readonly string[];
-  /** From `machine.type`. */
-  readonly writtenRole: Role | undefined;
-  /** From the words in its path or its host name. */
-  readonly namedRole: Role | undefined;
+  /** From `machine.type`, or from a folder that is named after a role. A node's own name proves nothing. */
+  readonly role: Role | undefined;
 }
 
-/** Abbreviations count too, because they only sort patches and never become a pattern in the settings. */
+/** Abbreviations count too. They only tell which role a generated file has, and whether a patch may be a node's. */
 const looseRoleWords = {
   controlplane: /(?<![a-z])(control[-_ ]?planes?|control(lers?)?|masters?|ctrl|cp)(?![a-z])/i,
   worker: /(?<![a-z])(workers?|wk|wrk|w(?=-?\d))(?![a-z])/i,
@@ -45,7 +43,7 @@ export function isPatch(file: string, text = ""): boolean {
 }
 
 /** Returns a patch's name without the word "patch": `cp1` for `cp1.patch.yaml`. */
-export const patchName = (file: string) =>
+const patchName = (file: string) =>
   stemOf(file)
     .replace(/\.json$/, "")
     .replace(/^patch[._-]|[._-]patch(es)?$/, "");
@@ -80,10 +78,19 @@ export function findNodePatches(texts: Texts): readonly NodePatches[] {
     const { name = "", folder = "" } = patches[0] ?? {};
     const files = patches.map(({ file }) => file);
     const text = files.map((file) => texts.get(file)).join("\n");
-    const namedRole = roleIn(files.map((file) => file.slice(folder.length)).join()) ?? roleIn(hostNameIn(text) ?? "");
-    return { name, folder, files, writtenRole: writtenRole(text), namedRole };
+    return {
+      name,
+      folder,
+      files,
+      role: writtenRole(text) ?? folderRole(files.map((file) => file.slice(folder.length))),
+    };
   });
   return nodes.toSorted((a, b) => compareNames(a.name, b.name));
+}
+
+function folderRole(files: readonly string[]): Role | undefined {
+  const names = files.flatMap((file) => /(?<=^|\/)(control-?plane|worker)(?=s?\/)/.exec(file)?.[0] ?? []);
+  return onlyValue(names.map((name) => (name === "worker" ? "worker" : "controlplane")));
 }
 
 function hostNameIn(text: string): string | undefined {
@@ -103,18 +110,6 @@ function ownerOf(file: string, text: string): string | undefined {
 
   const hasIdentity = host !== undefined || /^[ -]*addresses:/m.test(text) || roleIn(name) !== undefined;
   return hasIdentity && /\d/.test(name.replace(/k8s|ipv[46]|(eth|bond|wg|vlan)\d+/g, "")) ? name : undefined;
-}
-
-/** Reads a node's role from the lines that have its name, such as a table's row. They must all agree. */
-export function listedRole(name: string, texts: readonly string[]): Role | undefined {
-  const lines = texts.filter((text) => text.includes(name)).flatMap((text) => text.split("\n"));
-  const roles = lines.filter((line) => line.length < 200 && mentions(line, name)).flatMap((line) => roleIn(line) ?? []);
-  return onlyValue(roles);
-}
-
-/** Checks whether a text has a name as a whole word. */
-export function mentions(text: string, name: string): boolean {
-  return new RegExp(`(?<![\\w-])${name.replaceAll(".", "\\.")}(?![\\w-])`).test(text);
 }
 
 /** Returns the value that all items have, if there are any. */

@@ -1,6 +1,6 @@
 import { hasPlaceholder } from "../../config/placeholder.ts";
 import type { Texts } from "../../recipes/trace.ts";
-import { hostnameEdit, roleNodeNames } from "./build-nodes.ts";
+import { hostnameEdit, nameOf } from "./build-nodes.ts";
 import type { GeneratedCluster } from "./find-gen-configs.ts";
 import { clusterFolderOf, isPatch } from "./find-node-patches.ts";
 
@@ -9,31 +9,32 @@ type Options = { readonly secretsBundle: string };
 /**
  * Lists what is uncertain about a cluster.
  *
- * @returns `todo` for the settings, `notes` for an offline diff, and among those the `doubts` about the layers
+ * @returns `todo` for the settings, and among those the `doubts` about which node gets which layers
  */
 export function listQuestions(cluster: GeneratedCluster, generate: Options, texts: Texts) {
   const { nodes, unplaced } = cluster;
-  const guessed = nodes.flatMap((node) => node.guessed);
   const unclear = nodes.flatMap((node) => node.unclear).filter((step) => step !== "" && !hostnameEdit.test(step));
-  const roles = nodes.flatMap(({ name, role }) => (name === undefined ? roleNodeNames[role] : []));
+  const withoutRole = nodes.flatMap((node) => (node.role === undefined ? nameOf(node) : []));
+  const roles = nodes.flatMap((node) => (node.name === undefined ? nameOf(node) : []));
 
   const doubts = [
-    ...ask(guessed, (files) => `Guessed from the file names which nodes get ${files}, and in which order.`),
-    ...ask(unclear, (steps) => `Cannot follow a part of the recipe: ${steps}.`),
+    ...ask(
+      unclear,
+      (steps) => `Cannot follow a part of the recipe: ${steps}. Check that the patches give the same config.`,
+    ),
+    ...ask(
+      withoutRole,
+      (names) => `Nothing tells the role of ${names}. Set role to controlplane or worker for each node.`,
+    ),
+    ...ask(unplaced, (names) => `No recipe tells the role and the patches of ${names}. Add each to nodes.`),
   ];
-  const notes = [
-    ...doubts,
-    ...ask(unplaced, (names) => `Left out ${names}: nothing tells the role. Set machine.type in the node's patch.`),
-  ];
-
   const todo = [
     ...ask(roles, (names) => `These are roles, not nodes: ${names}. List your nodes in their place.`),
-    ...notes,
+    ...doubts,
     ...askAboutOptions(cluster, generate, texts),
     ...ask(findUnused(cluster, texts), (files) => `No node uses ${files}. Add each patch that you use to patches.`),
   ];
-  const forRoles = ask(roles, (names) => `These stand for all nodes of their role: ${names}.`);
-  return { todo, notes: [...forRoles, ...notes], doubts };
+  return { todo, doubts };
 }
 
 function askAboutOptions({ nodes }: GeneratedCluster, generate: Options, texts: Texts): readonly string[] {

@@ -2,33 +2,23 @@ import { posix } from "node:path";
 import { namePattern } from "../../cluster/settings-schema.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Texts } from "../../recipes/trace.ts";
-import type { Layout } from "../base-and-patches/find-layouts.ts";
+import { folderBefore } from "../file-names.ts";
+import type { Survey } from "../layout.ts";
 import type { Proposal } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
+import { findTalconfigs } from "./find-talconfigs.ts";
 import { defaultPaths, parseTalenv } from "./talenv.ts";
 
-export const talconfigName = /(^|\/)talconfig\.ya?ml$/;
-
-/** Finds talhelper's cluster files. They can have any name, so their keys identify them too. */
-export function findTalconfigs(texts: Texts): readonly string[] {
-  const keys = [/^clusterName:/m, /^endpoint:/m, /^nodes:/m, /\bhostname:/, /\bcontrolPlane:/];
-  const isTalconfig = ([file, text]: readonly [string, string]) =>
-    talconfigName.test(file) ||
-    (/\.ya?ml$/.test(file) && !/sample|example|template/i.test(file) && keys.every((key) => key.test(text)));
-  return [...texts].filter(isTalconfig).map(([file]) => file);
-}
-
-/** Checks whether a layout's node files are only the patches or the output of a talconfig. */
-export function belongsToTalconfig({ nodes, recipe }: Layout, talconfig: string, texts: Texts): boolean {
-  return nodes.some(({ file }) => {
-    const path = posix.relative(posix.dirname(talconfig), file);
-    const isOnlyNear = !recipe && !path.startsWith("../") && !path.endsWith(".j2");
-    return isOnlyNear || texts.get(talconfig)?.includes(path);
-  });
+/** Proposes a cluster for each talconfig, unless another layout has taken its folder over. */
+export function proposeTalhelper({ texts, found }: Survey): readonly Proposal[] {
+  const isFree = (file: string) => !found.some(({ folder }) => folder === folderBefore(file));
+  return findTalconfigs(texts)
+    .filter(isFree)
+    .map((file) => proposeTalconfig(file, texts));
 }
 
 /** Proposes a cluster for a talconfig, with its env files, its bundle and the secret stores that they refer to. */
-export function proposeTalhelper(file: string, texts: Texts): Proposal {
+function proposeTalconfig(file: string, texts: Texts): Proposal {
   const talconfig = texts.get(file) ?? "";
   const folder = posix.dirname(file);
   const read = (paths: readonly string[]) =>
@@ -52,6 +42,7 @@ export function proposeTalhelper(file: string, texts: Texts): Proposal {
   const clusterName = /^clusterName: *(?:&\S+ +)?["']?([^\s"']+)/m.exec(talconfig)?.[1] ?? "";
   return {
     name: namePattern.exec(clusterName)?.[0] ?? clusterFolder(file) ?? "main",
+    folder: folderBefore(file),
     remarks: [
       `Nodes, versions and patches come from ${file}.`,
       ...(text.includes("ENC[") ? ["To compare with live nodes, set SOPS_AGE_KEY or SOPS_AGE_KEY_FILE."] : []),

@@ -1,5 +1,6 @@
 /** talconfig.yaml comes in. One node's config goes out, as `talhelper genconfig` would write it. */
 import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { nodeSources } from "../../cluster/node-sources.ts";
 import type { ConfigLayers } from "../../config/desired-node.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
 import { nodeVariables } from "../../config/node-variables.ts";
@@ -10,23 +11,19 @@ import { type ConfigNode, scalarAt } from "../../config/tree/config-node.ts";
 import { blobId } from "../../shared/blob-id.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
-import { discoverNodes, nodeSources } from "../discover-nodes.ts";
+import type { DiscoveredNodes } from "../layout.ts";
 import { buildConfig, type PatchStep } from "./build-config.ts";
 import { readBundle } from "./read-bundle.ts";
 import { readNode, type TalhelperNode } from "./read-node.ts";
+import { readTalhelperNodes } from "./read-talhelper-nodes.ts";
 import { readTalconfig, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { traceOrigins } from "./trace-origins.ts";
 import { hasMark, type Shell, type Variable } from "./variables.ts";
 import { isUnknown, talosVersion, versionContract } from "./versions.ts";
 
 /** Builds one node's config from a talconfig. Its patches are already applied, because talhelper has its own rules. */
-export async function readTalhelperLayers(
-  file: string,
-  cluster: Cluster,
-  node: Node,
-  context: RenderContext,
-): Promise<ConfigLayers> {
-  const { envFiles, secretsBundle: secretFile } = cluster.config;
+export async function readTalhelperLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
+  const { base: file, envFiles, secretsBundle: secretFile } = cluster.config;
   const remarks = new Remarks();
   const shell = await openShell(cluster, node, context);
   const reading = { ...context, shell, remarks, defaultVersion: cluster.talosVersion };
@@ -81,14 +78,14 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
 }
 
 /** The files of a render context belong to one cluster. */
-const discovered = new WeakMap<Talconfig["files"], ReturnType<typeof discoverNodes>>();
+const discovered = new WeakMap<Talconfig["files"], Promise<DiscoveredNodes>>();
 
 async function findDeclaration(
   cluster: Cluster,
   { name }: Node,
   { root, file, files }: Talconfig,
 ): Promise<ConfigNode> {
-  const { nodes, problem } = await once(discovered, files, () => discoverNodes(cluster.config, files));
+  const { nodes, problem } = await once(discovered, files, () => readTalhelperNodes(cluster.config, files, {}));
   const { fileName } = nodeSources(cluster, name);
   const position = nodes.find((node) => node.fileName === fileName)?.position;
   const declaration = talconfigItemsAt(root, "nodes")[position ?? -1];

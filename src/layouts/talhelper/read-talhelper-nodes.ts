@@ -2,21 +2,21 @@ import * as z from "zod/mini";
 import type { ConfigSources, NodeEntry } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { addressPattern, namePattern, usableName } from "../../cluster/settings-schema.ts";
-import type { UserError } from "../../shared/errors.ts";
+import type { DiscoveredNodes } from "../layout.ts";
 import { readNodeList } from "../read-node-list.ts";
 import { findBeside, parseTalenv } from "./talenv.ts";
 
 /**
- * Reads the nodes in a talconfig. If the file is missing or invalid, it returns the error instead of throwing it.
+ * Reads the nodes in a talconfig.
  *
  * Nothing is decrypted. A node with a secret address is contacted by its name.
  */
 export async function readTalhelperNodes(
-  file: string,
   config: ConfigSources,
   files: RepositoryFiles,
   options: { readonly signal?: AbortSignal },
-): Promise<readonly NodeEntry[] | UserError> {
+): Promise<DiscoveredNodes> {
+  const file = config.base;
   const schema = talconfigSchema(await readPlainVariables(file, config, files));
   return readNodeList({ layout: "talhelper", file, schema, toEntries }, files, options);
 }

@@ -2,11 +2,18 @@ import { posix } from "node:path";
 import { namePattern } from "../../cluster/settings-schema.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Texts } from "../../recipes/trace.ts";
+import { folderBefore } from "../file-names.ts";
+import type { Survey } from "../layout.ts";
 import type { Proposal } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
 
+/** Proposes a cluster for each topf file. */
+export function proposeTopf({ texts }: Survey): readonly Proposal[] {
+  return findTopfFiles(texts).map((file) => proposeTopfFile(file, texts));
+}
+
 /** Finds topf's cluster files. They can have any name, so their keys identify them too. */
-export function findTopfFiles(texts: Texts): readonly string[] {
+function findTopfFiles(texts: Texts): readonly string[] {
   const keys = [/^clusterEndpoint:/m, /^kubernetesVersion:/m, /^nodes:/m, /\bhost:/, /\brole: ["']?control-plane/];
   const isTopf = ([file, text]: readonly [string, string]) =>
     /(^|\/)topf\.ya?ml$/.test(file) ||
@@ -15,7 +22,7 @@ export function findTopfFiles(texts: Texts): readonly string[] {
 }
 
 /** Proposes a cluster for a topf file, with the secret stores that its files refer to. */
-export function proposeTopf(file: string, texts: Texts): Proposal {
+export function proposeTopfFile(file: string, texts: Texts): Proposal {
   const read = (key: string) => new RegExp(`^${key}: *["']?([^\\s"']+)`, "m").exec(texts.get(file) ?? "")?.[1] ?? "";
   const near = (...parts: string[]) => posix.join(posix.dirname(file), ...parts);
 
@@ -29,6 +36,7 @@ export function proposeTopf(file: string, texts: Texts): Proposal {
 
   return {
     name: namePattern.exec(read("clusterName"))?.[0] ?? clusterFolder(file) ?? "main",
+    folder: folderBefore(file),
     remarks: [
       `Nodes, versions and patches come from ${file}.`,
       ...(/ENC\[|ref\+sops:/.test(text) ? ["To compare with live nodes, set SOPS_AGE_KEY or SOPS_AGE_KEY_FILE."] : []),

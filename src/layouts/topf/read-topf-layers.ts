@@ -1,6 +1,7 @@
 /** topf.yaml comes in. One node's generated config and its patches go out. */
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { nodeSources } from "../../cluster/node-sources.ts";
 import type { ConfigLayers, DesiredSchematic } from "../../config/desired-node.ts";
 import { generateConfig } from "../../config/generate/generate-config.ts";
 import { readSecretsBundle, type SecretsBundle, standInBundle } from "../../config/generate/secrets-bundle.ts";
@@ -17,7 +18,6 @@ import { type ConfigNode, type ScalarNode, scalarAt, withText } from "../../conf
 import type { Note } from "../../shared/errors.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { type GoValue, Placeholder } from "../../templates/go/values.ts";
-import { nodeSources } from "../discover-nodes.ts";
 import { type Render, readPatches } from "./read-patches.ts";
 import { templateData } from "./template-data.ts";
 import {
@@ -34,12 +34,8 @@ import {
 } from "./topf-file.ts";
 
 /** Generates one node's base config from topf.yaml, and reads its schematic and patches. */
-export async function readTopfLayers(
-  file: string,
-  cluster: Cluster,
-  node: Node,
-  context: RenderContext,
-): Promise<ConfigLayers> {
+export async function readTopfLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
+  const file = cluster.config.base;
   const topf = await readTopfFile(file, context.files);
   const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
   const version = desiredVersion(topf, entry, cluster, context);

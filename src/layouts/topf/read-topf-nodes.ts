@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
-import type { NodeEntry } from "../../cluster/cluster.ts";
+import type { ConfigSources, NodeEntry } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { namePattern, usableName } from "../../cluster/settings-schema.ts";
-import type { UserError } from "../../shared/errors.ts";
+import type { DiscoveredNodes } from "../layout.ts";
 import { readNodeList } from "../read-node-list.ts";
 
 const secret = /^ENC\[|ref\+\w+:\/\//;
@@ -26,12 +26,12 @@ const schema = z.object(
   "must be a map",
 );
 
-/** Reads the nodes in a topf.yaml. If the file is missing or invalid, it returns the error instead of throwing it. */
+/** Reads the nodes in a topf.yaml. */
 export function readTopfNodes(
-  file: string,
+  { base: file }: ConfigSources,
   files: RepositoryFiles,
   options: { readonly signal?: AbortSignal },
-): Promise<readonly NodeEntry[] | UserError> {
+): Promise<DiscoveredNodes> {
   return readNodeList({ layout: "topf", file, schema, toEntries: (node) => [toEntry(node)] }, files, options);
 }
 

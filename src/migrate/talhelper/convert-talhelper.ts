@@ -20,7 +20,7 @@ import {
 } from "../../layouts/talhelper/talconfig.ts";
 import type { Shell } from "../../layouts/talhelper/variables.ts";
 import { talosVersion } from "../../layouts/talhelper/versions.ts";
-import { proposeTopf } from "../../layouts/topf/propose-topf.ts";
+import { proposeTopfFile } from "../../layouts/topf/propose-topf.ts";
 import { readSettings } from "../../settings/read-settings.ts";
 import { type Conversion, isError, withWrites } from "../prove.ts";
 import { checkSource } from "./check-reencoding.ts";
@@ -163,7 +163,10 @@ async function writeSettings(
   const { files, folder, bundleFile } = talconfig;
   const topf = posix.join(folder, "topf.yaml");
   const environment = shellVariables(talconfig);
-  const proposal = proposeTopf(topf, new Map([...writes, [bundleFile, await readTalhelperFile(bundleFile, files)]]));
+  const proposal = proposeTopfFile(
+    topf,
+    new Map([...writes, [bundleFile, await readTalhelperFile(bundleFile, files)]]),
+  );
   const secrets = environment.length > 0 ? { ...proposal.secrets, environment } : { ...proposal.secrets };
 
   const needsAddresses = nodes.some((node) => (dnsAddress(node) ?? node.host) !== node.host);

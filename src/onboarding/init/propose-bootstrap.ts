@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { RenderContext } from "../../config/open-render-context.ts";
 import { isReference } from "../../config/secrets/find-references.ts";
-import { mainPath, type Proposal } from "../../layouts/proposal.ts";
+import type { Proposal } from "../../layouts/proposal.ts";
 import { readTexts } from "../../layouts/read-texts.ts";
 import { type AppsLayout, findAppsLayout } from "../../operations/bootstrap/apps/find-layout.ts";
 import { findVariables } from "../../operations/bootstrap/apps/find-variables.ts";
@@ -14,8 +14,7 @@ import { findInputs } from "../../templates/jinja/index.ts";
 
 /** Adds the `bootstrap` settings to a proposal. A variable whose value is unknown becomes a remark. */
 export async function withBootstrap(proposal: Proposal, texts: Texts, context: RenderContext): Promise<Proposal> {
-  const base = mainPath(proposal);
-  const layout = await findAppsLayout({ config: { base } }, context.files);
+  const layout = await findAppsLayout({ config: { base: `${proposal.folder}config.yaml` } }, context.files);
   const paths = await context.files.list(layout.directory);
   const recipes = readRecipes(texts);
 

@@ -4,7 +4,6 @@ import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
 import { isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
-import { isRefusedByTalos } from "../../config/validation/finding.ts";
 import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { explainGrant } from "../../diff/dangers/find-grants.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
@@ -30,9 +29,6 @@ interface ClusterSides {
 
 /** Compares a node's head with its base, or says why that isn't possible. */
 export function compareSides({ name, head, base }: NodeSides, clusters: ClusterSides): Compared | UncomparedNode {
-  const wrongGuess = findWrongGuess(clusters);
-  if (wrongGuess !== undefined) return { name, cause: "limit", error: wrongGuess };
-
   if (head?.kind === "failed") {
     const { error } = head;
     if (isOwnLimit(error, clusters.head)) return { name, cause: "limit", error };
@@ -69,18 +65,6 @@ function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { d
 }
 
 const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
-
-/** The base most likely runs. So if Talos would refuse it with the guessed patches, the guess is wrong. */
-function findWrongGuess({ base, baseNodes }: ClusterSides): UserError | undefined {
-  if (!base.detected?.guessesPatches) return undefined;
-
-  const notes = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired.notes : []));
-  const refusal = notes.find((note) => isRefusedByTalos(note) && !versionCodes.includes(note.code));
-  if (refusal === undefined) return undefined;
-
-  const message = `The guessed patches don't fit the base: ${refusal.message}`;
-  return new UserError(message, { code: "layout_unknown", location: refusal.location });
-}
 
 const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "layout_unknown"];
 

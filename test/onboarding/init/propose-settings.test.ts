@@ -5,7 +5,8 @@ import { openRenderContext } from "../../../src/config/open-render-context.ts";
 import { encodeMachineConfig } from "../../../src/config/tree/machine-config.ts";
 import { desireNodes } from "../../../src/layouts/desire-nodes.ts";
 import { identifyNodes } from "../../../src/layouts/identify-nodes.ts";
-import { proposeSettings, readProposed } from "../../../src/onboarding/init/propose-settings.ts";
+import { proposeSettings } from "../../../src/onboarding/init/propose-settings.ts";
+import { readProposed } from "../../../src/settings/propose-clusters.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 
 type Files = Record<string, string>;

@@ -1,30 +1,44 @@
 /** Each node's layers in, settings that give the same layers out. What doesn't fit becomes a question. */
+
 import { posix } from "node:path";
+import { layerPath } from "../../cluster/node-sources.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
 import { clusterFolder } from "../../recipes/recipe.ts";
 import type { Layer, Texts } from "../../recipes/trace.ts";
 import { findInputs, type TemplateSettings } from "../../templates/jinja/index.ts";
-import { layerPath } from "../discover-nodes.ts";
+import { stemOf, yamlEnding } from "../file-names.ts";
+import type { Survey } from "../layout.ts";
 import type { Proposal } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
-import { talconfigName } from "../talhelper/propose-talhelper.ts";
-import {
-  filesOf,
-  folderOf,
-  isLayer,
-  type Layout,
-  type NodeBuild,
-  roleWords,
-  stemOf,
-  yamlEnding,
-} from "./find-layouts.ts";
+import { findTalconfigs, talconfigName } from "../talhelper/find-talconfigs.ts";
+import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBuild, roleWords } from "./find-builds.ts";
 import { proposeValues } from "./propose-values.ts";
 import { isFollowedOption, templateSettingsOf } from "./read-template-options.ts";
 
-/** Proposes the settings for one layout. `all` has every layout, so that files of other clusters aren't reported. */
-export function proposeCluster(
-  layout: Layout,
-  all: readonly Layout[],
+/** Proposes a cluster for each folder that has a base and a file for each node, unless those are another tool's. */
+export function proposeBaseAndPatches({ texts, context, found, inTime }: Survey): readonly Proposal[] {
+  const talconfigs = findTalconfigs(texts);
+  const isTaken = (build: ClusterBuild) =>
+    build.nodes.some(({ file }) => found.some(({ folder }) => file.startsWith(folder))) ||
+    talconfigs.some((file) => belongsToTalconfig(build, file, texts));
+
+  const builds = inTime(() => findBuilds(texts)).filter((build) => !isTaken(build));
+  return builds.map((build) => inTime(() => proposeCluster(build, builds, texts, context.templates)));
+}
+
+/** Checks whether the nodes' files are only the patches or the output of a talconfig. */
+function belongsToTalconfig({ nodes, recipe }: ClusterBuild, talconfig: string, texts: Texts): boolean {
+  return nodes.some(({ file }) => {
+    const path = posix.relative(posix.dirname(talconfig), file);
+    const isOnlyNear = !recipe && !path.startsWith("../") && !path.endsWith(".j2");
+    return isOnlyNear || texts.get(talconfig)?.includes(path);
+  });
+}
+
+/** Proposes the settings for one cluster. `all` has every cluster, so that files of the others aren't reported. */
+function proposeCluster(
+  layout: ClusterBuild,
+  all: readonly ClusterBuild[],
   texts: Texts,
   templates: TemplateSettings,
 ): Proposal {
@@ -87,10 +101,9 @@ export function proposeCluster(
     ? `Follows the recipe ${layout.recipe}.`
     : `Guessed from the file names in ${folder || "the repository root"}.`;
 
-  // Only minijinja-cli writes values with quotes by default.
-  const isRendererUnknown = !layout.recipe && !texts.has(".minijinja.toml");
   return {
     name: (all.length > 1 ? (nodes[0]?.trace.cluster ?? clusterFolder(folder)) : name) ?? "main",
+    folder,
     remarks: [
       origin,
       ...others.filter((file) => folder !== "" || file.includes("schematic")).map((file) => `Not used: ${file}`),
@@ -105,9 +118,10 @@ export function proposeCluster(
     offline: {
       config: { ...values.assumed, todo: [...new Set([...doubts, ...leftovers])] },
       doubts,
+      isGuess: !layout.recipe,
       unset: values.unset,
       misbuilt,
-      templateSettings: templateSettingsOf(isRendererUnknown ? ["autoescape=none"] : options, texts),
+      templateSettings: templateSettingsOf(options, texts),
     },
   };
 }

@@ -1,10 +1,12 @@
 /** The repository's files in, each node's layers out: as its recipes build them, or else as the file names suggest. */
+
 import { posix } from "node:path";
 import type { Role } from "../../cluster/cluster.ts";
+import { compareNames } from "../../cluster/node-sources.ts";
 import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
 import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";
 import { type Candidate, type Layer, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
-import { compareNames } from "../discover-nodes.ts";
+import { stemOf, yamlEnding } from "../file-names.ts";
 
 export interface NodeBuild extends Candidate {
   readonly trace: Trace;
@@ -16,14 +18,13 @@ export interface NodeBuild extends Candidate {
   readonly unclear?: string;
 }
 
-export interface Layout {
+export interface ClusterBuild {
   /** Absent if the layout is a guess. */
   readonly recipe?: string;
   readonly nodes: readonly NodeBuild[];
   readonly questions: string[];
 }
 
-export const yamlEnding = /(\.ya?ml)?\.(ya?ml|j2|jinja2?)$/;
 export const roleWords = {
   controlplane: /\b(control-?plane|controller|master)s?\b|(?<=\bnodes\/)control(?=\/|$)/g,
   worker: /\bworkers?\b/g,
@@ -43,12 +44,12 @@ function isTalosConfig(text = ""): boolean {
 }
 
 /** Finds the layout of each cluster. It follows the recipes first, and guesses for the folders that remain. */
-export function findLayouts(texts: Texts): readonly Layout[] {
+export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const recipes = readRecipes(texts);
   const candidates = findCandidates(texts);
   const entries = recipes.filter(({ text }) => /apply-config|(machineconfig|mc) patch|talosctl .*apply /.test(text));
 
-  const layouts: Layout[] = [];
+  const layouts: ClusterBuild[] = [];
   for (const recipe of entries.toSorted((a, b) => rank(a) - rank(b))) {
     const builds = candidates.flatMap((node) =>
       buildsOfNode(node, (candidate) => followNode(recipe, recipes, new Trace(texts, candidate))),
@@ -74,8 +75,6 @@ const titleOf = ({ name, file }: Recipe) => `${name} in ${file}`;
 /** Lists the files of a node's layers, base first. */
 export const filesOf = ({ layers }: NodeBuild) => layers.map(({ file }) => file);
 const clusterOf = (node: NodeBuild) => `${folderOf(node)} ${node.trace.cluster ?? clusterFolder(folderOf(node))}`;
-/** Returns a file's name without its folder and its YAML or template ending. */
-export const stemOf = (file: string) => posix.basename(file).replace(yamlEnding, "");
 
 /** Finds the folder that holds all layers of a node, whatever its role. It ends in `/`, or is empty for the root. */
 export function folderOf(node: NodeBuild): string {
@@ -144,7 +143,7 @@ function byCluster(builds: readonly NodeBuild[]): readonly (readonly NodeBuild[]
 }
 
 /** Adds a cluster's layout unless it has one. A build from other files becomes a question. */
-function addLayout(layouts: Layout[], recipe: string, builds: readonly NodeBuild[]): void {
+function addLayout(layouts: ClusterBuild[], recipe: string, builds: readonly NodeBuild[]): void {
   const nodes = builds.filter((build, index) => build.name !== builds[index - 1]?.name);
   const folders = builds.map(clusterOf);
 
