@@ -1,5 +1,5 @@
 /** The state that all verbs share. */
-import { randomBytes, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import type { Clock } from "../../clock.ts";
 import type { KindRegistry } from "../objects/kind-registry.ts";
 import { formatTime, type KubeObject } from "../objects/kube-object.ts";
@@ -26,10 +26,18 @@ export const nowText = ({ clock }: ApiState): string => formatTime(clock.now());
 
 export const newUid = (): string => randomUUID();
 
-/** Uses Kubernetes' alphabet for generated names: no vowels, and no digits that look like letters. */
-export function nameSuffix(length = 5): string {
-  const alphabet = "bcdfghjklmnpqrstvwxz2456789";
-  return [...randomBytes(length)].map((byte) => alphabet[byte % alphabet.length]).join("");
+/** Kubernetes' alphabet for generated names: no vowels, and no digits that look like letters. */
+const alphabet = "bcdfghjklmnpqrstvwxz2456789";
+const suffixCount = alphabet.length ** 5;
+/** It has no factor in common with `suffixCount`, so every suffix comes once before the first one repeats. */
+const stride = 8_868_113;
+let lastSuffix = 0;
+
+/** Returns five characters that look random, but differ from those of every earlier call. */
+export function nameSuffix(): string {
+  lastSuffix = (lastSuffix + stride) % suffixCount;
+  const digits = lastSuffix.toString(alphabet.length).padStart(5, "0");
+  return [...digits].map((digit) => alphabet[Number.parseInt(digit, alphabet.length)]).join("");
 }
 
 /** @throws StatusError 404 */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { nameSuffix } from "../../../simulators/kubernetes/api/api-state.ts";
 import { connectClient } from "../../support/kubernetes-client.ts";
 import { startKubernetes } from "../../support/start-kubernetes.ts";
 
@@ -48,4 +49,9 @@ describe("a simulated API server", () => {
     expect(items.map(({ metadata }) => metadata?.name)).toContain("kube-apiserver-talos-m01");
     expect(new Set(items.map(({ spec }) => spec?.nodeName))).toEqual(new Set(["talos-m01"]));
   });
+});
+
+it("nameSuffix() doesn't repeat itself, as a random suffix would among this many pods", () => {
+  const suffixes = Array.from({ length: 30_000 }, nameSuffix);
+  expect(new Set(suffixes).size).toBe(suffixes.length);
 });
