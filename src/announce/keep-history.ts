@@ -51,7 +51,10 @@ function listChanges({ nodes }: Progress, { nodes: planned, redactor }: Operatio
   const changes = nodes.flatMap(({ name, state, steps }, index) => {
     const { summary = "", unchanged } = planned[index] ?? {};
     const isIdle = state === "unchanged" || (unchanged && steps.length === 0);
-    return isIdle ? [] : [{ name, state, summary: redactor.text(summary) }];
+    if (isIdle) return [];
+
+    // Its plan says "already runs v1.13.9", but an earlier run has left steps to do, such as the uncordon.
+    return [{ name, state, summary: unchanged ? "finishes the change of an earlier run" : redactor.text(summary) }];
   });
 
   const groups = Map.groupBy(changes, ({ state, summary }) => `${state} ${summary}`);

@@ -129,11 +129,9 @@ test("it keeps the owner's things that have our names, and names each", async ()
   const { world, repository, cluster } = day;
   const { kubernetes } = cluster;
   kubernetes.createNamespace("talos-chatops");
-  kubernetes.apply({
-    apiVersion: "v1",
-    kind: "ConfigMap",
-    metadata: { name: "talos-chatops", namespace: "talos-chatops" },
-  });
+  for (const name of ["talos-chatops", "talos-chatops-history"]) {
+    kubernetes.apply({ apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace: "talos-chatops" } });
+  }
   cluster.node("talos-m02").machine.writeMeta(0x0e, "another tool");
   repository.labels.set("talos-drift", { id: 1, name: "talos-drift", color: "000000" });
   repository.secrets["AKEYLESS_ACCESS_KEY"] = "the owner's";
@@ -149,7 +147,8 @@ test("it keeps the owner's things that have our names, and names each", async ()
   const before = stateOf(day);
 
   await setUp(day, "--mode solo --backups none");
-  expect((await cli(day, "upgrade talos-m02 --yes")).code).toBe(0);
+  const stderr = expect.stringMatching(/The history lacks.*talos-chatops-history/s);
+  expect(await cli(day, "upgrade talos-m02 --yes")).toMatchObject({ code: 0, stderr });
   const text = await day.uninstall();
   day.merge();
   await day.uninstall();
@@ -210,6 +209,9 @@ test("it refuses while the cluster is locked or an operation is unfinished, and 
   });
   expect(day.writes()).toHaveLength(writes);
   expect((await follow(day, unfinished.hint, "continue")).code).toBe(0);
+  expect((await cli(day, "history")).stdout).toMatch(
+    /continue: .*\n +talos-m02: finishes the change of an earlier run\n/,
+  );
 
   const spec = { template: { spec: { restartPolicy: "Never", containers: [{ name: "check", image: "busybox" }] } } };
   kubernetes.apply({ apiVersion: "batch/v1", kind: "Job", metadata: { name: "check", labels: managedBy }, spec });

@@ -24,7 +24,7 @@ export interface HistoryEntry {
 /** The nodes with the same planned change and the same outcome. */
 export interface NodeChange {
   readonly nodes: readonly string[];
-  /** As in the plan: `v1.13.8 → v1.13.9, reboots`. */
+  /** Usually as in the plan: `v1.13.8 → v1.13.9, reboots`. */
   readonly summary: string;
   readonly state: NodeState;
 }

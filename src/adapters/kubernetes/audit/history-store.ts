@@ -8,10 +8,11 @@ import type { AuditTrail } from "../../../operations/ports/audit-trail.ts";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import type { HistoryEntry } from "../../../operations/state/history.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
-import { attempt, ignoreNotFound } from "../connection/api-failure.ts";
+import { attempt, ignoreNotFound, refused } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
 import { fieldManager, mergePatch, readJson, requestJson } from "../connection/rest.ts";
 import type { ApiRequest } from "../connection/send-request.ts";
+import { hasOurLabel } from "../leftovers/list-others.ts";
 import { createInNamespace } from "../lock/create-in-namespace.ts";
 import { readAnnotation } from "../lock/lease.ts";
 
@@ -30,6 +31,14 @@ export function createHistoryStore(call: CallApi, namespace: string, signer: Clu
   const path = `${collection}/${name}`;
   const find = (options: CallOptions) => requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
 
+  const findOurs = async (options: CallOptions) => {
+    const found = await find(options);
+    if (found === undefined || hasOurLabel(found)) return found;
+
+    const message = `the ConfigMap ${namespace}/${name} lacks the label of talos-chatops, so it stays as it is`;
+    throw refused(message, "Give that ConfigMap another name.");
+  };
+
   const create = async (options: CallOptions) => {
     const metadata = { name, labels: managedBy };
     const body = { apiVersion: "v1", kind: "ConfigMap", metadata };
@@ -37,6 +46,7 @@ export function createHistoryStore(call: CallApi, namespace: string, signer: Clu
     const response = await createInNamespace(call, namespace, request, options);
     // 409: another process was faster.
     if (response.status !== 409) readJson(response, request);
+    return findOurs(options);
   };
 
   return {
@@ -48,16 +58,15 @@ export function createHistoryStore(call: CallApi, namespace: string, signer: Clu
       }),
     saveEntry: (entry, options) =>
       attempt("save the history", async () => {
-        const found = await find(options);
-        if (found === undefined) await create(options);
-
+        const found = (await findOurs(options)) ?? (await create(options));
         const added = { [keyOf(entry)]: sign(entry, signer) };
         const removed = findSurplus({ ...found?.data, ...added }).map((key) => [key, null]);
         await requestJson(call, mergePatch(path, { data: { ...Object.fromEntries(removed), ...added } }), options);
       }),
     removeEntry: (entry, options) =>
       attempt("save the history", async () => {
-        await requestJson(call, mergePatch(path, { data: { [keyOf(entry)]: null } }), options).catch(ignoreNotFound);
+        if (await findOurs(options))
+          await requestJson(call, mergePatch(path, { data: { [keyOf(entry)]: null } }), options);
       }),
   };
 }

@@ -6,6 +6,7 @@ import { configMap } from "./objects.ts";
 import { abortable, type OpenServer, openScene } from "./open-scene.ts";
 
 const history = configMap("talos-chatops-history");
+const labels = { "app.kubernetes.io/managed-by": "talos-chatops" };
 const firstStart = Date.now();
 
 const entryAt = (second: number, change: Partial<HistoryEntry> = {}): HistoryEntry => ({
@@ -66,7 +67,16 @@ function describeEntries(openServer: OpenServer): void {
     await audit.removeEntry(entryAt(1), abortable);
 
     expect(await list()).toEqual({ entries: [entryAt(2), ended], unverified: 0 });
-    expect((await read(history)).metadata.labels).toEqual({ "app.kubernetes.io/managed-by": "talos-chatops" });
+    expect((await read(history)).metadata.labels).toEqual(labels);
+  });
+
+  test("writes nothing into an owner's ConfigMap that has its name", async () => {
+    const { audit, apply, save, read } = await withHistory(openServer);
+    const before = await apply(configMap(history.metadata.name, { notes: "mine" }));
+
+    await expect(save(entryAt(0))).rejects.toThrow("lacks the label of talos-chatops");
+    await expect(audit.removeEntry(entryAt(0), abortable)).rejects.toThrow("lacks the label of talos-chatops");
+    expect(await read(history)).toEqual(before);
   });
 
   test("loses no entry if several processes write at once, before the namespace exists", async () => {
@@ -81,7 +91,7 @@ function describeEntries(openServer: OpenServer): void {
   test("keeps the newest 200 entries", async () => {
     const { apply, save, list, read } = await withHistory(openServer);
     const oldKeys = count(199).map((index) => `20200101T000000.${100 + index}Z-1f3c`);
-    await apply(configMap(history.metadata.name, Object.fromEntries(oldKeys.map((key) => [key, "{}"]))));
+    await apply(configMap(history.metadata.name, Object.fromEntries(oldKeys.map((key) => [key, "{}"])), { labels }));
     for (const second of count(3)) await save(entryAt(second));
 
     expect(await list()).toEqual({ entries: [entryAt(2), entryAt(1), entryAt(0)], unverified: 197 });
