@@ -292,6 +292,32 @@ describe("the Job after", () => {
     expect([story(world), world.record]).toEqual(["after", undefined]);
   });
 
+  it("doesn't run under an approval from before it became due", async () => {
+    const { world, prepare, operate } = await sceneWith(hooks, sysctl);
+    const { digest } = await prepare("apply w2");
+    script(world, { after: fails });
+    await operate("reboot w1");
+
+    const result = await operate("apply w2", { approval: { digest: digest.value, parts: digest.parts } });
+    expect(result?.progress.reason?.message).toMatch(
+      /differs .* in the Jobs that an earlier operation has left to run$/,
+    );
+    expect(story(world)).toBe("before w1 after");
+  });
+
+  it.each(["bootstrap", "reset-cluster"])(
+    "that is due gets a warning in the plan of %s, which drops it",
+    async (line) => {
+      const { world, prepare, operate } = await sceneWith(hooks);
+      const warnings = async () => (await prepare(line)).findings.filter(({ code }) => code === "job_skipped");
+      expect(await warnings()).toEqual([]);
+
+      script(world, { after: fails });
+      await operate("reboot w1");
+      expect(await warnings()).toMatchObject([{ severity: "warning" }]);
+    },
+  );
+
   it("doesn't start while the pod of the Job before still runs", async () => {
     const { world, operate } = await sceneWith(hooks);
     script(world, { before: { ms: 60 * minute, stopMs: 60 * minute } });

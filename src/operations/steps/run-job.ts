@@ -3,6 +3,7 @@
 import { jobTitle, type KubernetesJob } from "../../config/parse-job.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { managedBy } from "../../shared/managed-by.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll, retryKubernetes } from "../execution/poll.ts";
 import type { JobName, JobState } from "../ports/job-control.ts";
@@ -68,7 +69,7 @@ export async function deleteJob(job: JobName, { journal, ports, signal }: Execut
 function toManifest({ manifest, when, timeoutSeconds }: KubernetesJob, copy: JobName) {
   const { metadata, spec } = manifest;
   const { template } = spec;
-  const labels = { "app.kubernetes.io/managed-by": "talos-chatops", [whenLabel]: when };
+  const labels = { ...managedBy, [whenLabel]: when };
   return {
     ...manifest,
     metadata: { ...metadata, ...copy, labels: { ...metadata.labels, ...labels } },

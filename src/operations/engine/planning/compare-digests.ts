@@ -13,6 +13,9 @@ export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): 
 /** The part of a digest that covers the user's Kubernetes Jobs. */
 export const jobsPart = "jobs";
 
+/** The part that a digest has if the Jobs after run only because an earlier operation owes them. */
+export const owedJobsPart = "owed-jobs";
+
 /**
  * Takes the Jobs as they are now into the journal of a stopped operation, so that a fixed Job can run again.
  *
@@ -50,8 +53,8 @@ export function changedSince({ digestParts, nodes }: OperationRecord, now: PlanD
     const kind = part.slice(0, slash);
     const node = part.slice(slash + 1);
 
-    // A resumed operation takes its repairs from the journal.
-    if (kind === "repair") return false;
+    // A resumed operation takes its repairs, and the Jobs that it owes, from the journal.
+    if (kind === "repair" || part === owedJobsPart) return false;
     // Objects change as the operation goes on. It writes only those that the approved parts name.
     if (kind === "manifest") return false;
     // A worker that was left out stays so, even if it is back.
@@ -97,6 +100,7 @@ const partTitles = new Map([
   ["secrets", "the secrets"],
   ["image", "the image"],
   [jobsPart, "the Kubernetes Jobs"],
+  [owedJobsPart, "the Jobs that an earlier operation has left to run"],
   ["journal", "the progress of the operation"],
   ["kubernetes", "the Kubernetes components"],
   ["stage", "the content"],

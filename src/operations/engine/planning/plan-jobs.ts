@@ -7,13 +7,21 @@ import { requireConsent } from "../../../health/require-consent.ts";
 import { formatLocation, UserError } from "../../../shared/errors.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import { bindParts } from "./bind-plan.ts";
-import { jobsPart } from "./compare-digests.ts";
+import { jobsPart, owedJobsPart } from "./compare-digests.ts";
 import { type ExecutablePlan, replaceFindings } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
 
 /** The consent with which an operation does without these Jobs. */
 const consents = { check: "failing-checks", before: "no-hooks", after: "no-hooks" } as const;
+
+const droppedJobs: GateFinding = {
+  code: "job_skipped",
+  severity: "warning",
+  message: "An earlier operation has yet to run its Jobs with `when: after`. This one drops them",
+  evidence: [],
+  hint: "Do their work yourself if you still need it.",
+};
 
 /**
  * Adds the Jobs to a plan. A manifest that can't be used is a finding.
@@ -25,15 +33,22 @@ export function withJobs(
   spec: OperationSpec,
   found: OperationRecord | undefined,
 ): ExecutablePlan {
-  const { jobs: settings } = spec.cluster;
+  const { jobs: settings = [] } = spec.cluster;
   const { traits, consents: given } = plan.intent;
-  // The other operations change nothing, or can't rely on Kubernetes.
-  if (settings === undefined || traits.lock === "none" || traits.lock === "late") return plan;
+  // Without the lock, it leaves the journal as it is.
+  if (traits.lock === "none") return plan;
+
+  const isOwed = (spec.previous ?? found)?.owesAfterJobs === true;
+  // An operation that acquires the lock late can't rely on Kubernetes.
+  const runsJobs = traits.lock !== "late" && settings.length > 0;
+  const runsAfterJobs = runsJobs && settings.some(({ when }) => when === "after");
+  const known = [...plan.prepared.findings, ...(isOwed && !runsAfterJobs ? [droppedJobs] : [])];
+  if (!runsJobs) return replaceFindings(plan, known);
 
   // Without the Kubernetes API, nobody can read whether the Jobs after are due.
-  const mayOwe = (spec.previous ?? found)?.owesAfterJobs === true || repairsApi(plan);
-  const owesAfterJobs = mayOwe && settings.some(({ when }) => when === "after");
-  const due = findDue(plan, { owesAfterJobs, isResumed: spec.previous !== undefined });
+  const owesAfterJobs = runsAfterJobs && (isOwed || repairsApi(plan));
+  const takesNodeDown = isDisruptive(plan);
+  const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || owesAfterJobs };
   const wanted = settings.filter(({ when }) => due[when]);
   const skipped = wanted.filter(({ when }) => given.allow?.includes(consents[when]));
 
@@ -45,28 +60,26 @@ export function withJobs(
   ];
 
   // All Jobs count, because those that are due change while an operation goes on.
-  const prepared = bindParts(plan.prepared, [[jobsPart, JSON.stringify(settings)]]);
+  const parts: [string, string][] = [[jobsPart, JSON.stringify(settings)]];
+  if (!takesNodeDown && jobs.some(({ when }) => when === "after")) parts.push([owedJobsPart, "after"]);
+
+  const prepared = bindParts(plan.prepared, parts);
   prepared.redactor.addVisible(jobs.flatMap(({ namespace, name, images }) => [namespace, name, ...images]));
   const kubernetesJobs = jobs.map(({ when, namespace, name, images }) => ({ when, namespace, name, images }));
   const planned = { ...plan, jobs, owesAfterJobs, prepared: { ...prepared, kubernetesJobs } };
-  return replaceFindings(planned, [...prepared.findings, ...findings]);
+  return replaceFindings(planned, [...known, ...findings]);
 }
 
-/** Checks run for every rollout with work, and hooks for one that takes a node down. */
-function findDue(
-  { passes, prepared }: ExecutablePlan,
-  { owesAfterJobs, isResumed }: { readonly owesAfterJobs: boolean; readonly isResumed: boolean },
-): Readonly<Record<JobSetting["when"], boolean>> {
-  // A resumed operation may still have to judge its last node.
-  const hasWork = isResumed || prepared.nodes.some(({ unchanged }) => !unchanged);
-  // A Kubernetes upgrade only restarts components.
-  const tasks = (passes ?? []).flatMap((pass) => (pass.isKubernetes ? [] : pass.tasks));
-  const takesNodeDown = tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
-  return {
-    check: passes !== undefined && hasWork,
-    before: takesNodeDown,
-    after: takesNodeDown || owesAfterJobs,
-  };
+/** Checks run for every rollout with work. A resumed one may still have to judge its last node. */
+function needsChecks({ passes, prepared }: ExecutablePlan, { previous }: OperationSpec): boolean {
+  const hasWork = previous !== undefined || prepared.nodes.some(({ unchanged }) => !unchanged);
+  return passes !== undefined && hasWork;
+}
+
+/** Hooks run for a rollout that takes a node down. A Kubernetes upgrade only restarts components. */
+function isDisruptive({ passes = [] }: ExecutablePlan): boolean {
+  const tasks = passes.flatMap((pass) => (pass.isKubernetes ? [] : pass.tasks));
+  return tasks.some(({ intent, unchanged }) => intent.disrupts && !unchanged);
 }
 
 function tryParse(setting: JobSetting): KubernetesJob | GateFinding {
