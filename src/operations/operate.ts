@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, openOperation, refuse } from "./engine/execute-plan.ts";
+import { passesPersonLock } from "./engine/gates/gate-lock.ts";
 import { beforeApproval } from "./engine/planning/before-approval.ts";
 import { changedParts, planChanged } from "./engine/planning/compare-digests.ts";
 import type {
@@ -60,7 +61,7 @@ export async function operate(
   const id = operationId(spec.command.name, startedAt, ports.holder.identity);
   const hasQueued = lock.kind === "held" && lock.hasQueued;
   const context = openOperation({ id, spec, plan, ports, options, startedAt, hasQueued });
-  if (lock.kind === "refused" || (lock.kind === "unreachable" && !repairsApi(plan))) {
+  if ((lock.kind === "refused" && !passesPersonLock(plan)) || (lock.kind === "unreachable" && !repairsApi(plan))) {
     return refuse(context, reasonOf(lock.error, options.signal));
   }
 

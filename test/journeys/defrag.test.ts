@@ -152,6 +152,25 @@ describe("etcd defrag", () => {
 });
 
 describe("the NOSPACE alarm", () => {
+  test("lets only its own repair past a person's lock, and the hint of unlock leads there", async () => {
+    const { cluster, run } = await startCli();
+    fragment(cluster);
+    await run("lock");
+    expect((await run("etcd", "defrag", "--without-lock", "--yes")).code).toBe(1);
+    raise(cluster, "nospace");
+    const other = await run("reboot", "k8s-2", "--without-lock", "--dry-run", "--json");
+    expect(JSON.parse(other.stdout).findings).toContainEqual(
+      expect.objectContaining({ code: "lock_held", severity: "error" }),
+    );
+    expect(cluster.writes()).toEqual([]);
+
+    const [line = ""] = /etcd defrag --without-lock/.exec((await run("unlock", "--yes")).stderr) ?? [];
+    expect(await run(...line.split(" "), "--yes")).toMatchObject({ code: 0 });
+    expect(cluster.etcd.alarms).toEqual([]);
+    expect((await run("reboot", "k8s-2", "--dry-run")).stdout).toContain("has locked the cluster");
+    expect((await run("unlock", "--yes")).code).toBe(0);
+  });
+
   test("isn't disarmed under an approval that didn't name it", async () => {
     const cluster = await startCluster();
     const { plan, operator } = await openDefrag(cluster);

@@ -57,6 +57,9 @@ export class ApiRefusal extends ApiFailure {
 }
 
 function problemOf(response: ApiResponse, message: string): KubernetesProblem {
+  if (response.text.includes("mvcc: database space exceeded")) {
+    return { kind: "unreachable", message, hint: "etcd is out of space. Run `etcd defrag --without-lock`." };
+  }
   if (isTemporary(response)) {
     return { kind: "unreachable", message, hint: "Check the control plane nodes and etcd with `status`." };
   }

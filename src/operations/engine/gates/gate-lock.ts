@@ -44,12 +44,26 @@ export const invalidJournal = {
 export function gateLock(plan: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
   if (plan.intent.traits.lock === "none") return [];
   if (lock.kind === "unreadable") return gateUnreadable(plan, lock.cause);
-  if (lock.kind !== "person" && isOutOfSpace(plan.prepared.observation.nodes)) return gateUnwritable(plan);
+  if (lock.kind === "person") return [gatePerson(plan, lock.holder.name)];
+  if (isOutOfSpace(plan.prepared.observation.nodes)) return gateUnwritable(plan);
   if (lock.kind === "operation" && !lock.expired) return [];
-  if (lock.kind !== "person") return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
+  return lock.hasInvalidJournal ? [invalidJournal] : gateUnfinished(plan, lock.record);
+}
 
-  const message = `${lock.holder.name} has locked the cluster`;
-  return [{ code: "lock_held", severity: "error", message, evidence: [], hint: "Ask them, or run `unlock`." }];
+/** Checks whether the plan says that it runs although a person has locked the cluster. */
+export function passesPersonLock({ prepared }: ExecutablePlan): boolean {
+  return prepared.findings.some(({ code, severity }) => code === "lock_held" && severity === "warning");
+}
+
+/** While etcd is out of space, `unlock` can't write. So the one command that repairs that gets past the lock. */
+function gatePerson({ prepared: { command, observation } }: ExecutablePlan, name: string): GateFinding {
+  const finding = { code: "lock_held", message: `${name} has locked the cluster`, evidence: [] } as const;
+  if (!isOutOfSpace(observation.nodes)) return { ...finding, severity: "error", hint: "Ask them, or run `unlock`." };
+
+  const stuck = { ...finding, evidence: ["Nobody can unlock it while etcd has the NOSPACE alarm"] };
+  const isRepair = command.name === "etcd defrag" && command.withoutLock;
+  if (!isRepair) return { ...stuck, severity: "error", hint: defragmentHint(observation.nodes) };
+  return { ...stuck, severity: "warning", hint: "Ask them first. This operation runs anyway, and their lock stays." };
 }
 
 function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFinding[] {
