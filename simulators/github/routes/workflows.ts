@@ -12,6 +12,7 @@ export const workflowRoutes: readonly Route[] = [
   { method: "GET", path: `${base}/:workflow`, needs: ["actions=read"], handle: readWorkflow },
   { method: "POST", path: `${base}/:workflow/dispatches`, needs: ["actions=write"], handle: dispatch },
   { method: "PUT", path: `${base}/:workflow/disable`, needs: ["actions=write"], handle: disable },
+  { method: "PUT", path: `${base}/:workflow/enable`, needs: ["actions=write"], handle: enable },
 ];
 
 const maxInputs = 25;
@@ -44,6 +45,15 @@ function disable(call: Call): Answer {
     throw new Refusal(403, "Unable to disable a workflow that is not active.");
 
   repository.disabledWorkflows.add(workflow.path);
+  return { status: 204 };
+}
+
+function enable(call: Call): Answer {
+  const repository = repositoryOf(call);
+  const workflow = findWorkflow(repository, call.parameters["workflow"] ?? "");
+  if (workflow === undefined) throw new Refusal(404, "Not Found");
+
+  repository.disabledWorkflows.delete(workflow.path);
   return { status: 204 };
 }
 

@@ -1,4 +1,5 @@
 /** The repository settings that `setup` changes, with an administrator's token. */
+import { posix } from "node:path";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, lookUp } from "./github-error.ts";
 import { sealSecret } from "./seal-secret.ts";
@@ -127,4 +128,11 @@ export async function createLabel(github: GitHub, name: string, options: GitHubC
     `create the label ${name}`,
     "issues: write",
   );
+}
+
+/** Turns a workflow on again. */
+export async function enableWorkflow(github: GitHub, path: string, options: GitHubCallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.actions.enableWorkflow({ ...repo, workflow_id: posix.basename(path) });
+  await awaitApi(call, `turn on ${path}`, "actions: write");
 }

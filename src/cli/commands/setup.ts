@@ -11,6 +11,7 @@ import { withSettings } from "../../onboarding/init/propose-settings.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../../onboarding/setup/choose.ts";
 import { editSettings } from "../../onboarding/setup/edit-settings.ts";
 import { findAction } from "../../onboarding/setup/find-action.ts";
+import { planEnabling } from "../../onboarding/setup/plan-enabling.ts";
 import { planFiles } from "../../onboarding/setup/plan-files.ts";
 import { planRepository } from "../../onboarding/setup/plan-repository.ts";
 import { neededSecrets, planSecrets } from "../../onboarding/setup/plan-secrets.ts";
@@ -72,6 +73,8 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPla
   // Last, so that no workflow exists before its protection.
   const files = new Map([[defaultSettingsPath, text], ...owners, ...workflows]);
   steps.push(...(await planFiles(call, state, files, bot?.complete)));
+  const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
+  steps.push(...(await planEnabling(call, state, kept)));
 
   showFiles(call, steps);
   call.output.say(

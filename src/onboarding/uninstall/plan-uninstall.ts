@@ -33,7 +33,7 @@ export async function planUninstall(
     ...clusters.map(({ lock }) => lock),
     await planApps(call, state),
     planUpgraders(state),
-    ...(validSettings(state)?.clusters ?? []).map(planBackups),
+    ...(validSettings(state)?.clusters ?? []).flatMap((cluster) => [planAlerts(cluster), planBackups(cluster)]),
     { unread: opened.unread },
   ]);
   return { ...removal, underLocks: (work) => underLocks(clusters, () => refuseActiveRuns(call, state).then(work)) };
@@ -45,6 +45,15 @@ function planUpgraders({ activeWorkflows }: UninstallState): Removal {
 
   const title = "Turn on tuppr or another upgrader again, if you turned it off for talos-chatops";
   return { steps: [{ title, manual: "First set its versions to those that your nodes run now." }] };
+}
+
+/** The URL of Alertmanager is often a secret that only the workflows have, so a person ends the alerts. */
+function planAlerts({ name, notifications = [] }: Cluster): Removal {
+  if (!notifications.some(({ type }) => type === "alertmanager")) return {};
+
+  const title = `Our alerts in the Alertmanager of ${name}, if one is firing`;
+  const details = ["They are TalosOperationFailed, TalosOperationPaused and TalosTaskFailed, and last 30 days."];
+  return { kept: [{ title, details, manual: "Silence them, or restart Alertmanager, which then forgets them." }] };
 }
 
 function planBackups(cluster: Cluster): Removal {

@@ -70,6 +70,26 @@ test("it can be run again, whichever write has failed", async () => {
   expect(left()).toEqual([...disabled(chatops, schedule), ...named]);
 });
 
+test("setup turns the workflows on again, and says so if that has to wait for its merge", async () => {
+  const { setup, merge, finish, repository } = await install();
+  const setUp = () => setup("--mode approval --yes", storeEnvironment);
+  await finish();
+
+  expect(await setUp()).toContain("Run setup again after the merge");
+  merge();
+  expect(await setUp()).not.toContain("Run setup again after the merge");
+  expect([...repository.disabledWorkflows]).toEqual([]);
+});
+
+test("it names the alerts that may be firing, because nothing resolves them afterwards", async () => {
+  const { uninstall, world, repository } = await install();
+  const path = ".github/talos-chatops.yaml";
+  const target = "  main:\n    notifications: [{ type: alertmanager, service: observability/alertmanager }]\n";
+  world.push(repository, "main", { [path]: textsOf(repository)[path]?.replace("  main:\n", target) ?? "" });
+
+  expect(await uninstall(withoutCluster)).toMatch(/It keeps:.*Our alerts in the Alertmanager of main/s);
+});
+
 test("it closes a pull request of setup that nobody has merged", async () => {
   const { uninstall, left } = await install({ isMerged: false });
   await uninstall(withoutCluster);
