@@ -58,6 +58,8 @@ export interface ClusterOptions {
   readonly nodes: readonly NodeOptions[];
   /** Also names the talosconfig context. Default: `main`. */
   readonly name?: string;
+  /** The Talos API's CA. Default: a new one. */
+  readonly authority?: Authority;
   /** The port of all nodes. Pass 50000 if clients can't use another. Default: a free port. */
   readonly port?: number;
   /** Listens on each node's `address`, which this host must have, instead of on loopback. */
@@ -149,7 +151,7 @@ export async function startSimulatedCluster(options: ClusterOptions): Promise<Si
 export async function startSimulatedTalos(options: Omit<ClusterOptions, "kubernetes">): Promise<SimulatedTalos> {
   const { name = "main", clock = systemClock } = options;
   for (const { version = defaultVersion } of options.nodes) versionProfile(version);
-  const authority = createAuthority({ organization: "talos" });
+  const authority = options.authority ?? createAuthority({ organization: "talos" });
   const life = options.speed === undefined ? clock : accelerate(clock, options.speed);
   const connections = createConnections(authority, { dial: clock, backOff: life }, options.maxBackOffMs ?? 15_000);
   const places = await placeNodes(options);

@@ -5,14 +5,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { type Authority, createAuthority } from "../../simulators/certificates/authority.ts";
+import { describeExample } from "../../playground/example-cluster.ts";
+import { type Authority, createAuthority, loadAuthority } from "../../simulators/certificates/authority.ts";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { startAkeyless } from "../../simulators/services/start-akeyless.ts";
+import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Scene, settings, start } from "../support/drive-action.ts";
+import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
+import { smallTalhelper, type Texts } from "../support/talhelper-repository.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const dayMs = 86_400_000;
 const environments = ["talos-main", "talos-chatops"];
@@ -75,7 +80,21 @@ async function startAged(days: number, authority?: Authority) {
     });
   const stored = () => environments.map((name) => secretsOf(name)["TALOSCONFIG"] ?? "");
   const own = () => readFileSync(join(clone.root, ".talos/config"), "utf8");
-  return { scene, old, cli, stored, own, secretsOf, write: clone.write };
+  return { scene, old, cli, stored, own, secretsOf, write: clone.write, setup: clone.setup };
+}
+
+/** Starts a cluster whose files are in a folder with its name, and whose nodes have the CA from its SOPS file. */
+async function startAnother(name: string, texts: Texts, config: object) {
+  const files = Object.fromEntries(Object.entries(texts).map(([path, text]) => [`${name}/${path}`, text]));
+  const entry = { context: name, environment: "talos-main", config };
+  const root = await temporaryFolder({ ...files, [settings]: stringify({ clusters: { [name]: entry } }) });
+  const { nodes } = await describeExample({ root, secrets: "examples/secrets", signal: new AbortController().signal });
+
+  const [, crt = "", key = ""] = /crt: (\S+)\s+key: (\S+)/.exec(String(nodes[0]?.config)) ?? [];
+  const authority = loadAuthority({ certificate: atob(crt), key: atob(key) });
+  const cluster = await startSimulatedCluster({ name, nodes, authority });
+  atEnd(() => cluster.stop());
+  return { files, entry, authority, context: parse(cluster.talosconfig).contexts[name] };
 }
 
 describe.concurrent("the nightly run", () => {
@@ -127,6 +146,34 @@ describe.concurrent("renew", () => {
       { state: "closed", comments: [{ body: "The talosconfig was renewed." }] },
     ]);
     expect(scene.cluster.writes()).toEqual([]);
+  });
+
+  test("covers the topf and talhelper clusters that the checkout and a forgotten pull request lack", async () => {
+    const { scene, old, cli, stored, write, setup } = await startAged(3);
+    const { world, repository } = scene;
+    await setup("--mode solo --yes", storeEnvironment);
+    expect([...repository.issues.values()].filter(({ state }) => state === "open")).toHaveLength(1);
+
+    const edge = await startAnother("edge", readFolder("examples/topf"), { topf: "edge/talos/topf.yaml" });
+    const lab = await startAnother("lab", smallTalhelper(), { talhelper: "lab/talos/talconfig.yaml" });
+    const current = parse(textsOf(repository)[settings] ?? "");
+    const clusters = { main: { ...current.clusters.main, context: "main" }, edge: edge.entry, lab: lab.entry };
+    world.push(repository, "main", { ...edge.files, ...lab.files, [settings]: stringify({ ...current, clusters }) });
+    await write(
+      ".talos/config",
+      stringify({ contexts: { ...parse(old).contexts, edge: edge.context, lab: lab.context } }),
+    );
+
+    const run = await cli("renew --yes", { SOPS_AGE_KEY: readFileSync("examples/secrets/age.txt", "utf8") });
+
+    expect(run, run.stderr).toMatchObject({ code: 0 });
+    const { contexts } = parse(stored()[0] ?? "");
+    expect(Object.keys(contexts)).toEqual(["main", "edge", "lab"]);
+    for (const [name, { authority }] of Object.entries({ main: scene.cluster, edge, lab })) {
+      const { publicKey } = new X509Certificate(authority.certificate);
+      expect(new X509Certificate(atob(contexts[name].crt)).verify(publicKey)).toBe(true);
+    }
+    expect([contexts.edge.endpoints, contexts.lab.endpoints]).toEqual([edge.context.endpoints, lab.context.endpoints]);
   });
 
   test("changes nothing with --dry-run, without a confirmation, or if the nodes have another CA", async () => {

@@ -26,6 +26,11 @@ test.each([
   },
   { when: "one is paused", lock: { record: record("paused") }, hint: "talos-chatops continue --cluster main" },
   { when: "one was killed", lock: { kind: "operation", expired: true, record: record("running") }, hint: "abort" },
+  {
+    when: "one has failed, and owes its Jobs",
+    lock: { record: { ...record("failed"), owesAfterJobs: true } },
+    hint: "Run them with: talos-chatops continue --cluster main",
+  },
   { when: "our cordon has no journal", nodes: [{ ...marked, unschedulable: true }], hint: "kubectl uncordon m02" },
 ])("refuseBusy() refuses if $when", ({ hint, ...state }) => {
   expect(hintFor(state)).toContain(hint);

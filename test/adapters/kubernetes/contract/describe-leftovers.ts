@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { configMap } from "./objects.ts";
+import { configMap, defineThings, definition } from "./objects.ts";
 import { abortable, type OpenServer, openScene } from "./open-scene.ts";
 
 const laptop = { name: "mona on a laptop", identity: "laptop-4711" };
@@ -34,6 +34,25 @@ export function describeLeftovers(openServer: OpenServer): void {
       await leftovers.removeNamespace(namespace, abortable);
       expect(await findOthers()).toBeUndefined();
       expect((await leftovers.find(abortable)).hasLock).toBe(false);
+    });
+
+    test("an owner's object counts even if the preferred version of its group lacks its kind", async () => {
+      const scene = await openScene(openServer);
+      const namespace = `${scene.namespace}-lock`;
+      const { lock, leftovers } = scene.connect({ lockNamespace: namespace });
+      await (await lock.acquire(laptop, abortable)).release({});
+
+      await defineThings(scene);
+      const { spec, ...things } = definition(scene);
+      const versions = spec.versions.map((version) => ({ ...version, name: "v1beta1" }));
+      const names = { kind: "Widget", plural: "widgets" };
+      await scene.apply({ ...things, metadata: { name: `widgets.${spec.group}` }, spec: { ...spec, names, versions } });
+
+      const apiVersion = `${spec.group}/v1beta1`;
+      await expect.poll(async () => (await scene.send("GET", `/apis/${apiVersion}`)).text).toContain('"widgets"');
+      const widget = { apiVersion, kind: "Widget", metadata: { name: "mine", namespace } };
+      await scene.apply(widget);
+      await expect(leftovers.removeNamespace(namespace, abortable)).rejects.toThrow("Widget mine");
     });
 
     test("the lock goes only while it is free, and leaves the owner's namespace as it was", async () => {
