@@ -22,7 +22,7 @@ const allowed = {
   report: ["chatops", "cluster", "config", "diff", "health", "redaction", ...operationData],
 };
 
-const shared = "^src/shared/(blob-id|consents|diff-budget|errors|memoize|nearest-name|renewal)\\.ts$";
+const shared = "^src/shared/(blob-id|consents|diff-budget|errors|managed-by|memoize|nearest-name|renewal)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 
