@@ -36,7 +36,8 @@ const allowed = {
   report: ["chatops", "cluster", "config", "diff", "health", "redaction", ...operationData],
 };
 
-const shared = "^src/shared/(blob-id|consents|diff-budget|errors|likely-files|memoize|nearest-name|renewal)\\.ts$";
+const shared =
+  "^src/shared/(blob-id|consents|diff-budget|errors|likely-files|managed-by|memoize|nearest-name|renewal)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 
