@@ -10,6 +10,9 @@ export type { RebootMode, StageName };
 
 export const defaultSettingsPath = ".github/talos-chatops.yaml";
 
+/** The cluster's name in a diff if no layout is found. */
+export const unknownLayoutName = "main";
+
 export type Role = NodeRole;
 
 /** A missing role or address is read from the node's patches later. */
@@ -151,6 +154,8 @@ export interface Detection {
   readonly recipeFile?: string;
   /** Without `--talos-version`: the versions whose form the patches fit, the most likely one first. */
   readonly guessedForms?: readonly string[];
+  /** Says which nodes have gone to other clusters. */
+  readonly moves?: readonly string[];
   /** No tool's file or recipe says which node gets which layers. `init` asks, and a diff is per file. */
   readonly isGuess?: boolean;
 }

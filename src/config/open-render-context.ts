@@ -18,6 +18,8 @@ export interface RenderContext {
   readonly factory?: ImageFactory;
   /** With topf and talhelper, the running version decides the form of the config (default: the version in Git). */
   readonly runningVersion?: string;
+  /** Decides the form of a generated config if the repository names no version (default: Talos 1.13). */
+  readonly assumedVersion?: string;
   /** Generates topf's base in the form of Talos 1.13 at most, as a topf from before Talos 1.14 does. */
   readonly hasOlderTopf?: boolean;
   /** Placeholders stand for what the repository lacks, such as a secrets bundle. Only an offline diff sets this. */

@@ -8,7 +8,7 @@ import { isCandidate, readTexts } from "./read-texts.ts";
 const fewFiles = 200;
 
 /** Reads the files that may reveal the layout. Of many, it reads the likely ones and those that Talos recipes name. */
-export async function readLikelyTexts(context: RenderContext): Promise<Texts> {
+export async function readLikelyTexts(context: Pick<RenderContext, "files" | "signal">): Promise<Texts> {
   const all = (await context.files.list("", context)).filter(isCandidate);
   if (all.length <= fewFiles) return readTexts(context, all);
 

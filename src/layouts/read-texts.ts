@@ -5,9 +5,12 @@ import { isAboutFiles } from "../shared/errors.ts";
 
 /** Checks whether a file may be a config or a recipe. */
 export function isCandidate(path: string): boolean {
-  const isText = /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|nu|tf|nix)$|(^|\/)[^./]+$/i;
+  const isText =
+    /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|ts|nu|tf|tofu|hcl|nix)$|(^|\/)(go\.mod|requirements\.txt)$|(^|\/)[^./]+$/i;
   const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
-  return isText.test(path) && !isSetAside.test(path);
+  // Dashboards and lock files are large enough to cost API calls of their own.
+  const isBulk = /dashboards?\/|grafana|-lock\.|\bcrds?\b/i;
+  return isText.test(path) && !isSetAside.test(path) && !isBulk.test(path);
 }
 
 /** Reads the files, with Unix line endings. */

@@ -7,9 +7,6 @@ import { readLikelyTexts } from "../layouts/read-likely-texts.ts";
 import { isAboutFiles } from "../shared/errors.ts";
 import { proposeClusters, readProposed } from "./propose-clusters.ts";
 
-/** The cluster's name in a diff if no layout is found. */
-export const unknownLayoutName = "main";
-
 /** Each cluster gets a check and a comment, and a fork can add any number. */
 const maxClusters = 20;
 

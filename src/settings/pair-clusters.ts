@@ -3,6 +3,7 @@
 import { posix } from "node:path";
 import { hasNodes } from "../cluster/choose-cluster.ts";
 import type { Cluster, NodeEntry } from "../cluster/cluster.ts";
+import { unknownLayoutName } from "../cluster/cluster.ts";
 import { findChangedFiles } from "../cluster/find-changed-files.ts";
 import { configPaths } from "../cluster/neighbors.ts";
 import { standsForRole } from "../cluster/node-group.ts";
@@ -12,7 +13,7 @@ import { isIpAddress } from "../config/fields/parse-scalar.ts";
 import { mayBeTalosFile } from "../config/talos-files.ts";
 import { formatSettings } from "../layouts/proposal.ts";
 import { UserError } from "../shared/errors.ts";
-import { detectClusters, unknownLayoutName } from "./detect-clusters.ts";
+import { detectClusters } from "./detect-clusters.ts";
 import { readProposed } from "./propose-clusters.ts";
 
 /** A cluster as each revision has it. On a side that lacks it, it has no nodes. */
@@ -83,7 +84,7 @@ function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: reado
   );
   if (moves.length === 0) return pair;
   return {
-    cluster: { ...cluster, config: { ...cluster.config, todo: [...moves, ...(cluster.config.todo ?? [])] } },
+    cluster: { ...cluster, detected: { doubts: [], ...cluster.detected, moves } },
     baseCluster: { ...baseCluster, nodes: byTarget.get(undefined) ?? [] },
   };
 }

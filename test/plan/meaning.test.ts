@@ -102,7 +102,7 @@ describe("an upgrade of Talos", () => {
     const url = "https://github.com/siderolabs/talos/releases/tag/v1.13.9";
     const line = `- **Talos 1.13.8 → 1.13.9**: 3 nodes reboot. [Release notes](${url})`;
     expect(comment.split("\n").slice(0, 3)).toEqual([
-      "## Talos plan for `main`: Talos 1.13.8 → 1.13.9, 3 nodes reboot",
+      "## Talos plan for cluster `main`: Talos 1.13.8 → 1.13.9, 3 nodes reboot",
       "",
       line,
     ]);

@@ -37,12 +37,11 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
 
   const { id, text } = entry.schematic;
   const desired = talosVersion(talconfig);
-  const version = isUnknown(desired) ? versionContract(talconfig) : desired;
   return {
     base: traceOrigins(config, talconfig),
     patches: [],
     schematic: text === undefined ? undefined : { id, text, file },
-    talosVersion: context.runningVersion ?? version.text,
+    talosVersion: context.runningVersion ?? (isUnknown(desired) ? undefined : desired.text),
     notes: [
       ...remarks.all,
       ...steps.flatMap(({ patch, notes }) => (patch.text === undefined ? [] : notes)),
@@ -100,15 +99,15 @@ function listPlaceholders({ variables }: Talconfig): readonly Note[] {
   if (names.length === 0) return [];
 
   const message = `No env file sets ${names.join(", ")}. Placeholders stand for them`;
-  return [{ code: "variable_unset", severity: "info", message }];
+  return [{ code: "layout_gap", severity: "info", message }];
 }
 
 function checkVersion(talconfig: Talconfig): readonly Note[] {
   const version = talosVersion(talconfig);
   const location = version.origin;
   if (isUnknown(version)) {
-    const message = "talosVersion is unknown, so the configs have the form of Talos 1.13";
-    return [{ code: "form_assumed", severity: "info", message, location }];
+    const message = `talosVersion is unknown, so the configs have the form of Talos ${versionContract(talconfig).text}`;
+    return [{ code: "layout_gap", severity: "info", message, location }];
   }
   if (!atLeast(version.text, "1.14")) return [];
 

@@ -30,7 +30,10 @@ export interface TalhelperPaths {
 }
 
 interface Reading
-  extends Pick<RenderContext, "files" | "signal" | "factory" | "allowsPlaceholders" | "runningVersion"> {
+  extends Pick<
+    RenderContext,
+    "files" | "signal" | "factory" | "allowsPlaceholders" | "runningVersion" | "assumedVersion"
+  > {
   readonly shell: Shell;
   readonly remarks: Remarks;
   /** Applies if the talconfig has no `talosVersion`. */

@@ -2,7 +2,7 @@ import { atLeast } from "../../config/images/talos-version.ts";
 import { hasPlaceholder, placeholder } from "../../config/placeholder.ts";
 import { refusal } from "../../config/remarks.ts";
 import { buildScalar } from "../../config/tree/build-map.ts";
-import { type ScalarNode, withText } from "../../config/tree/config-node.ts";
+import { type ScalarNode, withGuess, withText } from "../../config/tree/config-node.ts";
 import { type Talconfig, talconfigPlainAt } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";
 
@@ -38,14 +38,17 @@ function readVersion(key: string, talconfig: Talconfig, fallback?: string): Scal
  * As in talhelper, that is the version in Git. But a node that runs an older Talos would reject that form.
  */
 export function versionContract(talconfig: Talconfig): ScalarNode {
-  const { runningVersion, allowsPlaceholders } = talconfig;
+  const { runningVersion, assumedVersion = newestForm } = talconfig;
   const desired = talosVersion(talconfig);
-  if (isUnknown(desired)) return withText(desired, newestForm);
+  if (isUnknown(desired)) return withGuess(desired, formOf(assumedVersion, talconfig));
 
   const isBehind = runningVersion !== undefined && !atLeast(runningVersion, desired.text);
-  const version = isBehind ? runningVersion : desired.text;
-  if (atLeast(version, "1.14")) return withText(desired, newestForm);
+  return withText(desired, formOf(isBehind ? runningVersion : desired.text, talconfig));
+}
+
+function formOf(version: string, { allowsPlaceholders }: Talconfig): string {
+  if (atLeast(version, "1.14")) return newestForm;
 
   const isTooOld = /^v1\.[0-3]\./.test(version);
-  return withText(desired, isTooOld && allowsPlaceholders ? oldestForm : version);
+  return isTooOld && allowsPlaceholders ? oldestForm : version;
 }

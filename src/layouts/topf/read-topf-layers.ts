@@ -14,7 +14,7 @@ import { resolveSchematicId } from "../../config/schematic/schematic-id.ts";
 import { sopsValue } from "../../config/secrets/check-references.ts";
 import { readRequired } from "../../config/sops/read-with-references.ts";
 import { buildScalar } from "../../config/tree/build-map.ts";
-import { type ConfigNode, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
+import { type ConfigNode, type ScalarNode, scalarAt, withGuess, withText } from "../../config/tree/config-node.ts";
 import type { Note } from "../../shared/errors.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { type GoValue, Placeholder } from "../../templates/go/values.ts";
@@ -40,7 +40,7 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
   const version = desiredVersion(topf, entry, cluster, context);
   const isKnown = !hasPlaceholder(version.text);
-  const talosVersion = context.runningVersion ?? (isKnown ? version.text : assumedTalos);
+  const talosVersion = context.runningVersion ?? (isKnown ? version.text : (context.assumedVersion ?? assumedTalos));
   const environment = await readEnvironment(cluster, node, context);
 
   const spent = { work: 0 };
@@ -62,7 +62,7 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const base = generateConfig({
     role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
     bundle: await readBundle(topf, cluster, context),
-    talosVersion: plainAt(topf.root, "versionContract") ?? withText(version, form),
+    talosVersion: plainAt(topf.root, "versionContract") ?? (isKnown ? withText : withGuess)(version, form),
     kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
     clusterName: requiredAt(topf.root, "clusterName", scalarAt),
     endpoint: requiredAt(topf.root, "clusterEndpoint", scalarAt),
@@ -71,7 +71,11 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   });
 
   const patches = await readPatches(topf, entry, renderer(schematicId));
-  const notes = [...checkKeys(topf, entry), ...checkAddress(entry, node), ...(isKnown ? [] : [assumedVersion(file)])];
+  const notes = [
+    ...checkKeys(topf, entry),
+    ...checkAddress(entry, node),
+    ...(isKnown ? [] : [assumedVersion(file, form)]),
+  ];
   return { base, patches, schematic, talosVersion: isKnown ? talosVersion : undefined, notes };
 }
 
@@ -98,8 +102,8 @@ function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, con
 /** Decides the form of the config in an offline diff, if nothing names a version. */
 const assumedTalos = "v1.13.0";
 
-function assumedVersion(file: string): Note {
-  const message = `${file} has no talosVersion, so this diff uses the defaults of Talos ${assumedTalos}`;
+function assumedVersion(file: string, form: string): Note {
+  const message = `${file} has no talosVersion, so this diff uses the defaults of Talos ${form}`;
   return { code: "layout_gap", severity: "info", message };
 }
 

@@ -2,7 +2,7 @@
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
-import { isStandIn } from "../../config/placeholder.ts";
+import { hasPlaceholder, isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
 import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { explainGrant } from "../../diff/dangers/find-grants.ts";
@@ -66,7 +66,7 @@ function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { d
 
 const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
 
-const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "layout_unknown"];
+const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "file_too_large", "layout_unknown"];
 
 /** Checks whether the repository's own tools may have no such problem. */
 function isOwnLimit({ code, location }: UserError, { detected }: Cluster): boolean {
@@ -118,11 +118,16 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
-  // Whether a value differs from an unknown one is unknown too, so no danger follows from that.
+  // Whether a value differs from an unknown one is unknown too, so no danger and no reboot follows from that.
   const known = alignUnknown(base.config, head.config);
   const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
   const notes = "notes" in judged ? judged.notes : [];
-  return { ...diff, notes: [...notes, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)] };
+  const { reboot } = judged.kind === "changed" ? judged : ({ reboot: { kind: "none" } } as const);
+  const lost = diff.notes.filter(
+    (note) => note.code === "talos_change" && !notes.some(({ code }) => code === note.code),
+  );
+  const all = [...notes, ...lost, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)];
+  return diff.kind === "changed" ? { ...diff, reboot, notes: all } : { ...diff, notes: all };
 }
 
 /** Checks whether only an unchanged install image names the version. An upgrade needn't update that image. */
@@ -140,7 +145,8 @@ function doubtVersion(note: Note): Note {
 /** Names a node's new address, which needn't be in its config. A node without one is contacted by its name. */
 function noteAddress(head: Node, base: Node): readonly Note[] {
   const hasNone = [head, base].every(({ name, address }) => address === name);
-  if (hasNone || head.address === base.address) return [];
+  const isUnknown = [head, base].some(({ address }) => hasPlaceholder(address));
+  if (hasNone || isUnknown || head.address === base.address) return [];
 
   const message = `The address of ${head.name} changes from ${base.address} to ${head.address}`;
   return [{ code: "address_changed", severity: "info", message }];

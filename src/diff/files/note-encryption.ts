@@ -1,10 +1,26 @@
+import { alignCiphertext } from "../../config/sops/align-ciphertext.ts";
 import { parseSopsFile } from "../../config/sops/sops-file.ts";
 import { type ConfigNode, scalarAt } from "../../config/tree/config-node.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 
-/** Warns if other keys can decrypt a SOPS file than before. No config shows that. */
-export function noteRecipients({ head, base }: FileChange): Note | undefined {
+/** Warns if a SOPS file is encrypted again, or if other keys can decrypt it than before. No config shows that. */
+export function noteEncryption(change: FileChange): readonly Note[] {
+  return [noteReencrypted(change) ?? [], noteRecipients(change) ?? []].flat();
+}
+
+function noteReencrypted({ head, base }: FileChange): Note | undefined {
+  if (head === undefined || alignCiphertext(head.path, base?.text ?? "", head.text) === undefined) return undefined;
+  return {
+    code: "secrets_reencrypted",
+    severity: "warning",
+    message: "Secrets were re-encrypted",
+    hint: "Without the key, this diff can't tell whether their values changed too.",
+    location: { file: head.path },
+  };
+}
+
+function noteRecipients({ head, base }: FileChange): Note | undefined {
   const [now, old] = [head, base].map(readRecipients);
   if (head === undefined || now === undefined || old === undefined) return undefined;
 

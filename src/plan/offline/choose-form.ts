@@ -1,21 +1,34 @@
-/** Without settings, nothing says which topf a repository uses. Only a newer one generates the form of Talos 1.14. */
+/** Git doesn't always say in which form a config is generated. A guess at the form must not look like a change. */
 
 import { atLeast } from "../../config/images/talos-version.ts";
-import type { Desired } from "../../layouts/desire-nodes.ts";
+import { builtOf, type Desired } from "../../layouts/desire-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
 import type { Revision } from "../open-revision.ts";
 
 type Render = (revision: Revision) => Promise<readonly Desired[]>;
 
-/** Renders both revisions. Patches that don't fit the form of Talos 1.14 yet get the older form, and a warning. */
+/**
+ * Renders both revisions.
+ *
+ * Only a newer topf generates the form of Talos 1.14. So patches that don't fit it get the older form, and a warning.
+ */
 export async function renderInFittingForm(head: Revision, base: Revision, render: Render) {
-  const [now, old] = await Promise.all([render(head), render(base)]);
+  const [first, second] = await Promise.all([render(head), render(base)]);
+  const [now, old] = await Promise.all([inFormOf(second, head, first, render), inFormOf(first, base, second, render)]);
   const hasProvedNewForm = old.some(hasNewForm) && countErrors(old) === 0;
   if (hasProvedNewForm) return { now, old, notes: [] };
 
   const [olderNow, olderOld] = await Promise.all([tryOlderForm(head, now, render), tryOlderForm(base, old, render)]);
   const isNews = olderNow !== undefined && olderOld === undefined;
   return { now: olderNow ?? now, old: olderOld ?? old, notes: isNews ? [olderForm] : [] };
+}
+
+/** If only the other side names its Talos version, this side gets the same form. */
+async function inFormOf(others: readonly Desired[], revision: Revision, nodes: readonly Desired[], render: Render) {
+  const versionOf = (side: readonly Desired[]) => side.flatMap(builtOf).find((node) => node.talosVersion)?.talosVersion;
+  const assumedVersion = versionOf(others);
+  if (assumedVersion === undefined || versionOf(nodes) !== undefined) return nodes;
+  return render({ ...revision, context: { ...revision.context, assumedVersion } });
 }
 
 /** Returns the nodes in the older form, if that has fewer errors. */
