@@ -23,6 +23,7 @@ import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
 import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
+import { isNamedSecret } from "./redaction/looks-secret.ts";
 import { UserError } from "./shared/errors.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
@@ -72,6 +73,7 @@ export async function openCluster(
     read: {
       liveNodes: talos.liveNodes,
       stores,
+      credentials: listCredentials(cluster, options),
       nodes: talos.nodes,
       machines: talos.machines,
       kubernetes: kubernetes.probe,
@@ -90,6 +92,13 @@ export async function openCluster(
     notifier: await openNotifier(cluster, { environment: options.environment, reachService: kubernetes.reachService }),
     close,
   };
+}
+
+function listCredentials({ secrets }: Cluster, { environment }: ClusterOptions): readonly string[] {
+  return Object.entries(environment).flatMap(([name, value = ""]) => {
+    const isSecret = isNamedSecret(name, value) || /^TALOS_\w+_URL$/.test(name) || secrets.environment?.includes(name);
+    return isSecret ? [value] : [];
+  });
 }
 
 /** Opens read-only access to the live configs and the secret stores. The caller closes it. */

@@ -8,6 +8,8 @@ export interface LoggedConfigs {
   readonly live: MachineConfig;
   /** Undefined if the command doesn't render it. Any live value may then be a secret. */
   readonly desired: MachineConfig | undefined;
+  /** They stay readable, although the configs have them. */
+  readonly nodeNames?: readonly string[];
 }
 
 const word = /\w(?:[\w.-]*\w)?/g;
@@ -22,6 +24,11 @@ const minValueLength = 4;
 export function withoutConfigValues(log: string, configs: LoggedConfigs): string {
   const values = new Set(privateValues(configs).filter(({ length }) => length >= minValueLength));
   const words = new Set([...values].flatMap((value) => value.match(word) ?? []));
+  for (const name of configs.nodeNames ?? []) {
+    values.delete(name);
+    words.delete(name);
+  }
+
   const quoted = [...words].filter((part) => isDistinctive(part) && log.includes(part));
   const isPrivate = (found: string) => values.has(found) || quoted.some((part) => found.includes(part));
 

@@ -45,6 +45,39 @@ const story = ({ log }: World) => log.flatMap((line) => /^(?:job|reboot) (\S+)/.
 const having = ({ nodes }: World, text: string) =>
   nodes.filter(({ config }) => Buffer.from(config).includes(text)).map(({ node }) => node.name);
 
+describe("the log of a Job", () => {
+  const logOf = async (prepare: (world: World) => void, line: string) => {
+    const { world, operate } = await sceneWith(["before"]);
+    script(world, { before: { ...fails, log: [line] } });
+    prepare(world);
+    return (await operate("reboot w1"))?.progress.reason?.log;
+  };
+
+  it("hides the secret of a node that the operation doesn't touch, and nothing else", async () => {
+    const config = `version: v1alpha1
+machine:
+  type: worker
+  registries: { config: { r.example.com: { auth: { password: purplemonkeydishwasher } } } }
+`;
+    const log = await logOf((world) => {
+      world.at("w2").config = Buffer.from(config);
+    }, "purplemonkeydishwasher output=full");
+
+    expect(log).toBe("Log of the Job default/before:\n<value> output=full");
+  });
+
+  it("isn't shown if the secrets of a node are unknown", async () => {
+    const log = await logOf((world) => {
+      world.runsJob = () => {
+        world.unreachable.add("w2");
+        return fails;
+      };
+    }, "");
+
+    expect(log).toMatch(/:\nnot shown, because w2 doesn't answer[^\n]*$/);
+  });
+});
+
 describe("a plan", () => {
   it.each([
     { line: "reboot workers", change: {}, listed: all },

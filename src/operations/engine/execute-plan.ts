@@ -37,6 +37,7 @@ import type {
 import { repairsApi } from "./planning/plan-repair.ts";
 import { listOldConfigs } from "./planning/plan-takeover.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
+import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
 import { inheritNodes, resumeNodes } from "./start-journal.ts";
 import { reasonToChangeJobs } from "./time-limit.ts";
@@ -170,6 +171,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
       probes,
       components: access.nodes,
       redactLog: createLogRedactor(access, plan.prepared),
+      redactJobText: createJobRedactor(plan.nodes, access, plan.prepared),
       machines: access.machines,
       liveNodes: access.liveNodes,
       nodeControl: redacting(withRedactedWarnings(write.nodes, plan.prepared)),

@@ -21,11 +21,18 @@ import type { PodName } from "./drain-pods.ts";
 import type { Timing } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 
+export type JobText =
+  | { readonly kind: "redacted"; readonly lines: readonly string[] }
+  /** The secrets of this node are unknown. */
+  | { readonly kind: "withheld"; readonly node: string };
+
 export interface ExecutionPorts {
   readonly probes: ClusterProbes;
   readonly components: ComponentProbe;
   /** Makes lines from a node safe to show. Empty if that needs its config, and the node doesn't answer. */
   readonly redactLog: (node: Node, lines: readonly string[], abortable: Abortable) => Promise<readonly string[]>;
+  /** Makes the log of a Job, or why it doesn't start, safe to show. */
+  readonly redactJobText: (lines: readonly string[], abortable: Abortable) => Promise<JobText>;
   readonly machines: MachineProbe;
   readonly liveNodes: LiveNodes;
   readonly nodeControl: NodeControl;

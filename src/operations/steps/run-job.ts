@@ -130,27 +130,22 @@ async function judge(state: JobState, copy: JobName, job: KubernetesJob, executi
 async function readLog(copy: JobName, execution: Execution): Promise<readonly string[]> {
   const { ports, signal } = execution;
   const lines = await ports.kubernetesControl.readJobLog(copy, { lines: logLines, signal }).catch(ignoreUserError);
-  return (lines && (await redact(lines, execution))) ?? ["(the log can't be read)"];
+  return lines ? redact(lines, execution) : ["(the log can't be read)"];
 }
 
 async function redactReason(reason: string | undefined, execution: Execution): Promise<string | undefined> {
-  return reason && (await redact([reason], execution))?.join(" ");
+  return reason && (await redact([reason], execution)).join(" ");
 }
 
-/**
- * Hides the secrets of the cluster, which every control plane node has in its config.
- *
- * Lines are cut afterwards, because half of a secret isn't recognized.
- * @returns undefined if no such node answers
- */
-async function redact(lines: readonly string[], { nodes, ports, signal }: Execution) {
-  if (lines.every((line) => line.trim() === "")) return [];
+/** Lines are cut afterwards, because half of a secret isn't recognized. */
+async function redact(all: readonly string[], { ports, signal }: Execution): Promise<readonly string[]> {
+  const lines = all.filter((line) => line.trim() !== "");
+  // Even without lines, this reads the configs. A node may be down when the next Job ends.
+  const text = await ports.redactJobText(lines, { signal });
+  if (lines.length === 0) return [];
 
-  for (const node of nodes.filter(({ role }) => role === "controlplane")) {
-    const redacted = await ports.redactLog(node, lines, { signal });
-    if (redacted.length > 0) return redacted.map((line) => line.slice(0, maxLineLength));
-  }
-  return undefined;
+  if (text.kind === "withheld") return [`not shown, because ${text.node} doesn't answer and its secrets are unknown`];
+  return text.lines.map((line) => line.slice(0, maxLineLength));
 }
 
 /** Puts a Job's log below a title, for `Reason.log`. */

@@ -56,6 +56,8 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
 export interface ReadAccess {
   readonly liveNodes: LiveNodes;
   readonly stores: readonly SecretStore[];
+  /** The secrets in the environment of this process, to hide them in the log of a Job. */
+  readonly credentials?: readonly string[];
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe & ObjectProbe;

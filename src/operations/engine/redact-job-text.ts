@@ -1,0 +1,55 @@
+/** A Job can print the secrets of any node, and a credential that the cluster shares with this run. */
+
+import type { Node } from "../../cluster/cluster.ts";
+import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import type { LiveReading } from "../../diff/live-nodes.ts";
+import type { Abortable } from "../../health/probes.ts";
+import { KnownSecrets } from "../../redaction/known-secrets.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
+import type { ExecutionPorts } from "../execution/node-task.ts";
+import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
+
+/** Returns a function that gives a Job's text only after the redactor has learned a config of each of the nodes. */
+export function createJobRedactor(
+  nodes: readonly Node[],
+  { liveNodes, credentials = [] }: ReadAccess,
+  { redactor, evidence }: OperationPlan,
+): ExecutionPorts["redactJobText"] {
+  const planned = new Map(evidence.map((node) => [node.name, node]));
+  const desired = evidence.flatMap((node) => node.desired?.config ?? []);
+  // A node is read once, because it may be down when a later Job ends.
+  const live = new Map<string, MachineConfig>();
+
+  const readLive = async (node: Node, abortable: Abortable) => {
+    const known = planned.get(node.name)?.live;
+    const reading: LiveReading = known ? { kind: "read", live: known } : await liveNodes.read(node, abortable);
+    if (reading.kind !== "read") return;
+
+    const { config, persistent } = parseLiveConfig(node, reading.live);
+    live.set(node.name, join(persistent ? [config, persistent] : [config]));
+  };
+
+  return async (lines, abortable) => {
+    const unread = () => nodes.filter(({ name }) => !live.has(name));
+    await Promise.all(unread().map((node) => readLive(node, abortable).catch(ignoreUserError)));
+    const unknown = unread().find(({ name }) => planned.get(name)?.desired === undefined);
+    if (unknown !== undefined) return { kind: "withheld", node: unknown.name };
+
+    for (const config of [...live.values(), ...desired]) redactor.learn(config);
+    const configs = { live: join([...live.values()]), desired: join(desired), nodeNames: [...live.keys()] };
+    const text = redactor.log(withoutCredentials(lines.join("\n"), credentials), configs);
+    return { kind: "redacted", lines: text.split("\n") };
+  };
+}
+
+function join(configs: readonly MachineConfig[]): MachineConfig {
+  return { documents: configs.flatMap(({ documents }) => documents) };
+}
+
+/** The plan's redactor doesn't learn them, because a variable that only seems secret would then block whole reports. */
+function withoutCredentials(text: string, credentials: readonly string[]): string {
+  const secrets = new KnownSecrets(false);
+  for (const value of credentials) secrets.addEverywhere(value);
+  return secrets.replace(text, "public");
+}
