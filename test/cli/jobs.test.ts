@@ -36,6 +36,23 @@ test("shows the redacted log of a failed Job, and continue runs the fixed one", 
   expect(cluster.kubernetes.list("jobs")).toEqual([]);
 });
 
+test("hides the run's credentials in the log of a Job that passes, but not a node's name", async () => {
+  const { cluster, reach } = await startWithJobs(["before"]);
+  cluster.kubernetes.setProgram("before:v1", () => ({ exitCode: 0, log: ["gpu-1 uses opensesame"] }));
+
+  const environment = { AKEYLESS_ACCESS_KEY: "opensesame" };
+  const { stderr } = await runCli(["reboot", "gpu-1", "--yes", ...reach], { environment });
+
+  expect(stderr).toContain("gpu-1 uses <value>");
+});
+
+test("a simulated Job without a program passes", async () => {
+  const { root, run } = await startWithJobs(["before"]);
+  await writeFile(join(root, "before.yaml"), jobManifest("busybox"));
+
+  expect((await run("reboot", "gpu-1", "--yes")).code).toBe(0);
+});
+
 test("health says that it hasn't run a check Job, and validate reads its manifest", async () => {
   const { cluster, root, run } = await startWithJobs(["check"]);
   expect((await run("health")).stdout).toContain("The check Job check.yaml wasn't run");
