@@ -8,7 +8,7 @@ import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
-import { replaceStatus } from "../../report/operation/command-status.ts";
+import { keepFailure, replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
@@ -124,7 +124,7 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
 /**
  * Opens the comment that shows an operation's progress, and limits how often it is edited.
  *
- * A run that resumes the operation finds the same comment by the operation's id.
+ * A run that resumes the operation finds the same comment by the operation's id, and keeps the failure in it.
  */
 export function openProgressComment(
   { audience: { pullRequest: number }, planKey }: Held,
@@ -137,7 +137,8 @@ export function openProgressComment(
     post(async (github, abortable) => {
       if (number === undefined) return;
       live ??= openLiveComment(github, { number, key: `operation ${id}` }, planKey);
-      await live.write((found) => replaceStatus(found, text), abortable);
+      // A command's own comment has no earlier attempt.
+      await live.write((found) => replaceStatus(planKey ? found : keepFailure(found), text), abortable);
     }, finalSignal());
 
   return {

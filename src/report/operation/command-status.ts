@@ -12,13 +12,38 @@ const collapsed = { open: `<details><summary>Plan</summary>\n\n${planMarker}`, c
 /** GitHub allows 65,536 characters, including the comment's marker. */
 const maxLength = 65_000;
 
-/** Replaces the status of a command's comment. Its plan is collapsed below, if both fit. */
-export function replaceStatus(comment: string, status: string): string {
-  const plan = planIn(comment);
-  if (plan === undefined) return status;
+/** The failures that a `continue` has replaced follow this line, newest first. */
+const failuresMarker = "\n<!-- failures -->\n";
 
-  const compose = (kept: string) => `${status.trimEnd()}\n\n${collapsed.open}${kept}${collapsed.close}`;
+/** Replaces the status of a command's comment. Earlier failures and its plan are collapsed below, if they fit. */
+export function replaceStatus(comment: string, status: string): string {
+  const { failures } = splitStatus(comment);
+  const keepsFailures = failures !== "" && status.length + failures.length < maxLength - 200;
+  const top = keepsFailures ? `${status.trimEnd()}\n${failuresMarker}\n${failures}` : status;
+  const plan = planIn(comment);
+  if (plan === undefined) return top;
+
+  const compose = (kept: string) => `${top.trimEnd()}\n\n${collapsed.open}${kept}${collapsed.close}`;
   return compose(compose(plan).length <= maxLength ? plan : "\n\nToo long to keep. See this comment's edit history.");
+}
+
+/** Collapses a status that says that the operation has failed or was stopped, so that `replaceStatus` keeps it. */
+export function keepFailure(comment: string): string {
+  const { state, status, failures } = splitStatus(comment);
+  if (!/^(❌|🛑)/.test(state)) return comment;
+
+  const failure = `<details><summary>Earlier attempt: ${state}</summary>\n\n${status}${collapsed.close}`;
+  const plan = planIn(comment);
+  const below = plan === undefined ? "" : `${collapsed.open}${plan}${collapsed.close}`;
+  return [failuresMarker + failure, failures, below].join("\n\n");
+}
+
+/** Splits what is above the collapsed plan. `status` is without the heading. */
+function splitStatus(comment: string) {
+  const [top = ""] = comment.replaceAll("\r\n", "\n").split(collapsed.open);
+  const [current = "", failures = ""] = top.split(failuresMarker);
+  const [line = "", title = "", state = ""] = heading.exec(current) ?? [];
+  return { title, state, status: current.slice(current.indexOf(line) + line.length).trim(), failures: failures.trim() };
 }
 
 const heading = /^## (`.*`): (.*)$/m;
@@ -35,9 +60,8 @@ export function isUnderWay(comment: string, { cluster }: { readonly cluster: str
  * @param text Markdown
  */
 export function endStatus(comment: string, { state, text }: { state: string; text: string }, context: ReportContext) {
-  const [line = "", title = "", before = ""] = heading.exec(comment) ?? [];
-  const [status = ""] = comment.slice(comment.indexOf(line) + line.length).split(collapsed.open);
-  const progress = `<details><summary>Last progress</summary>\n\n${status.trim()}${collapsed.close}`;
+  const { title, state: before, status } = splitStatus(comment);
+  const progress = `<details><summary>Last progress</summary>\n\n${status}${collapsed.close}`;
   const kept = before.startsWith("🔄") && status.length < maxLength / 2 ? [progress] : [];
   return replaceStatus(comment, [`## ${title}: ${state}`, text, ...kept, footerLine([], context)].join("\n\n"));
 }
