@@ -19,14 +19,21 @@ const maxEdits = 2;
  */
 export function guessCommand(word: string, commands: readonly KnownCommand[]): string | undefined {
   const typed = word.toLowerCase();
-  const isPlausible = (name: string) => name.startsWith(typed) || editDistance(typed, name, maxEdits + 1) <= maxEdits;
+  const isPlausible = (name: string) =>
+    name.startsWith(typed) || editDistance(typed, name, maxEdits + 1) <= maxEdits || spellsSubcommand(typed, name);
   const candidates = commands.flatMap((command) =>
     [command.name, ...(command.aliases ?? [])].filter(isPlausible).map((name) => ({ name, reach: reachOf(command) })),
   );
 
   const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
   const names = candidates.filter(({ reach }) => reach === least).map(({ name }) => name);
-  return nearestName(typed, names);
+  return nearestName(typed, names) ?? names.find((name) => spellsSubcommand(typed, name));
+}
+
+/** `defrag`, `defragment` and `etcd defragment` all spell `etcd defrag`. */
+function spellsSubcommand(typed: string, name: string): boolean {
+  const [, subcommand] = name.split(" ");
+  return subcommand !== undefined && (typed.startsWith(name) || typed.startsWith(subcommand));
 }
 
 const reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 } as const;

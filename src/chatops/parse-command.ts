@@ -16,6 +16,7 @@ import {
 import { type CommandFields, readFlags, requireCompatibleFlags, sortWords } from "./read-flags.ts";
 import { readFlagValue, valueReaders } from "./read-value.ts";
 import { splitWords, type Word } from "./split-words.ts";
+import { adviseOnTerminal } from "./terminal-commands.ts";
 import { translateRecipe } from "./translate-recipe.ts";
 
 const maxLineLength = 4_000;
@@ -75,9 +76,12 @@ function unknownCommand(first: Word, second: Word | undefined): ParseError {
   const group = commandTable.filter(({ name }) => name.startsWith(`${first.text} `));
   if (group.length > 0) {
     const names = group.map(({ name }) => name);
-    const nearest = guessCommand(second ? `${first.text} ${second.text}` : first.text, group) ?? names[0];
+    const nearest = second ? guessCommand(`${first.text} ${second.text}`, group) : names[0];
     return new ParseError("command_unknown", `Use ${names.join(" or ")}`, spanOf(first, second), { nearest });
   }
+
+  const terminal = adviseOnTerminal(first.text);
+  if (terminal !== undefined) return new ParseError("command_unknown", terminal.message, first, terminal);
 
   const nearest = guessCommand(first.text, commandTable);
   const advice = nearest ? { nearest } : { hint: "Run `help` to list the commands." };

@@ -8,6 +8,7 @@ import { guessCommand } from "./guess-command.ts";
 import { adviseOnRecipe, confirmedLine, parseWords } from "./parse-command.ts";
 import { type ParsedCommand, spanOf } from "./parsed-command.ts";
 import type { Word } from "./split-words.ts";
+import { adviseOnTerminal } from "./terminal-commands.ts";
 
 /**
  * Parses `talos/<command>[/<node>]`, or `talos/<command>/<cluster>` if the command takes no nodes.
@@ -36,6 +37,9 @@ function suggestCommand(typed: string, name: Word, rest: readonly Word[]): Parse
   const problem = { code: "command_unknown", message: "There is no such command", ...spanOf(name) } as const;
   const hint = adviseOnRecipe([typed, rest.map(({ text }) => text).join("/")].filter(Boolean));
   if (hint !== undefined) return { kind: "problem", problem: { ...problem, hint } };
+
+  const terminal = adviseOnTerminal(typed);
+  if (terminal !== undefined) return { kind: "problem", problem: { ...problem, ...terminal } };
 
   const guess = guessCommand(typed.replace(/^etcd-/, "etcd "), commandTable);
   return guess === undefined ? undefined : { kind: "problem", problem: { ...problem, nearest: labelName(guess) } };

@@ -85,7 +85,8 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
 
   const second = argv[nameIndex + 1] ?? "";
   const name = `${argv[nameIndex]} ${second.startsWith("-") ? "" : second}`;
-  if (!group.includes(name)) throw usageError(`Unknown command '${name.trim()}'`, guess(name) ?? group[0]);
+  if (!group.includes(name))
+    throw usageError(`Unknown command '${name.trim()}'`, name.endsWith(" ") ? group[0] : guess(name));
   return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 

@@ -96,12 +96,21 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
     ["rebot", "reboot"],
     ["stauts", "status"],
     ["etcd snapshto", "etcd snapshot"],
+    ["etcd defragment", "etcd defrag"],
+    ["defrag", "etcd defrag"],
+    ["etcd compact", undefined],
     ["upgrade-k9s", "upgrade-k8s"],
     ["upgrade-nodes", undefined],
     ["restor", undefined],
   ])("for %s is %s", (typed, expected) => {
     expect(guess(typed)).toBe(expected);
   });
+});
+
+test.each(cliCommandTable.filter(({ name }) => !findCommand(name)))("$name leads to the terminal", ({ name }) => {
+  const advice = { hint: `Run in a terminal: talos-chatops ${name}` };
+  expect(problemOf(parseCommand(`/talos ${name}`))).toMatchObject(advice);
+  expect(problemOf(parseLabel(`talos/${name}`))).toMatchObject(advice);
 });
 
 describe("the name of a just recipe", () => {
