@@ -44,6 +44,17 @@ describe("talos-chatops doctor --notify", () => {
     expect(service.requests.map(({ query }) => query.get("title"))).toEqual(["🔔 Test for main"]);
   });
 
+  test("advises to set the variable only if it isn't set", async () => {
+    const { root } = await open("[{ type: ntfy }, { type: slack }]");
+    const broken = await startHttpService(() => ({ status: 404 }));
+    atEnd(broken.close);
+
+    const environment = { TALOS_NTFY_URL: broken.url };
+    const { stdout } = await runCli(["doctor", "--root", root, "--offline", "--notify"], { environment });
+
+    expect(stdout).toMatch(/Check the URL in \$TALOS_NTFY_URL.*Set \$TALOS_SLACK_URL/s);
+  });
+
   test("fails without a target", async () => {
     const { doctor } = await open("[]");
 

@@ -23,7 +23,7 @@ export async function examineNotifications(
     return sends ? [error("notification_missing", `${name} has no target for a test message`, hint)] : [];
   }
 
-  if (sends) return (await sendTest(call, cluster, repository)).map(toFinding);
+  if (sends) return (await sendTest(call, cluster, repository)).map((delivery) => toFinding(delivery, call));
   const hint = "To send a test message, run `talos-chatops doctor --notify`.";
   return [unknown("notification_untested", `The notifications of ${name} were not tested`, hint)];
 }
@@ -46,13 +46,14 @@ async function sendTest(call: CommandCall, cluster: Cluster, repository: Reposit
   return notifier.send(notice).finally(opened?.close);
 }
 
-function toFinding({ target, problem }: Delivery): Finding {
+function toFinding({ target, problem }: Delivery, call: CommandCall): Finding {
   if (problem === undefined) return ok("notification_sent", `Sent a test message to ${nameTarget(target)}`);
 
-  const { address } = target;
-  const hint =
-    "secret" in address
-      ? `Set $${address.secret} in this shell to the URL that the GitHub secret has.`
-      : "Check the namespace and the name under service, and that Alertmanager runs.";
-  return error("notification_failed", `Cannot notify ${nameTarget(target)}: ${problem}`, hint);
+  return error("notification_failed", `Cannot notify ${nameTarget(target)}: ${problem}`, advise(target, call));
+}
+
+function advise({ address }: Delivery["target"], { environment }: CommandCall): string {
+  if ("service" in address) return "Check the namespace and the name under service, and that Alertmanager runs.";
+  if (environment[address.secret]?.trim()) return `Check the URL in $${address.secret}, and that the service works.`;
+  return `Set $${address.secret} in this shell to the URL that the GitHub secret has.`;
 }
