@@ -1,5 +1,5 @@
 import type { BotSettings, NotificationTarget, OperationSettings, PermissionRule } from "./cluster.ts";
-import type { RawCluster, RawSettings } from "./settings-schema.ts";
+import { defaultSecretOf, type RawCluster, type RawSettings } from "./settings-schema.ts";
 
 const seconds = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
 
@@ -27,7 +27,7 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
 
 /** Applies the defaults of `notifications`. */
 export function toNotifications(raw: RawCluster["notifications"]): readonly NotificationTarget[] | undefined {
-  return raw?.map(({ type, secret = `TALOS_${type.toUpperCase()}_URL`, service, also = [], silence = [] }) => {
+  return raw?.map(({ type, secret = defaultSecretOf(type), service, also = [], silence = [] }) => {
     return { type, address: service === undefined ? { secret } : { service }, also, silence };
   });
 }

@@ -4,6 +4,7 @@ import * as z from "zod/mini";
 import { rebootModes } from "../chatops/command.ts";
 import { permissionNames } from "../chatops/permission.ts";
 import { labelSelector, nodeSelector } from "../chatops/read-value.ts";
+import { isGoPattern, silencesEverything } from "./silence-rules.ts";
 import { isTimezone, weekdays } from "./windows.ts";
 
 const described = z.describe;
@@ -366,8 +367,13 @@ const bootstrap = z.strictObject({
 
 const alertLabel = matching(/^[A-Za-z_]\w*$/, "must be the name of a label, such as alertname");
 const alertMatchers = z
-  .record(alertLabel, nonEmpty)
-  .check(z.refine((labels) => Object.keys(labels).length > 0, "must name a label, such as alertname"));
+  .record(alertLabel, nonEmpty.check(z.refine(isGoPattern, "must be a regular expression, such as Ceph.*")))
+  .check(
+    z.refine(
+      (labels) => !silencesEverything(labels),
+      "must name a label and match only some alerts, such as alertname: Ceph.*",
+    ),
+  );
 
 const notification = z
   .strictObject({
@@ -399,6 +405,20 @@ const notification = z
     z.refine(({ secret, service }) => !(secret && service), "must have only one of secret and service"),
   );
 
+const notifications = z.array(notification).check(
+  z.superRefine((targets, context) => {
+    const keys = targets.map(({ type, secret, service }) => `${type} ${service ?? secret ?? defaultSecretOf(type)}`);
+    const index = keys.findIndex((key, at) => keys.indexOf(key) !== at);
+    const message = "has the same type and address as an earlier target. Remove it, or give it its own secret";
+    if (index >= 0) context.addIssue({ code: "custom", path: [index], message, input: targets });
+  }),
+);
+
+/** Names the secret with the URL of a target that doesn't name one: `TALOS_NTFY_URL`. */
+export function defaultSecretOf(type: string): string {
+  return `TALOS_${type.toUpperCase()}_URL`;
+}
+
 const cluster = z.strictObject({
   context: optional(z.string(), "Context of the talosconfig (default: the active context)."),
   environment: optional(z.string(), "GitHub environment whose reviewers approve changes."),
@@ -425,7 +445,7 @@ const cluster = z.strictObject({
   secrets: optional(secrets, "How secret references are looked up."),
   checks: optional(z.array(checkSchema), "Additional health checks."),
   jobs: optional(z.array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-  notifications: optional(z.array(notification), "Where to send a message when a person is needed, besides GitHub."),
+  notifications: optional(notifications, "Where to send a message when a person is needed, besides GitHub."),
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),

@@ -32,6 +32,16 @@ describe("readSettings() with notifications", () => {
     ]);
   });
 
+  test("accepts Go's syntax, and a wide pattern next to a narrow one", async () => {
+    const silence = "[{ alertname: '(?i)ceph(?P<rest>.*)' }, { alertname: 'Kube(A|.*)' }, { alertname: .*, node: .+ }]";
+    await expect(read(`{ type: alertmanager, silence: ${silence} }`)).resolves.toBeDefined();
+  });
+
+  test("refuses the second of two targets with the same address", async () => {
+    const targets = ["{ type: ntfy }", "{ type: ntfy, secret: TALOS_B_URL }", "{ type: ntfy, secret: TALOS_NTFY_URL }"];
+    await expect(read(...targets)).rejects.toMatchObject({ code: "settings_invalid", location: { line: 8 } });
+  });
+
   test.for([
     ["{ type: ntfy, secret: https://ntfy.sh/hunter2 }", ".secret must be the name of a secret"],
     ["{ type: ntfy, url: https://ntfy.sh/hunter2 }", ".url is an unknown setting"],
@@ -45,6 +55,9 @@ describe("readSettings() with notifications", () => {
     ["{ type: alertmanager, service: a/b, secret: TALOS_A_URL }", " must have only one of secret and service"],
     ["{ type: alertmanager, service: http://hunter2:9093 }", ".service must be a namespace and a Service"],
     ["{ type: alertmanager, silence: [{}] }", ".silence[0] must name a label"],
+    ['{ type: alertmanager, silence: [{ alertname: "(" }] }', ".silence[0].alertname must be a regular expression"],
+    ["{ type: alertmanager, silence: [{ alertname: .* }] }", ".silence[0] must name a label and match only some"],
+    ["{ type: alertmanager, silence: [{ alertname: .+, job: (a|.*) }] }", ".silence[0] must name a label and match"],
     ["{ type: alertmanager, silence: [KubeletDown] }", ".silence[0] must be a map"],
     ["{ type: alertmanager, silence: [{ alert-name: A }] }", ".silence[0].alert-name must be the name of a label"],
   ])("refuses %s with its line, and doesn't repeat a URL", async ([target = "", message]) => {
