@@ -131,11 +131,14 @@ describe.concurrent("an operation", () => {
     scene.settle((text) => text.replace(`${shortWait.operations}, `, ""));
     await scene.pull.say("/talos continue", scene.runner);
     expect(firing()).not.toContain("TalosOperationFailed");
+    const progress = scene.pull.issue.comments.find(({ body }) => body.includes("Earlier attempt"));
+    expect(progress?.body).toMatch(/✅ done.*Earlier attempt: ❌ failed.*node_timeout.*<summary>Plan/s);
+    expect(scene.mentions().join()).toContain(`#issuecomment-${progress?.id})`);
 
     await scene.pull.say("/talos history talos-m02\n/talos history talos-m01", scene.runner);
     const answer = scene.pull.issue.comments.at(-1)?.body;
     expect(answer).toMatch(
-      /continue: upgrade talos-m02.*✅ done.*❌ failed.*v1\.11\.4 → v1\.11\.5.*alice, approved by bob/s,
+      /✅ `continue: upgrade talos-m02`: \*\*done.*\n❌ `upgrade talos-m02`: \*\*failed.*\n- talos-m02: v1\.11\.4 → v1\.11\.5.*alice, approved by bob/s,
     );
     expect(answer).toContain(`/commit/${scene.pull.issue.pull?.headSha})`);
     expect(answer).toMatch(/history talos-m01.*No operation is on record/s);

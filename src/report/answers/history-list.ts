@@ -4,7 +4,7 @@ import type { HistoryReport, PastOperation } from "../../operations/state/histor
 import type { Safe } from "../../redaction/redact-data.ts";
 import { nodeStates } from "../operation/operation-rows.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
-import { linkRevision, paragraph, type ReportContext, safeLink, tablePieces } from "../text/markdown.ts";
+import { bulletList, linkRevision, paragraph, type ReportContext, safeLink } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { durationText, plural, shortList } from "../text/plain-text.ts";
 import { type Badge, joinSections, logLine, paint, type TerminalOptions, wrapText } from "../text/terminal.ts";
@@ -27,23 +27,19 @@ const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
 const none = "No operation is on record.";
 const maxRows = 30;
 
-/** Lists the newest operations as a Markdown table. */
+/** Lists the newest operations in Markdown. A table would be too wide for a phone. */
 export function composeHistory(report: Report, context: ReportContext): readonly Piece[] {
-  const rows = report.operations.slice(0, maxRows).map((entry) => toRow(entry, context));
-  const header = ["Operation", "Outcome", "Changes", "People"];
-  const table = rows.length === 0 ? [paragraph(none, "the history")] : tablePieces(header, rows);
-  return [...table, ...listNotes(report).map((note) => paragraph(note, "the history"))];
+  const entries = report.operations.slice(0, maxRows).map((entry) => entryMarkdown(entry, context));
+  return [...(entries.length === 0 ? [none] : entries), ...listNotes(report)].map((text) =>
+    paragraph(text, "the history"),
+  );
 }
 
-function toRow(entry: Entry, context: ReportContext): readonly string[] {
-  const { icon } = outcomes[entry.state];
-  const time = `${timeOf(entry).replace(" ", "\u00a0")} UTC`;
-  return [
-    `${codeSpan(commandOf(entry))}<br>${safeLink(time, entry.url)} at ${linkRevision(entry.revision, context)}`,
-    [`${icon} ${outcomeOf(entry)}`, escapeMarkdown(entry.reason ?? "")].filter(Boolean).join("<br>"),
-    changesOf(entry).map(escapeMarkdown).join("<br>"),
-    escapeMarkdown(peopleOf(entry)),
-  ];
+function entryMarkdown(entry: Entry, context: ReportContext): string {
+  const title = `${outcomes[entry.state].icon} ${codeSpan(commandOf(entry))}: **${outcomeOf(entry)}**`;
+  const origin = `${safeLink(`${timeOf(entry)} UTC`, entry.url)} at ${linkRevision(entry.revision, context)}`;
+  const details = [...changesOf(entry), entry.reason].flatMap((line) => (line ? [escapeMarkdown(line)] : []));
+  return `${title}\n${bulletList([...details, `${escapeMarkdown(peopleOf(entry))} · ${origin}`])}`;
 }
 
 /** Lists the newest operations for a terminal, each as a paragraph. The newest is last, next to the prompt. */

@@ -6,7 +6,7 @@ import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import type { Safe } from "../../redaction/redact-data.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
-import { shorten, shortList, singleLine, visibleText } from "../text/plain-text.ts";
+import { durationText, shorten, shortList, singleLine, visibleText } from "../text/plain-text.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
 export type Ending =
@@ -46,7 +46,9 @@ export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): N
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
     title: `${shorten(command, 100)} ${verbs[state]} in cluster ${cluster}`,
-    text: [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" "),
+    text:
+      [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" ") ||
+      describeRequest(ending),
     hint: shortenHint(completeHint(hint, subject, reader)),
     operation: "id" in ending ? ending.id : undefined,
     url,
@@ -106,6 +108,14 @@ function countNodes(ending: Ending): string {
       return names.length === 0 ? [] : [`${label}: ${shortList(names, 4)}.`];
     })
     .join(" ");
+}
+
+/** For an operation that changes no node, such as a `continue` that only verifies one. */
+function describeRequest(ending: Ending): string {
+  if (!("requester" in ending)) return "";
+
+  const { requester, startedAt, endedAt } = ending;
+  return `Requested by ${requester}.${endedAt === undefined ? "" : ` It took ${durationText(endedAt - startedAt)}.`}`;
 }
 
 const maxHintLength = 500;

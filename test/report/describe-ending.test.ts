@@ -1,0 +1,12 @@
+import { expect, test } from "vitest";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { describeEnding, type Ending } from "../../src/report/notice/describe-ending.ts";
+
+test("describeEnding() has a text also if no node needed a change", () => {
+  const nodes = [{ name: "m2", state: "done", expectsNoWork: true, steps: [] }];
+  const times = { startedAt: 0, endedAt: 2_000 };
+  const progress = { command: "upgrade m2", cluster: "main", state: "succeeded", requester: "alice", findings: [] };
+  const ending = { ...progress, ...times, nodes } as unknown as Ending;
+
+  expect(describeEnding(ending, { reader: inComment })?.text).toBe("Requested by alice. It took 2 s.");
+});
