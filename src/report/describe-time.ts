@@ -5,7 +5,7 @@ import { durationText } from "./text/plain-text.ts";
 
 /** Writes `about 14 min`, and marks a time that is only assumed. */
 export function estimateText({ minutes, isAssumed }: TimeEstimate): string {
-  return `about ${durationText(minutes * 60_000)}${isAssumed ? " (assumed, not yet measured on this cluster)" : ""}`;
+  return `about ${durationText(minutes * 60_000)}${isAssumed ? " (not measured yet)" : ""}`;
 }
 
 /** Writes the sentences on the time and the jobs. Undefined if the plan has neither. */

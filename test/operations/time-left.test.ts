@@ -38,7 +38,7 @@ describe("a plan", () => {
   it("assumes the time until an operation has measured it", async () => {
     const scene = await operateScene();
     const first = await planTexts(scene, "reboot all");
-    expect(first.terminal).toContain("It takes about 16 min (assumed, not yet measured on this cluster).");
+    expect(first.terminal).toContain("It takes about 16 min (not measured yet).");
     expect(first.comment).toContain("It takes about 16 min");
 
     scene.world.durations = { reboot: 1200 };

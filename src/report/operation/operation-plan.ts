@@ -136,7 +136,7 @@ export function describePreparation(
     jobs: rest.jobs,
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
-    safeguard: redactor.data(describeSafeguard(rest)),
+    safeguard: redactor.data(describeSafeguard(rest, planned)),
     findings: redactor
       .data(findings)
       .map((finding) => completeHints(finding, finding.consent ? consenting : subject, reader)),
@@ -157,9 +157,15 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
   return [`This resumes operation ${id}, which ${requester} requested.`, ...stops].join(" ");
 }
 
-function describeSafeguard(plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "verification">) {
-  const pulls = plan.pullsFirst ? "Images are pulled on all nodes first." : undefined;
-  return [pulls, describeCanaries(plan), describeSilences(plan)].filter(Boolean).join(" ") || undefined;
+function describeSafeguard(
+  plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "verification">,
+  nodes: readonly PlannedNode[],
+) {
+  // The order of pulls and canaries matters only if several nodes change.
+  const isRollout = nodes.filter(({ unchanged }) => !unchanged).length !== 1;
+  const order = isRollout ? [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)] : [];
+  const revert = describeRevert(plan, isRollout ? "a node" : "the node");
+  return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
 }
 
 function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): string | undefined {
@@ -177,10 +183,19 @@ function describeCanaries({ canaries = [], verification }: Pick<UnredactedPlan, 
   const names = [...Map.groupBy(canaries, ({ role }) => role)].map(
     ([role, nodes]) => `${nameSome(nodes)} for the ${role === "worker" ? "workers" : "control plane"}`,
   );
+  return `Canary: ${names.join(", ")}.`;
+}
+
+function describeRevert(
+  { canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">,
+  subject: string,
+) {
+  if (canaries.length === 0 || verification === undefined) return undefined;
+
   const outcome = verification.autoRevert
     ? "it is reverted, and the operation stops"
     : "the operation stops without a revert";
-  return `Canary: ${names.join(", ")}. If a node doesn't stay healthy for ${verification.stabilizationSeconds} s, ${outcome}.`;
+  return `If ${subject} doesn't stay healthy for ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 
 /** Each kind of change has its own canary, so there can be many. */

@@ -3,7 +3,6 @@
 import { commandBlock } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
-import { composeRemarks } from "../plan/compose-plan.ts";
 import { composeFindings } from "../render-findings.ts";
 import { composeGrants } from "../render-grants.ts";
 import { composeObjects } from "../render-objects.ts";
@@ -20,6 +19,7 @@ import {
 import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { commandTitle, commentApprovalText, planMarker, reviewText } from "./command-status.ts";
+import { composeUpgrades } from "./compose-upgrades.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { describeJobs } from "./describe-jobs.ts";
 import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
@@ -49,7 +49,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     ...composeOrder(operation),
     ...composeObjects(operation.objects),
     ...composeStagePlan(operation.stages ?? []),
-    ...composeRemarks(plan, context),
+    ...composeUpgrades(operation, context),
     ...composeDiffs(plan, context),
   ];
   return paginate(pieces, {
@@ -71,9 +71,6 @@ const states = {
   "nothing-to-do": "✅ nothing to do",
 } as const;
 
-const onlyThisPlan =
-  "The approval covers only this plan. If the commit, a node or a config changes first, nothing runs and you get a new plan.";
-
 function nextText(
   { command, next, approvalNote, plan, hasNeighbors }: OperationPlanView,
   context: ReportContext,
@@ -85,12 +82,12 @@ function nextText(
       const approve = `**To approve:** ${reviewText(next.environment, context)}`;
       const cancel = "To cancel, reject it or delete the command's comment.";
       const warnings = next.warnings.map((warning) => `⚠️ ${escapeMarkdown(warning)}`);
-      return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, onlyThisPlan, ...warnings);
+      return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, ...warnings);
     }
     case "comment-approval": {
       const approve = `**To approve:** ${commentApprovalText(next.checkUrl)}`;
       const cancel = "To cancel, comment `/talos reject` or delete the command's comment.";
-      return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`, onlyThisPlan);
+      return alertBlock("IMPORTANT", ...note, `${approve} ${cancel}`);
     }
     case "dry-run":
       return `Nothing was changed. To run it, comment:\n\n${toCopy(command.replace(/ --dry-run\b/, ""))}`;

@@ -92,6 +92,7 @@ describe("pulling images first", () => {
 
   it.each([
     { line: "sync", isSaid: true },
+    { line: "sync w1", isSaid: false },
     { line: "reboot all", isSaid: false },
   ])("is named in the plan of `$line`: $isSaid", async ({ line, isSaid }) => {
     const plan = await (await operateScene(newTalos)).prepare(line);
@@ -100,5 +101,6 @@ describe("pulling images first", () => {
     const { safeguard = "" } = describePreparation(plan, details);
 
     expect(safeguard.includes("Images are pulled on all nodes first")).toBe(isSaid);
+    expect(safeguard.includes("Canary")).toBe(isSaid);
   });
 });

@@ -1,0 +1,45 @@
+/** What the table of an operation's nodes doesn't say about their upgrades. */
+
+import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import { composeRemarks } from "../plan/compose-plan.ts";
+import { needsUpgrade } from "../plan/summarize-plan.ts";
+import { codeSpan } from "../text/escape-markdown.ts";
+import { paragraph, type ReportContext } from "../text/markdown.ts";
+import type { Piece } from "../text/pack-pieces.ts";
+import { shortList } from "../text/plain-text.ts";
+import type { OperationPlanView } from "./operation-plan.ts";
+
+/**
+ * Writes the diff's remarks without the new versions that the table has.
+ *
+ * Their installers are still named, because a pull request can take one from another registry.
+ */
+export function composeUpgrades({ plan, nodes: rows }: OperationPlanView, context: ReportContext): readonly Piece[] {
+  const summaries = new Map(rows.map(({ name, summary }) => [name, summary]));
+  const inTable = plan.nodes.filter(needsUpgrade).filter(({ name, image }) => {
+    const step = `${image.liveVersion} → ${image.desiredVersion}`;
+    return image.upgrade === "version" && summaries.get(name)?.includes(step);
+  });
+
+  const byImage = Map.groupBy(inTable, ({ image }) => image.desiredImage);
+  const installers = [...byImage].flatMap(([image, nodes]) => {
+    const whose =
+      byImage.size === 1
+        ? ""
+        : ` for ${shortList(
+            nodes.map(({ name }) => codeSpan(name)),
+            5,
+          )}`;
+    return image === undefined
+      ? []
+      : [paragraph(`Installer${whose}: ${codeSpan(shortenIds(image))}`, "the installers")];
+  });
+
+  const said = new Set<SafeNodeDiff>(inTable);
+  const nodes = plan.nodes.map((node) => (said.has(node) ? { ...node, image: undefined } : node));
+  return [...installers, ...composeRemarks({ ...plan, nodes }, context)];
+}
+
+function shortenIds(image: string): string {
+  return image.replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, "$1…");
+}
