@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { settingsSchema } from "../../src/cluster/settings-schema.ts";
 import { readSettings } from "../../src/settings/read-settings.ts";
+import { docPages } from "../support/doc-pages.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const page = readFileSync("docs/reference/settings.md", "utf8");
@@ -38,5 +40,28 @@ describe("docs/reference/settings.md", () => {
     const cluster = { config: { base: "a", ...(isConfig && part) }, nodes: { n: null }, ...(!isConfig && part) };
     const text = JSON.stringify({ clusters: { main: cluster } });
     expect((await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }))).clusters).toHaveLength(1);
+  });
+});
+
+describe("the guides", () => {
+  const snippets = docPages
+    .filter((path) => path.startsWith("docs/guides/"))
+    .flatMap((path) =>
+      [...readFileSync(path, "utf8").matchAll(/```yaml\n( *(\w+):[\s\S]*?)```/g)].map(([, text = "", key = ""]) => {
+        return { path, text, key };
+      }),
+    );
+  // A workflow has these too.
+  const ambiguous = ["jobs", "permissions"];
+
+  test("show each setting of a cluster below its cluster, so that a reader can paste it", () => {
+    const clusterKeys = Object.keys(settingsSchema.shape.clusters.def.valueType.shape);
+    expect(snippets.filter(({ key }) => clusterKeys.includes(key) && !ambiguous.includes(key))).toEqual([]);
+  });
+
+  test.each(snippets.filter(({ key }) => key === "clusters"))("show valid settings in $path: %#", ({ text }) => {
+    const settings = parse(text.replaceAll("age1…", `age1${"q".repeat(58)}`));
+    for (const cluster of Object.values<{ config?: unknown }>(settings.clusters)) cluster.config ??= { base: "a" };
+    expect(settingsSchema.safeParse(settings).error?.issues).toBeUndefined();
   });
 });
