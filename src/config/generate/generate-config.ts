@@ -25,8 +25,7 @@ export interface GeneratorInput {
 }
 
 /** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.4 or a later v1. */
-export function generateConfig(given: GeneratorInput): MachineConfig {
-  const input = { ...given, origin: { ...given.origin, basis: given.talosVersion.origin?.basis ?? "default" } };
+export function generateConfig(input: GeneratorInput): MachineConfig {
   const minor = contractOf(input.talosVersion);
   const [root, ...others] = minor < 14 ? singleDocumentForm(input, minor) : multiDocumentForm(input);
   const documents = [

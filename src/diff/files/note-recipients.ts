@@ -1,0 +1,45 @@
+import { parseSopsFile } from "../../config/sops/sops-file.ts";
+import { type ConfigNode, scalarAt } from "../../config/tree/config-node.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+import type { FileChange, FileVersion } from "./compare-file.ts";
+
+/** Warns if other keys can decrypt a SOPS file than before. No config shows that. */
+export function noteRecipients({ head, base }: FileChange): Note | undefined {
+  const [now, old] = [head, base].map(readRecipients);
+  if (head === undefined || now === undefined || old === undefined) return undefined;
+
+  const [added, removed] = [countMissing(now, old), countMissing(old, now)];
+  if (added + removed === 0) return undefined;
+  return {
+    code: "recipients_changed",
+    severity: "warning",
+    message: `The recipients of ${head.path} change: ${added} added, ${removed} removed`,
+    hint: "A new recipient can decrypt all its secrets. A removed one can still decrypt the older commits.",
+    location: { file: head.path },
+  };
+}
+
+const countMissing = (keys: readonly string[], others: readonly string[]) =>
+  keys.filter((key) => !others.includes(key)).length;
+
+function readRecipients(version: FileVersion | undefined): readonly string[] | undefined {
+  if (!version?.text.includes("ENC[")) return undefined;
+  try {
+    const { metadata } = parseSopsFile(version.text, version.path);
+    return metadata && listRecipients(metadata);
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+/** What names a key of age, PGP, AWS, Google, Azure, Vault or Huawei. */
+const keyFields = "recipient fp arn resource_id vault_url name vault_address engine_path key_name key_id".split(" ");
+
+/** Each recipient has its own encrypted copy of the data key, in `enc`. Key groups nest them. */
+function listRecipients(node: ConfigNode): readonly string[] {
+  if (node.kind === "scalar") return [];
+  if (node.kind === "list") return node.items.flatMap(listRecipients);
+  if (!node.entries.has("enc")) return [...node.entries.values()].flatMap(listRecipients);
+  return [JSON.stringify(keyFields.map((key) => scalarAt(node, key)?.text))];
+}

@@ -1,0 +1,61 @@
+import { hasPlaceholder } from "../../../config/placeholder.ts";
+import type { Texts } from "../../../recipes/trace.ts";
+import { hostnameEdit, roleNodeNames } from "./build-nodes.ts";
+import type { GeneratedCluster } from "./find-gen-configs.ts";
+import { clusterFolderOf, isPatch } from "./find-node-patches.ts";
+
+type Options = { readonly secretsBundle: string };
+
+/**
+ * Lists what is uncertain about a cluster.
+ *
+ * @returns `todo` for the settings, `notes` for an offline diff, and among those the `doubts` about the layers
+ */
+export function listQuestions(cluster: GeneratedCluster, generate: Options, texts: Texts) {
+  const { nodes, unplaced } = cluster;
+  const guessed = nodes.flatMap((node) => node.guessed);
+  const unclear = nodes.flatMap((node) => node.unclear).filter((step) => step !== "" && !hostnameEdit.test(step));
+  const roles = nodes.flatMap(({ name, role }) => (name === undefined ? roleNodeNames[role] : []));
+
+  const doubts = [
+    ...ask(guessed, (files) => `Guessed from the file names which nodes get ${files}, and in which order.`),
+    ...ask(unclear, (steps) => `Cannot follow a part of the recipe: ${steps}.`),
+  ];
+  const notes = [
+    ...doubts,
+    ...ask(unplaced, (names) => `Left out ${names}: nothing tells the role. Set machine.type in the node's patch.`),
+  ];
+
+  const todo = [
+    ...ask(roles, (names) => `These are roles, not nodes: ${names}. List your nodes in their place.`),
+    ...notes,
+    ...askAboutOptions(cluster, generate, texts),
+    ...ask(findUnused(cluster, texts), (files) => `No node uses ${files}. Add each patch that you use to patches.`),
+  ];
+  const forRoles = ask(roles, (names) => `These stand for all nodes of their role: ${names}.`);
+  return { todo, notes: [...forRoles, ...notes], doubts };
+}
+
+function askAboutOptions({ nodes }: GeneratedCluster, generate: Options, texts: Texts): readonly string[] {
+  const unknown = Object.entries(generate).flatMap(([name, value]) => (hasPlaceholder(String(value)) ? name : []));
+  if (nodes.some(({ options }) => !options["talosVersion"])) unknown.unshift("talosVersion");
+  const missing = texts.has(generate.secretsBundle) ? [] : [generate.secretsBundle];
+
+  return [
+    ...ask(unknown, () => `Cannot tell the cluster's ${unknown.join(", ")}. Set the values under generate.`),
+    ...ask(missing, (file) => `Cannot find the secrets bundle. Encrypt it with SOPS, then save it as ${file}.`),
+  ];
+}
+
+function findUnused({ folder, nodes }: GeneratedCluster, texts: Texts): readonly string[] {
+  const used = nodes.flatMap(({ patches }) => patches.map(({ file }) => file));
+  const isUnused = (file: string) => clusterFolderOf(file) === folder && !used.includes(file);
+  return [...texts].flatMap(([file, text]) => (isUnused(file) && isPatch(file, text) ? file : []));
+}
+
+/** Asks one question about all the items, and names the first three. Without items, there is no question. */
+function ask(items: readonly string[], question: (list: string) => string): readonly string[] {
+  const distinct = [...new Set(items)];
+  const more = distinct.length > 3 ? ` and ${distinct.length - 3} more` : "";
+  return distinct.length === 0 ? [] : [question(distinct.slice(0, 3).join(", ") + more)];
+}
