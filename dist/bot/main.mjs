@@ -12134,13 +12134,13 @@ var require_headers = __commonJS({
           return this.#headersList[kHeadersSortedMap];
         }
         const headers = [];
-        const names2 = this.#headersList.toSortedArray();
+        const names3 = this.#headersList.toSortedArray();
         const cookies = this.#headersList.cookies;
         if (cookies === null || cookies.length === 1) {
-          return this.#headersList[kHeadersSortedMap] = names2;
+          return this.#headersList[kHeadersSortedMap] = names3;
         }
-        for (let i = 0; i < names2.length; ++i) {
-          const { 0: name3, 1: value } = names2[i];
+        for (let i = 0; i < names3.length; ++i) {
+          const { 0: name3, 1: value } = names3[i];
           if (name3 === "set-cookie") {
             for (let j = 0; j < cookies.length; ++j) {
               headers.push([name3, cookies[j]]);
@@ -25723,6 +25723,37 @@ function _refine(Class, fn, _params) {
   return schema11;
 }
 // @__NO_SIDE_EFFECTS__
+function _superRefine(fn, params) {
+  const ch = /* @__PURE__ */ _check((payload) => {
+    payload.addIssue = (issue2) => {
+      if (typeof issue2 === "string") {
+        payload.issues.push(issue(issue2, payload.value, ch._zod.def));
+      } else {
+        const _issue = issue2;
+        if (_issue.fatal)
+          _issue.continue = false;
+        _issue.code ?? (_issue.code = "custom");
+        if (!("input" in _issue))
+          _issue.input = payload.value;
+        _issue.inst ?? (_issue.inst = ch);
+        _issue.continue ?? (_issue.continue = !ch._zod.def.abort);
+        payload.issues.push(issue(_issue));
+      }
+    };
+    return fn(payload.value, payload);
+  }, params);
+  return ch;
+}
+// @__NO_SIDE_EFFECTS__
+function _check(fn, params) {
+  const ch = new $ZodCheck({
+    check: "custom",
+    ...normalizeParams(params)
+  });
+  ch._zod.check = fn;
+  return ch;
+}
+// @__NO_SIDE_EFFECTS__
 function describe(description) {
   const ch = new $ZodCheck({ check: "describe" });
   ch._zod.onattach = [
@@ -25951,6 +25982,10 @@ function pipe(in_, out) {
 // @__NO_SIDE_EFFECTS__
 function refine(fn, _params = {}) {
   return _refine(ZodMiniCustom, fn, _params);
+}
+// @__NO_SIDE_EFFECTS__
+function superRefine(fn, params) {
+  return _superRefine(fn, params);
 }
 var ZodMiniType, ZodMiniString, ZodMiniStringFormat, ZodMiniNumber, ZodMiniNumberFormat, ZodMiniBoolean, ZodMiniAny, ZodMiniUnknown, ZodMiniNever, ZodMiniArray, ZodMiniObject, ZodMiniUnion, ZodMiniDiscriminatedUnion, ZodMiniRecord, ZodMiniEnum, ZodMiniLiteral, ZodMiniTransform, ZodMiniOptional, ZodMiniExactOptional, ZodMiniNullable, ZodMiniDefault, ZodMiniPipe, ZodMiniCustom, describe2, meta2;
 var init_schemas2 = __esm({
@@ -34627,6 +34662,28 @@ var init_permission = __esm({
   }
 });
 
+// src/cluster/silence-rules.ts
+function isGoPattern(pattern) {
+  try {
+    new RegExp(pattern.replace(/\(\?[imsU-]+\)/g, "").replace(/\(\?([imsU-]+:|P<\w+>)/g, "("));
+    return true;
+  } catch {
+    return false;
+  }
+}
+function silencesEverything(labels) {
+  return Object.entries(labels).every(([name3, pattern]) => {
+    const wide = name3 === "alertname" ? ["", ".*", ".+"] : ["", ".*"];
+    const bare = pattern.replace(/^\^?\(?|\)?\$?$/g, "");
+    return !/[()]/.test(bare) && bare.split("|").some((choice) => wide.includes(choice));
+  });
+}
+var init_silence_rules = __esm({
+  "src/cluster/silence-rules.ts"() {
+    "use strict";
+  }
+});
+
 // src/cluster/windows.ts
 function isTimezone(name3) {
   try {
@@ -34658,7 +34715,10 @@ var init_windows = __esm({
 function optional2(schema11, description) {
   return exactOptional(description === void 0 ? schema11 : schema11.check(described(description)));
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, cluster2, bot, settingsSchema;
+function defaultSecretOf(type) {
+  return `TALOS_${type.toUpperCase()}_URL`;
+}
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/cluster/settings-schema.ts"() {
     "use strict";
@@ -34666,6 +34726,7 @@ var init_settings_schema = __esm({
     init_command();
     init_permission();
     init_read_value();
+    init_silence_rules();
     init_windows();
     described = describe2;
     matching2 = (pattern, rule) => string2().check(_regex(pattern, rule));
@@ -34977,7 +35038,12 @@ var init_settings_schema = __esm({
       timeout: optional2(duration3, "Time limit for each of the stages crds, apps and flux (default: 10m, 30m and 10m).")
     });
     alertLabel = matching2(/^[A-Za-z_]\w*$/, "must be the name of a label, such as alertname");
-    alertMatchers = record(alertLabel, nonEmpty).check(refine((labels) => Object.keys(labels).length > 0, "must name a label, such as alertname"));
+    alertMatchers = record(alertLabel, nonEmpty.check(refine(isGoPattern, "must be a regular expression, such as Ceph.*"))).check(
+      refine(
+        (labels) => !silencesEverything(labels),
+        "must name a label and match only some alerts, such as alertname: Ceph.*"
+      )
+    );
     notification = strictObject({
       type: _enum(["ntfy", "discord", "slack", "webhook", "alertmanager"]).check(described("The kind of service.")),
       secret: optional2(
@@ -35005,6 +35071,14 @@ var init_settings_schema = __esm({
       refine(({ type, also }) => type !== "alertmanager" || also === void 0, "can't have also for Alertmanager"),
       refine(({ secret: secret3, service }) => !(secret3 && service), "must have only one of secret and service")
     );
+    notifications = array(notification).check(
+      superRefine((targets, context) => {
+        const keys = targets.map(({ type, secret: secret3, service }) => `${type} ${service ?? secret3 ?? defaultSecretOf(type)}`);
+        const index = keys.findIndex((key, at2) => keys.indexOf(key) !== at2);
+        const message = "has the same type and address as an earlier target. Remove it, or give it its own secret";
+        if (index >= 0) context.addIssue({ code: "custom", path: [index], message, input: targets });
+      })
+    );
     cluster2 = strictObject({
       context: optional2(string2(), "Context of the talosconfig (default: the active context)."),
       environment: optional2(string2(), "GitHub environment whose reviewers approve changes."),
@@ -35031,7 +35105,7 @@ var init_settings_schema = __esm({
       secrets: optional2(secrets, "How secret references are looked up."),
       checks: optional2(array(checkSchema), "Additional health checks."),
       jobs: optional2(array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-      notifications: optional2(array(notification), "Where to send a message when a person is needed, besides GitHub."),
+      notifications: optional2(notifications, "Where to send a message when a person is needed, besides GitHub."),
       approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
       onMerge: optional2(
         _enum(["plan", "ask", "sync"]),
@@ -49320,9 +49394,9 @@ var require_cjs2 = __commonJS({
         clone2[property] = descriptor.get ? descriptor.get() : descriptor.value;
       }
     }
-    function copyOwnPropertiesStrict(value, clone2, state, names2, start) {
-      for (let index = start; index < names2.length; ++index) {
-        copyOwnDescriptor(value, clone2, names2[index], state);
+    function copyOwnPropertiesStrict(value, clone2, state, names3, start) {
+      for (let index = start; index < names3.length; ++index) {
+        copyOwnDescriptor(value, clone2, names3[index], state);
       }
       for (const symbol of Object.getOwnPropertySymbols(value)) {
         copyOwnDescriptor(value, clone2, symbol, state);
@@ -49459,9 +49533,9 @@ var require_cjs2 = __commonJS({
       const clone2 = copyPrimitiveWrapper(string4, state);
       state.cache.set(string4, clone2);
       const { length } = string4;
-      const names2 = Object.getOwnPropertyNames(string4);
-      const start = names2[length] === "length" ? length + 1 : length;
-      return copyOwnPropertiesStrict(string4, clone2, state, names2, start);
+      const names3 = Object.getOwnPropertyNames(string4);
+      const start = names3[length] === "length" ? length + 1 : length;
+      return copyOwnPropertiesStrict(string4, clone2, state, names3, start);
     }
     var DEFAULT_MAX_DEPTH = 1e3;
     function createDefaultCache() {
@@ -51123,11 +51197,11 @@ function merge4(defaults, route3, options2) {
 }
 function addQueryParameters(url3, parameters) {
   const separator = /\?/.test(url3) ? "&" : "?";
-  const names2 = Object.keys(parameters);
-  if (names2.length === 0) {
+  const names3 = Object.keys(parameters);
+  if (names3.length === 0) {
     return url3;
   }
-  return url3 + separator + names2.map((name3) => {
+  return url3 + separator + names3.map((name3) => {
     if (name3 === "q") {
       return "q=" + parameters.q.split("+").map(encodeURIComponent).join("+");
     }
@@ -57441,8 +57515,8 @@ var require_validation = __commonJS({
     exports2.validateMetricName = function(name3) {
       return metricRegexp.test(name3);
     };
-    exports2.validateLabelName = function(names2 = []) {
-      return names2.every((name3) => labelRegexp.test(name3));
+    exports2.validateLabelName = function(names3 = []) {
+      return names3.every((name3) => labelRegexp.test(name3));
     };
     exports2.validateLabel = function validateLabel(savedLabels, labels) {
       for (const label in labels) {
@@ -62847,13 +62921,17 @@ init_nearest_name();
 var maxEdits = 2;
 function guessCommand(word3, commands) {
   const typed2 = word3.toLowerCase();
-  const isPlausible = (name3) => name3.startsWith(typed2) || editDistance(typed2, name3, maxEdits + 1) <= maxEdits;
+  const isPlausible = (name3) => name3.startsWith(typed2) || editDistance(typed2, name3, maxEdits + 1) <= maxEdits || spellsSubcommand(typed2, name3);
   const candidates = commands.flatMap(
     (command2) => [command2.name, ...command2.aliases ?? []].filter(isPlausible).map((name3) => ({ name: name3, reach: reachOf(command2) }))
   );
   const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
-  const names2 = candidates.filter(({ reach }) => reach === least).map(({ name: name3 }) => name3);
-  return nearestName(typed2, names2);
+  const names3 = candidates.filter(({ reach }) => reach === least).map(({ name: name3 }) => name3);
+  return nearestName(typed2, names3) ?? names3.find((name3) => spellsSubcommand(typed2, name3));
+}
+function spellsSubcommand(typed2, name3) {
+  const [, subcommand] = name3.split(" ");
+  return subcommand !== void 0 && (typed2.startsWith(name3) || typed2.startsWith(subcommand));
 }
 var reaches = { nothing: 0, nodes: 1, cluster: 2, data: 3 };
 function reachOf({ name: name3, risk = "read", changesAllNodes, installsMachines }) {
@@ -62914,9 +62992,9 @@ function takeFlag(word3, rest, known2) {
   });
 }
 function unknownFlag(typed2, span, known2) {
-  const names2 = known2.map(({ name: name3 }) => name3);
-  const nearest = nearestName(typed2, names2);
-  const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names2.join(", --")}.` };
+  const names3 = known2.map(({ name: name3 }) => name3);
+  const nearest = nearestName(typed2, names3);
+  const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names3.join(", --")}.` };
   return new ParseError("flag_unknown", "This command has no such flag", span, advice);
 }
 var writeFlags = {
@@ -62989,6 +63067,16 @@ function readQuoted(line, start, ends2) {
     text3 += line.charAt(position);
   }
   throw new ParseError("quote_open", "This quote is never closed", { offset: start, length: line.length - start });
+}
+
+// src/chatops/terminal-commands.ts
+var names2 = [
+  ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
+  ...["validate", "template", "patch", "redact", "completion", "version"]
+];
+function adviseOnTerminal(name3) {
+  if (!names2.includes(name3)) return void 0;
+  return { message: `${name3} runs only in a terminal`, hint: `Run in a terminal: talos-chatops ${name3}` };
 }
 
 // src/chatops/translate-recipe.ts
@@ -63082,10 +63170,12 @@ function recipeName(first, second, hint) {
 function unknownCommand(first, second) {
   const group = commandTable.filter(({ name: name3 }) => name3.startsWith(`${first.text} `));
   if (group.length > 0) {
-    const names2 = group.map(({ name: name3 }) => name3);
-    const nearest2 = guessCommand(second ? `${first.text} ${second.text}` : first.text, group) ?? names2[0];
-    return new ParseError("command_unknown", `Use ${names2.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
+    const names3 = group.map(({ name: name3 }) => name3);
+    const nearest2 = second ? guessCommand(`${first.text} ${second.text}`, group) : names3[0];
+    return new ParseError("command_unknown", `Use ${names3.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
   }
+  const terminal = adviseOnTerminal(first.text);
+  if (terminal !== void 0) return new ParseError("command_unknown", terminal.message, first, terminal);
   const nearest = guessCommand(first.text, commandTable);
   const advice = nearest ? { nearest } : { hint: "Run `help` to list the commands." };
   return new ParseError("command_unknown", "There is no such command", first, advice);
@@ -63208,6 +63298,8 @@ function suggestCommand(typed2, name3, rest) {
   const problem = { code: "command_unknown", message: "There is no such command", ...spanOf(name3) };
   const hint = adviseOnRecipe([typed2, rest.map(({ text: text3 }) => text3).join("/")].filter(Boolean));
   if (hint !== void 0) return { kind: "problem", problem: { ...problem, hint } };
+  const terminal = adviseOnTerminal(typed2);
+  if (terminal !== void 0) return { kind: "problem", problem: { ...problem, ...terminal } };
   const guess = guessCommand(typed2.replace(/^etcd-/, "etcd "), commandTable);
   return guess === void 0 ? void 0 : { kind: "problem", problem: { ...problem, nearest: labelName(guess) } };
 }
@@ -66806,6 +66898,10 @@ var minValueLength = 4;
 function withoutConfigValues(log2, configs) {
   const values = new Set(privateValues(configs).filter(({ length }) => length >= minValueLength));
   const words2 = new Set([...values].flatMap((value) => value.match(word2) ?? []));
+  for (const name3 of configs.nodeNames ?? []) {
+    values.delete(name3);
+    words2.delete(name3);
+  }
   const quoted = [...words2].filter((part) => isDistinctive2(part) && log2.includes(part));
   const isPrivate = (found) => values.has(found) || quoted.some((part) => found.includes(part));
   return log2.replace(wordWithSecret, "<value>").replace(word2, (found) => isPrivate(found) ? "<value>" : found);
@@ -67313,8 +67409,8 @@ function rankAround(file, { others, fillsUp }) {
   return ranked.filter(({ likely: likely2, shared }) => likely2 + shared > 0 || fillsUp).sort((a, b) => b.sibling - a.sibling || b.likely - a.likely || b.shared - a.shared || a.depth - b.depth).map(({ entry }) => entry);
 }
 function countSharedFolders(path5, folder) {
-  const names2 = folder.split("/");
-  return path5.split("/").findIndex((name3, index) => name3 !== names2[index]);
+  const names3 = folder.split("/");
+  return path5.split("/").findIndex((name3, index) => name3 !== names3[index]);
 }
 
 // src/shared/blob-id.ts
@@ -67847,6 +67943,7 @@ function configPaths({ config: config5, nodes: nodes3 }) {
 }
 
 // src/cluster/operation-settings.ts
+init_settings_schema();
 var seconds = (text3, fallback) => durationSeconds(text3 ?? "") ?? fallback;
 function toOperations(raw) {
   const rebootSeconds = seconds(raw?.rebootTimeout, 900);
@@ -67869,7 +67966,7 @@ function toOperations(raw) {
   };
 }
 function toNotifications(raw) {
-  return raw?.map(({ type, secret: secret3 = `TALOS_${type.toUpperCase()}_URL`, service, also = [], silence = [] }) => {
+  return raw?.map(({ type, secret: secret3 = defaultSecretOf(type), service, also = [], silence = [] }) => {
     return { type, address: service === void 0 ? { secret: secret3 } : { service }, also, silence };
   });
 }
@@ -67930,17 +68027,17 @@ function emptyGroupError(clusterName, nodes3, group) {
   });
 }
 function unknownNodeError(clusterName, nodes3, selector2) {
-  const names2 = nodes3.map((node3) => node3.name);
+  const names3 = nodes3.map((node3) => node3.name);
   const present = groups2.filter((group) => nodes3.some(matcher(group)));
-  const nearest = nearestName(selector2, [...names2, ...present]);
+  const nearest = nearestName(selector2, [...names3, ...present]);
   return new UserError(`Cannot find a node ${JSON.stringify(selector2)} in cluster ${clusterName}`, {
     code: "node_unknown",
-    hint: nearest === void 0 ? `The cluster has ${listSome(names2)}.` : `Did you mean ${nearest}?`
+    hint: nearest === void 0 ? `The cluster has ${listSome(names3)}.` : `Did you mean ${nearest}?`
   });
 }
-function listSome(names2) {
-  const shown3 = names2.slice(0, 10).join(", ");
-  return names2.length > 10 ? `${shown3} and ${names2.length - 10} more` : shown3;
+function listSome(names3) {
+  const shown3 = names3.slice(0, 10).join(", ");
+  return names3.length > 10 ? `${shown3} and ${names3.length - 10} more` : shown3;
 }
 function matchGlob(glob, name3) {
   let globIndex = 0;
@@ -68367,8 +68464,8 @@ function chooseCluster(settings2, choice) {
 }
 function namesIn({ name: name3, selectors = [] }) {
   const prefixes = selectors.flatMap((selector2) => selector2.split(",")).filter((selector2) => selector2.includes("/")).map((selector2) => selector2.slice(0, selector2.indexOf("/")));
-  const names2 = name3 === void 0 ? prefixes : [name3, ...prefixes];
-  return [...new Set(names2)];
+  const names3 = name3 === void 0 ? prefixes : [name3, ...prefixes];
+  return [...new Set(names3)];
 }
 function findCluster(settings2, name3) {
   const found = settings2.clusters.find((cluster3) => cluster3.name === name3);
@@ -68424,18 +68521,18 @@ function checkSelector(placed, commandCluster, clusters) {
     };
   }
   if (candidates.some((cluster3) => hasNodes(cluster3, [selector2]))) return void 0;
-  const names2 = candidates.flatMap(({ nodes: nodes3 }) => nodes3);
+  const names3 = candidates.flatMap(({ nodes: nodes3 }) => nodes3);
   const start = slash + 1;
-  const suggestion = suggest(selector2.slice(start), names2, ["all", "controlplane", "workers"]);
+  const suggestion = suggest(selector2.slice(start), names3, ["all", "controlplane", "workers"]);
   const at2 = { offset: offset + start, length: length - start };
   return { code: "node_unknown", message: "Unknown node", ...at2, ...suggestion };
 }
 function suggest(text3, known2, groups4 = []) {
   const nearest = nearestName(text3, [...known2.map(({ name: name3 }) => name3), ...groups4]);
   if (nearest !== void 0) return { nearest };
-  const names2 = known2.slice(0, 10).map(({ name: name3 }) => name3);
-  const more = known2.length > names2.length ? ` and ${known2.length - names2.length} more` : "";
-  return { hint: `There are ${names2.join(", ")}${more}.` };
+  const names3 = known2.slice(0, 10).map(({ name: name3 }) => name3);
+  const more = known2.length > names3.length ? ` and ${known2.length - names3.length} more` : "";
+  return { hint: `There are ${names3.join(", ")}${more}.` };
 }
 
 // src/chatops/explain-permission.ts
@@ -68456,11 +68553,11 @@ function describeRights(person, cluster3) {
     if (isForNodes) return { name: name3, risk, controlplane: mayRunOn("controlplane"), worker: mayRunOn("worker") };
     return { name: name3, risk, controlplane: mayRunOnCluster, worker: mayRunOnCluster };
   });
-  const names2 = (wants) => rights.filter(({ controlplane, worker }) => controlplane === wants.controlplane && worker === wants.worker).map(({ name: name3 }) => name3);
+  const names3 = (wants) => rights.filter(({ controlplane, worker }) => controlplane === wants.controlplane && worker === wants.worker).map(({ name: name3 }) => name3);
   return {
-    everywhere: names2({ controlplane: true, worker: true }),
-    controlPlanes: names2({ controlplane: true, worker: false }),
-    workers: names2({ controlplane: false, worker: true }),
+    everywhere: names3({ controlplane: true, worker: true }),
+    controlPlanes: names3({ controlplane: true, worker: false }),
+    workers: names3({ controlplane: false, worker: true }),
     approvals: ["change", "destroy"].filter((risk) => rights.some((right) => right.risk === risk && (right.controlplane || right.worker))).map((risk) => ({ risk, approval: neededApproval(risk, cluster3) }))
   };
 }
@@ -68759,8 +68856,8 @@ var commentLimits = { maxUnits: 6e4, maxBytes: 24e4, maxParts: 4 };
 var omissionStart = "> [!IMPORTANT]\n> Too long to show here.";
 function omissionNotice(omitted, fullText) {
   if (omitted.length === 0) return "";
-  const names2 = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
-  return `${omissionStart} See ${fullText} for ${shortList(names2, 10, "; ")}.
+  const names3 = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
+  return `${omissionStart} See ${fullText} for ${shortList(names3, 10, "; ")}.
 
 `;
 }
@@ -68854,7 +68951,7 @@ function rightsText({ rights, ...person }) {
     "workers only": rights.workers
   };
   const rows = Object.entries(scopes).flatMap(
-    ([scope, names2]) => names2.length === 0 ? [] : [[scope, names2.map(codeSpan).join(", ")]]
+    ([scope, names3]) => names3.length === 0 ? [] : [[scope, names3.map(codeSpan).join(", ")]]
   );
   if (rows.length === 0) return `${personText(person)}, can't run any commands on ${codeSpan(person.cluster)}.`;
   const approvals2 = rights.approvals.map(({ risk, approval }) => `${risks2[risk]}: ${approvalText(approval)}`);
@@ -68884,8 +68981,8 @@ function approvalText(approval) {
       return approval;
   }
 }
-function listNames2(names2) {
-  return shortList(names2.map(escapeMarkdown), 12);
+function listNames2(names3) {
+  return shortList(names3.map(escapeMarkdown), 12);
 }
 
 // src/report/answers/render-answers.ts
@@ -69491,6 +69588,7 @@ async function listJobs(github, runId, options2) {
   return (jobs ?? []).filter(({ run_attempt: attempt = 1 }) => attempt === 1).toSorted((a, b) => a.id - b.id).map((job2) => ({
     id: job2.id,
     name: job2.name,
+    createdAt: job2.created_at,
     startedAt: job2.started_at,
     url: job2.html_url ?? "",
     status: job2.status,
@@ -69550,14 +69648,27 @@ var collapsed = { open: `<details><summary>Plan</summary>
 
 ${planMarker}`, close: "\n\n</details>" };
 var maxLength2 = 65e3;
+var failuresMarker = "\n<!-- failures -->\n";
 function replaceStatus(comment, status) {
+  const { failures } = splitStatus(comment);
+  const keepsFailures = failures !== "" && status.length + failures.length < maxLength2 - 200;
+  const top = keepsFailures ? `${status.trimEnd()}
+${failuresMarker}
+${failures}` : status;
   const plan3 = planIn(comment);
-  if (plan3 === void 0) return status;
-  const compose = (kept2) => `${status.trimEnd()}
+  if (plan3 === void 0) return top;
+  const compose = (kept2) => `${top.trimEnd()}
 
 ${collapsed.open}${kept2}${collapsed.close}`;
   return compose(compose(plan3).length <= maxLength2 ? plan3 : "\n\nToo long to keep. See this comment's edit history.");
 }
+function splitStatus(comment) {
+  const [top = ""] = comment.replaceAll("\r\n", "\n").split(collapsed.open);
+  const [current2 = "", failures = ""] = top.split(failuresMarker);
+  const [line = "", title = "", state = ""] = heading.exec(current2) ?? [];
+  return { title, state, status: current2.slice(current2.indexOf(line) + line.length).trim(), failures: failures.trim() };
+}
+var heading = /^## (`.*`): (.*)$/m;
 function planIn(comment) {
   const text3 = comment.replaceAll("\r\n", "\n").trimEnd();
   const start = text3.indexOf(`
@@ -73159,7 +73270,7 @@ function html_block(state, startLine, endLine, silent) {
   token2.content = state.getLines(startLine, nextLine, state.blkIndent, true);
   return true;
 }
-function heading(state, startLine, endLine, silent) {
+function heading2(state, startLine, endLine, silent) {
   let pos = state.bMarks[startLine] + state.tShift[startLine];
   let max = state.eMarks[startLine];
   if (state.sCount[startLine] - state.blkIndent >= 4) return false;
@@ -73324,7 +73435,7 @@ var _rules$1 = [
   ],
   [
     "heading",
-    heading,
+    heading2,
     [
       "paragraph",
       "reference",
@@ -76918,17 +77029,17 @@ var Tokenizer = class {
     var _b;
     const token2 = this.currentToken;
     const { name: name3 } = this.currentAttr;
-    const names2 = this.currentAttrNames;
+    const names3 = this.currentAttrNames;
     let duplicate;
-    if (names2 === null) {
+    if (names3 === null) {
       duplicate = getTokenAttr(token2, name3) !== null;
       if (!duplicate && token2.attrs.length === ATTR_NAME_SET_THRESHOLD) {
         this.currentAttrNames = new Set(token2.attrs.map((attr) => attr.name)).add(name3);
       }
     } else {
-      duplicate = names2.has(name3);
+      duplicate = names3.has(name3);
       if (!duplicate)
-        names2.add(name3);
+        names3.add(name3);
     }
     if (duplicate) {
       this._err(ERR.duplicateAttribute);
@@ -84314,9 +84425,9 @@ function isUnderway({ run: run3, approval }) {
   return approval?.decision === "approved" || run3?.kind === "found" && run3.isHandover;
 }
 var maxNames = 6;
-function nameAll(names2, write = (name3) => name3) {
-  const shown3 = names2.slice(0, maxNames).map(write);
-  const more = names2.length - shown3.length;
+function nameAll(names3, write = (name3) => name3) {
+  const shown3 = names3.slice(0, maxNames).map(write);
+  const more = names3.length - shown3.length;
   const all = more > 0 ? [...shown3, `${more} more`] : shown3;
   const last = all.at(-1) ?? "";
   return all.length > 1 ? `${all.slice(0, -1).join(", ")} or ${last}` : last;
@@ -84479,8 +84590,8 @@ function openApprovalText({ record: record2, snapshot, progress }) {
 function givenApprovalText({ snapshot }) {
   const { approval, reviews, notes } = snapshot;
   if (approval?.decision === "approved") return `by ${bold(approval.person.login)}, ${timeText(approval.at)}`;
-  const names2 = [...new Set(reviews.filter(({ state }) => state === "approved").map(({ login }) => login))];
-  if (names2.length > 0) return `by ${names2.slice(0, 6).map(bold).join(" and ")}`;
+  const names3 = [...new Set(reviews.filter(({ state }) => state === "approved").map(({ login }) => login))];
+  if (names3.length > 0) return `by ${names3.slice(0, 6).map(bold).join(" and ")}`;
   return planNote(notes)?.approval === "none" ? "not required" : "no review was requested";
 }
 function operateText({ snapshot, progress }) {
