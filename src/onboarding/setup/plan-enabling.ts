@@ -18,13 +18,14 @@ export async function planEnabling(call: CommandCall, { remote }: SetupState, pa
 
   const { github, branch } = remote;
   const disabled = await listDisabledWorkflows(github, call);
+  const files = openRepositoryFiles(github, branch.sha);
   const steps: SetupStep[] = [];
   let isReturning = false;
 
   for (const path of paths) {
     if (disabled.kind === "found" && disabled.value.includes(path)) {
       steps.push({ title: `Turn on the workflow ${path}`, manual, apply: () => enableWorkflow(github, path, call) });
-    } else if ((await openRepositoryFiles(github, branch.sha).read(path, call)) === undefined) {
+    } else if ((await files.read(path, call)) === undefined) {
       isReturning ||= (await findCommitBeforeDeletion(github, { sha: branch.sha, path }, call)) !== undefined;
     }
   }
