@@ -26,9 +26,6 @@ import { wasReported } from "./job/tell.ts";
 import { endingOfError, tellEnding } from "./operate-phase/tell-ending.ts";
 import { reportTask } from "./report-task.ts";
 
-/** GitHub gives up a job that has waited for a runner for a day. One that ends earlier was cancelled by a person. */
-const runnerWaitMs = 23 * 3_600_000;
-
 /** Reports the end of the operation in the job's inputs, or else of the run's task, unless its own job has. */
 export async function closeRun(task: Task, job: Job): Promise<void> {
   const { inputs, repository } = job;
@@ -80,8 +77,7 @@ async function closeOperation(operation: PlannedOperation, task: Task, jobs: rea
   // The owner may have renamed the job, so one that isn't found may have started.
   const own = jobs.filter(({ name }) => name === command);
   const neverStarted = own.length > 0 && own.every(({ hasRunner }) => !hasRunner);
-  const wasWithdrawn = neverStarted && own.every(({ createdAt }) => Date.now() - Date.parse(createdAt) < runnerWaitMs);
-  if (wasWithdrawn) return showUnstarted(operation, undefined, task, job);
+  if (neverStarted && own.every(wasWithdrawn)) return showUnstarted(operation, undefined, task, job);
 
   const cluster = await findCluster(operation.cluster, job);
   const error = neverStarted ? noRunner() : runnerLost();
@@ -90,6 +86,14 @@ async function closeOperation(operation: PlannedOperation, task: Task, jobs: rea
   const { pullRequest } = audience;
   const detailsUrl = pullRequest === undefined ? undefined : await endComments(pullRequest, ending, job);
   await tellEnding(ending, { number, audience, cluster, detailsUrl }, job);
+}
+
+/** GitHub gives up a job that has waited for a runner for a day. */
+const runnerWaitMs = 23 * 3_600_000;
+
+/** Checks whether a person has cancelled a queued job. GitHub can also fail one, such as for a rule of its environment. */
+function wasWithdrawn({ conclusion, createdAt }: RunJob): boolean {
+  return conclusion === "cancelled" && Date.now() - Date.parse(createdAt) < runnerWaitMs;
 }
 
 function noRunner(): UserError {

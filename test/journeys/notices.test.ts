@@ -1,7 +1,9 @@
 /** Notices without a pull request, alerts and silences, and the history, through the example workflows. */
+
 import { describe, expect, it } from "vitest";
 import { readExampleWorkflow } from "../../playground/example-workflow.ts";
 import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { completeJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { installAlertmanager } from "../../simulators/kubernetes/install-alertmanager.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
@@ -95,6 +97,19 @@ describe.concurrent("an operation", () => {
 
     expect(answer.notices).toEqual(notices.map((notice) => expect.stringMatching(notice)));
     expect(answer.comments.join()).toContain(says);
+  });
+
+  it("whose job fails before a runner takes it tells both people", async () => {
+    const scene = await startChatops();
+    const review: AnswerOptions["review"] = async (run, name) => {
+      scene.world.review(run, name, "bob", "approved");
+      const site = { state: scene.world.state, repository: scene.repository, run };
+      for (const job of run.jobs.filter(({ status }) => status !== "completed")) completeJob(site, job, "failure");
+    };
+
+    const { notices } = await scene.answer(scene.say("/talos apply talos-m02"), { review, allJobs: true });
+
+    expect(notices).toEqual([expect.stringMatching(/@alice @bob.*No runner/s)]);
   });
 
   it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {
