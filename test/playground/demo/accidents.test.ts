@@ -32,9 +32,9 @@ describe.concurrent("the demo's accidents", () => {
     const checks = [...repository.checkRuns.values()].map(({ output }) => output.summary);
     const [progress, notice] = issue.comments.slice(-2).map(({ body }) => body);
     expect([progress, ...checks].join()).toMatch(shows);
-    expect(notice).toContain(`@alice @bob **upgrade talos-m02 on main ${ending}.**`);
+    expect(notice).toContain(`@alice @bob **upgrade talos-m02 ${ending} in cluster main.**`);
     expect(await (await fetch(demo.url)).text()).toMatch(
-      new RegExp(`<figure>.*on main ${ending.replace("'", ".+")}</b>`),
+      new RegExp(`<figure>.*${ending.replace("'", ".+")} in cluster main</b>`),
     );
     expect(jobs.stepsOf(node.name).flatMap(({ name, state }) => (state === "done" ? [] : [name]))).toEqual(failed);
 
@@ -46,7 +46,8 @@ describe.concurrent("the demo's accidents", () => {
     if (scenario !== "node-down") return;
 
     await post("/next", { author: "alice" });
-    await expect.poll(() => issue.comments.at(-1)?.body).toMatch(/continue: upgrade talos-m02.*✅ done.*\n.*❌ failed/);
+    await expect.poll(() => issue.comments.at(-1)?.body).toContain("`history talos-m02`");
+    expect(issue.comments.at(-1)?.body).toMatch(/✅ `continue: upgrade talos-m02`: \*\*done.*❌ `upgrade talos-m02`/s);
   });
 
   it("a merged bad flag reaches one node, which goes back", async ({ expect }) => {
