@@ -1,5 +1,17 @@
 // The import rules of docs/architecture.md. A stage may import only earlier stages.
-const stages = ["chatops", "cluster", "config", "diff", "health", "recipes", "redaction", "report", "templates"];
+const stages = [
+  "chatops",
+  "cluster",
+  "config",
+  "diff",
+  "health",
+  "layouts",
+  "recipes",
+  "redaction",
+  "report",
+  "settings",
+  "templates",
+];
 
 const journeys = ["announce", "inspect", "migrate", "on-merge", "onboarding/init", "operations", "plan"];
 
@@ -18,11 +30,14 @@ const allowed = {
   config: ["templates", "cluster"],
   diff: ["cluster", "config"],
   recipes: ["chatops", "cluster", "config", "templates"],
+  layouts: ["chatops", "cluster", "config", "recipes", "templates"],
+  settings: ["chatops", "cluster", "config", "layouts", "recipes", "templates"],
   health: ["cluster", "config", "diff"],
   report: ["chatops", "cluster", "config", "diff", "health", "redaction", ...operationData],
 };
 
-const shared = "^src/shared/(blob-id|consents|diff-budget|errors|managed-by|memoize|nearest-name|renewal)\\.ts$";
+const shared =
+  "^src/shared/(blob-id|consents|diff-budget|errors|likely-files|managed-by|memoize|nearest-name|renewal)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 
@@ -49,7 +64,10 @@ export default {
       name: "steps-know-no-commands",
       severity: "error",
       from: { path: folder([...operationData, "operations/(rules|execution|steps|engine/rollout)"]) },
-      to: { path: "^src/", pathNot: [shared, folder(["cluster", "config", "diff", "health", "operations"])] },
+      to: {
+        path: "^src/",
+        pathNot: [shared, folder(["cluster", "config", "diff", "health", "layouts", "operations"])],
+      },
     },
     {
       name: "shared-files-import-no-other-folder",

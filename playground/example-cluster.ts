@@ -10,16 +10,16 @@ import { createFileStore } from "../src/adapters/secret-stores/file.ts";
 import { openWorkspace } from "../src/adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../src/cluster/choose-cluster.ts";
 import type { Cluster } from "../src/cluster/cluster.ts";
-import { readSettings } from "../src/cluster/read-settings.ts";
 import type { RepositoryFiles } from "../src/cluster/repository-files.ts";
-import { desireNodes, resolveDesired } from "../src/config/desire-nodes.ts";
 import type { DesiredNode } from "../src/config/desired-node.ts";
-import { identifyNodes } from "../src/config/identify-nodes.ts";
 import { readInstallImage } from "../src/config/images/image-reference.ts";
 import { openRenderContext } from "../src/config/open-render-context.ts";
 import type { SecretStore } from "../src/config/secrets/secret-store.ts";
 import { encodeMachineConfig } from "../src/config/tree/machine-config.ts";
+import { desireNodes, resolveDesired } from "../src/layouts/desire-nodes.ts";
+import { identifyNodes } from "../src/layouts/identify-nodes.ts";
 import { openSopsStore } from "../src/open-cluster.ts";
+import { readSettings } from "../src/settings/read-settings.ts";
 
 /** How the cluster differs from the repository. */
 export interface Drift {

@@ -1,6 +1,6 @@
 /** `npm run check:queries`: checks every GraphQL query in src/ against GitHub's schema. */
 import { globSync } from "node:fs";
-import { recordSuccesses } from "../src/adapters/github/check-run.ts";
+import { recordCheckRuns } from "../src/adapters/github/check-run.ts";
 import { readIdentity } from "../src/adapters/github/own-comments.ts";
 import { queryFile } from "../src/adapters/github/query-repository.ts";
 import { readBlob } from "../src/adapters/github/read-blobs.ts";
@@ -9,12 +9,19 @@ import { judgeQueries, type Sender } from "./judge-queries.ts";
 
 const options = { signal: undefined };
 const sha = "a".repeat(40);
-const checks = { names: ["one", "two"], repositoryId: "R_1", sha, title: "Title", summary: "Summary" };
+const checks = {
+  names: ["one", "two"],
+  repositoryId: "R_1",
+  sha,
+  title: "Title",
+  conclusion: "success" as const,
+  summary: "Summary",
+};
 const file = { path: "talos/node.yaml", kind: "file", sha, bytes: 1 } as const;
 const tree = { find: async () => file, below: async () => [file], known: () => [file] };
 
 const senders: readonly Sender[] = [
-  (github) => recordSuccesses(github, checks, options),
+  (github) => recordCheckRuns(github, checks, options),
   (github) => readIdentity(github, options),
   (github) => queryFile(github, "HEAD:settings.yaml", options),
   (github) => readBlob(github, file, tree, options),

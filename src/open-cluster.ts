@@ -9,14 +9,14 @@ import type { SnapshotOptions } from "./adapters/snapshots/open-snapshots.ts";
 import type { TalosConnection, TalosOptions } from "./adapters/talos/connect-talos.ts";
 import type { TalosconfigRequest } from "./adapters/talos/writing/issue-talosconfig.ts";
 import type { Cluster, Node } from "./cluster/cluster.ts";
-import { isGenerated } from "./cluster/layouts.ts";
 import type { RepositoryFiles } from "./cluster/repository-files.ts";
-import { identifyNodes } from "./config/identify-nodes.ts";
 import { openRenderContext } from "./config/open-render-context.ts";
 import type { ImageFactory } from "./config/schematic/image-factory.ts";
 import type { SecretStore } from "./config/secrets/secret-store.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { HistoryAccess } from "./inspect/read-history.ts";
+import { identifyNodes } from "./layouts/identify-nodes.ts";
+import { layoutOf } from "./layouts/table.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
 import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
@@ -167,7 +167,7 @@ export async function openStores(
 
   // The first store of a scheme is used. vals would read topf's files from the disk instead of the planned revision.
   const sops = openSopsStore(files, options.environment);
-  const stores = isGenerated(cluster.config) ? [sops, ...configured] : [...configured, sops];
+  const stores = layoutOf(cluster.config).isGenerated ? [sops, ...configured] : [...configured, sops];
   return stores.map((store) => withListeners(store, options));
 }
 

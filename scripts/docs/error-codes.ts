@@ -67,6 +67,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Check the image and the setting `factory`, then try again.",
   ],
   file_missing: ["A file doesn't exist or can't be read.", "Correct the path, or commit the file."],
+  file_too_large: ["A file on GitHub has more than 1 MiB.", "Split it into smaller files."],
   flag_conflict: ["The flags can't be used in this combination.", "Follow the hint, or see [Commands](commands.md)."],
   flag_repeated: ["A flag is given twice.", "Remove one."],
   flag_unknown: ["The command doesn't have this flag.", "Look up its flags in [Commands](commands.md)."],

@@ -8,6 +8,11 @@ export type { PermissionRule, RepositoryRole } from "../chatops/permission.ts";
 
 export type { RebootMode, StageName };
 
+export const defaultSettingsPath = ".github/talos-chatops.yaml";
+
+/** The cluster's name in a diff if no layout is found. */
+export const unknownLayoutName = "main";
+
 export type Role = NodeRole;
 
 /** A missing role or address is read from the node's patches later. */
@@ -147,14 +152,12 @@ export interface Detection {
   readonly templateSettings?: string;
   /** The file that calls `talosctl gen config`. Its options and inline patches are shown as coming from there. */
   readonly recipeFile?: string;
-  /** The recipes with steps that detection can't follow. An edit there may change the nodes unseen. */
-  readonly partlyFollowed?: readonly string[];
   /** Without `--talos-version`: the versions whose form the patches fit, the most likely one first. */
   readonly guessedForms?: readonly string[];
-  /** Some patches are placed by their names alone. */
-  readonly guessesPatches?: boolean;
-  /** The patches that a recipe passes, but that can't be read, such as one that it writes. */
-  readonly unreadPatches?: readonly string[];
+  /** Says which nodes have gone to other clusters. */
+  readonly moves?: readonly string[];
+  /** No tool's file or recipe says which node gets which layers. `init` asks, and a diff is per file. */
+  readonly isGuess?: boolean;
 }
 
 export interface BucketSettings {

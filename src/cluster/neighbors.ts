@@ -16,9 +16,16 @@ export function hasNeighbors({ neighborPaths }: Cluster): boolean {
 
 /** Checks whether another cluster's files are nearer to a path than this cluster's. */
 export function belongsToNeighbor(cluster: Cluster, path: string): boolean {
-  const nearness = (paths: readonly string[]) =>
-    paths.reduce((most, other) => Math.max(most, sharedSteps(path, other)), 0);
-  return nearness(cluster.neighborPaths ?? []) > nearness(configPaths(cluster));
+  return ownerOf(cluster, path) === "neighbor";
+}
+
+/** Tells whose files are nearest to a path. It is `shared` if another cluster's are as near as this one's. */
+export function ownerOf(cluster: Cluster, path: string): "own" | "shared" | "neighbor" {
+  const nearest = (paths: readonly string[]) =>
+    paths.reduce((most, other) => Math.max(most, nearness(path, other)), -1);
+  const [own, others] = [nearest(configPaths(cluster)), nearest(cluster.neighborPaths ?? [])];
+  if (own === others) return "shared";
+  return own > others ? "own" : "neighbor";
 }
 
 /** Lists the files and patterns that a cluster's settings name. */
@@ -31,8 +38,10 @@ export function configPaths({ config, nodes }: Cluster): readonly string[] {
   return [...new Set([...patterns, ...paths])];
 }
 
-function sharedSteps(path: string, other: string): number {
+/** A shared start counts most. Between equals, a folder of the same name decides: `apps/prod/` is nearer to `talos/prod/`. */
+function nearness(path: string, other: string): number {
   const [steps, otherSteps] = [path.split("/"), other.split("/")];
   const differs = steps.findIndex((step, index) => step !== otherSteps[index]);
-  return differs < 0 ? steps.length : differs;
+  const sharesFolder = steps.slice(differs, -1).some((step) => otherSteps.slice(differs, -1).includes(step));
+  return differs < 0 ? 2 * steps.length : 2 * differs + Number(sharesFolder);
 }

@@ -5,3 +5,11 @@ export function groupOf({ name, address }: Node): string | undefined {
   const ending = `-${address.match(/[\w.]+/g)?.join("-")}`;
   return name.endsWith(ending) ? name.slice(0, -ending.length) : undefined;
 }
+
+/** Ends the address of an entry that stands for all nodes of a role. It never resolves, so no command can reach it. */
+export const roleDomain = ".invalid";
+
+/** Checks whether an entry stands for all nodes of its role, because the repository doesn't list them. */
+export function standsForRole({ address }: { readonly address?: string }): boolean {
+  return address?.endsWith(roleDomain) ?? false;
+}

@@ -1,5 +1,3 @@
-import type { Cluster } from "../cluster/cluster.ts";
-import { hasNodeList } from "../cluster/layouts.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { once } from "../shared/memoize.ts";
 import {
@@ -20,6 +18,8 @@ export interface RenderContext {
   readonly factory?: ImageFactory;
   /** With topf and talhelper, the running version decides the form of the config (default: the version in Git). */
   readonly runningVersion?: string;
+  /** Decides the form of a generated config if the repository names no version (default: Talos 1.13). */
+  readonly assumedVersion?: string;
   /** Generates topf's base in the form of Talos 1.13 at most, as a topf from before Talos 1.14 does. */
   readonly hasOlderTopf?: boolean;
   /** Placeholders stand for what the repository lacks, such as a secrets bundle. Only an offline diff sets this. */
@@ -54,11 +54,6 @@ export async function openRenderContext(
       renderFile(file, { ...values, files, settings: templates, signal }),
     );
   return { files, templates, factory, signal, render };
-}
-
-/** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
-export function templateNotes({ config, detected }: Cluster, { templates }: RenderContext): TemplateSettings["notes"] {
-  return hasNodeList(config) || detected ? [] : templates.notes;
 }
 
 /**

@@ -6,14 +6,16 @@ import { posix } from "node:path";
  * - `schematic`: for the Image Factory
  * - `secrets`: a secrets bundle or a talosconfig
  * - `values`: what a tool builds configs from, such as talconfig.yaml, talenv.yaml or topf.yaml
- * - `program`: Terraform code with resources of the Talos provider, or a script
+ * - `tuppr`: its TalosUpgrade or KubernetesUpgrade
+ * - `program`: an input of a program or a script that isn't evaluated. Its own text doesn't show that.
  */
-export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "program";
+export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "tuppr" | "program";
 
 export const templateEnding = /\.(j2|jinja2?|tpl|tmpl|tftpl|gotmpl|template|envsubst|in)$/;
-const dataEnding = /\.(ya?ml|json|patch|tf)$|(^|\/)talosconfig$/;
+const dataEnding = /\.(ya?ml|json|patch)$|(^|\/)talosconfig$/;
 
-const otherFolder = /(^|\/)(\.github|\.forgejo|\.gitea|\.vscode|\.devcontainer|\.renovate|node_modules)\//;
+const otherFolder =
+  /(^|\/)(\.github|\.forgejo|\.gitea|\.vscode|\.devcontainer|\.renovate|node_modules|testdata|fixtures)\//;
 const otherName =
   /^(kustomization|ks|helm-?release|helmfile|(oci|helm|git)-?repository|external-?secret|chart|taskfile|(docker-)?compose|package(-lock)?|tsconfig|renovate|mkdocs|talos-chatops|_helpers)\.|^\./i;
 
@@ -23,9 +25,12 @@ export function mayBeTalosFile(path: string): boolean {
   return hasEnding && !otherFolder.test(path) && !otherName.test(posix.basename(path));
 }
 
-/** Checks whether a file is a Talos file, or a template of one. Kubernetes manifests and Helm values aren't. */
-export function isTalosFile(path: string, text: string): boolean {
-  return talosFileKind(path, text) !== undefined;
+const forPeople =
+  /\.(md|mdx|rst|adoc|html|png|jpe?g|gif|svg|webp|pdf|drawio|excalidraw)$|(^|\/)(docs?\/|licen[sc]e|\.git\w+$)/i;
+
+/** Checks by its path whether a file is for people, an editor or CI, so that it can't affect a node. */
+export function isForOthers(path: string): boolean {
+  return forPeople.test(path) || otherFolder.test(path);
 }
 
 const scriptName = /\.(sh|bash|just|mk|tfvars|env)$|(^|\/)(\.?justfile|makefile|taskfile\.ya?ml|\.envrc)$/i;
@@ -35,11 +40,15 @@ export function isScript(path: string): boolean {
   return scriptName.test(path) && !otherFolder.test(path);
 }
 
+/** Matches a command that builds or applies configs, also as a list of arguments, or the use of Talos' Go library. */
+export const buildsConfigs =
+  /\bgen[ "',]+config|genconfig|apply-config|(machineconfig|mc) patch|patch (machineconfig|mc)\b|talos\/pkg\/machinery\/config/;
+
 /** Checks whether a script may decide what is in a machine config. */
 export function mayBuildConfigs(path: string, text: string): boolean {
   const isVariables = /\.(tfvars|env|envrc)$/.test(path);
   if (isVariables) return /talos/i.test(path) || /talos_?version/i.test(text);
-  return /gen config|genconfig|apply-config|(machineconfig|mc) patch|patch (machineconfig|mc)\b/.test(text);
+  return buildsConfigs.test(text);
 }
 
 const miseName = /(^|\/)\.?mise([./][\w.-]+)?\.toml$/;
@@ -59,12 +68,13 @@ export function changesVariable(text: string, other: string, names: readonly str
 const toolFile = /^(talconfig|talenv|topf)\b/;
 const secrets = /^trustdinfo:|"trustdinfo":|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
 const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;
+const tupprUpgrade = /^ {0,2}["']?kind["']?: *["']?(Talos|Kubernetes)Upgrade\b/m;
 const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
 
 /** Finds out what kind of Talos file this is. Returns undefined for any other file. */
 export function talosFileKind(path: string, text: string): TalosFileKind | undefined {
   if (!mayBeTalosFile(path)) return undefined;
-  if (path.endsWith(".tf")) return /^(resource|data) +"talos_(machine|image)_/m.test(text) ? "program" : undefined;
+  if (tupprUpgrade.test(text)) return "tuppr";
 
   const name = posix.basename(path);
   if (/^(talsecret|talosconfig)\b/.test(name) || secrets.test(text)) return "secrets";

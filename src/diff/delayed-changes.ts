@@ -9,8 +9,8 @@ export interface DelayRule {
   readonly waitsFor: Trigger;
   /** Each covers everything below it. It starts with the document's kind, if that has one. `*` is any key or position. */
   readonly fields: readonly string[];
-  /** A new value, or a new document, takes effect at once. */
-  readonly unlessNew?: "value" | "document";
+  /** It takes effect at once if this is new: the value, the entry that has the field, or the document. */
+  readonly unlessNew?: "value" | "parent" | "document";
   /** The first Talos version in which the change takes effect at once. */
   readonly until?: string;
 }
@@ -41,7 +41,11 @@ export const delayRules: readonly DelayRule[] = [
   },
   { waitsFor: "reboot", fields: ofUserVolumes("encryption"), unlessNew: "document" },
   // Talos loads a new module, but never unloads one.
-  { waitsFor: "reboot", fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"] },
+  {
+    waitsFor: "reboot",
+    fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"],
+    unlessNew: "parent",
+  },
   { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
   // containerd reads credentials at its start. Since 1.14, Talos restarts it.
   { waitsFor: "reboot", fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"], until: "1.14" },
@@ -98,10 +102,12 @@ export interface Delay {
 /** Returns what a change waits for. An added or removed branch counts with all its fields. */
 export function findDelays(document: DocumentDiff, change: Change, talosVersion: string): readonly Delay[] {
   const touches = touchedBy(document, change);
-  const applies = ({ unlessNew, until }: DelayRule) => {
+  const applies = ({ fields, unlessNew, until }: DelayRule) => {
     if (until !== undefined && atLeast(talosVersion, until)) return false;
     // A volume whose document is removed is unmounted at once, too.
     if (unlessNew === "document") return document.kind === "changed";
+    const isInField = fields.some((field) => change.path.includes(field.replace(/.*\./, "")));
+    if (unlessNew === "parent") return change.kind !== "added" || isInField;
     return unlessNew !== "value" || change.kind !== "added";
   };
   return delayRules

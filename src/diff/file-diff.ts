@@ -10,12 +10,16 @@ export interface FileDiff {
   readonly oldPath?: string;
   /**
    * - `fields`: see `documents`
+   * - `version`: only a version of Talos or Kubernetes differs. `notes` names it.
+   * - `unevaluated`: a program or a script reads the file, and isn't run
    * - `same`: at most comments, formatting or SOPS' metadata differ
    * - `encrypted`: each encrypted value has a new ciphertext, and nothing else differs
    * - `lines`: the change can't be told field by field, so only `lines` describes it
    * - `unreadable`: a link, or a file that is too large or not text
    */
-  readonly content: "fields" | "same" | "encrypted" | "lines" | "unreadable";
+  readonly content: "fields" | "version" | "unevaluated" | "same" | "encrypted" | "lines" | "unreadable";
+  /** The program that has the file as an input, such as Terraform. */
+  readonly program?: string;
   /** The base takes the place of the live node. */
   readonly documents: readonly DocumentDiff[];
   /** The changes of a template's statements, such as `{% if … %}`. */

@@ -2,9 +2,9 @@
 
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Node } from "../cluster/cluster.ts";
-import { identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
 import type { Abortable } from "../health/probes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
 import type { AuditTrail } from "../operations/ports/audit-trail.ts";
 import type { LockState } from "../operations/ports/cluster-lock.ts";
 import type { HistoryEntry, HistoryReport, PastOperation } from "../operations/state/history.ts";

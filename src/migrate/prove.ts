@@ -1,8 +1,6 @@
 /** Renders the converted files like any other command does, and compares each node with its config before. */
 import type { Cluster } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { desireNodes } from "../config/desire-nodes.ts";
-import { identifyNodes } from "../config/identify-nodes.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
 import { type Remarks, refusal } from "../config/remarks.ts";
 import { configuredSchemes } from "../config/secrets/find-references.ts";
@@ -10,6 +8,8 @@ import { formatPath, mapScalars, withText } from "../config/tree/config-node.ts"
 import { documentId, formatDocumentId, type MachineConfig } from "../config/tree/machine-config.ts";
 import { validateConfig } from "../config/validation/validate-config.ts";
 import { compareConfigs } from "../diff/compare-configs.ts";
+import { desireNodes } from "../layouts/desire-nodes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
 import type { Note } from "../shared/errors.ts";
 
 export interface Conversion {

@@ -1,4 +1,4 @@
-import { clusterAt } from "../cluster/discover-nodes.ts";
+import { clusterAt } from "../layouts/discover-nodes.ts";
 import { recordedCommand } from "../operations/continue-operation.ts";
 import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import { prepareOperation } from "../operations/operate.ts";

@@ -1,9 +1,9 @@
 /** Reads what one merge has approved, and says when an approval has ended. */
 
-import { approvalDays } from "../cluster/check-order.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { type HandledMerges, isOpen } from "../operations/state/merge-state.ts";
 import { isStopped, type JournalApproval, type OperationRecord } from "../operations/state/operation-record.ts";
+import { approvalDays } from "../settings/check-order.ts";
 import { findApprover, type MergePeople } from "./find-approver.ts";
 import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { type Receipt, readReceipt, type Signer } from "./signatures.ts";

@@ -3,8 +3,6 @@
 import pMap from "p-map";
 import type { Node } from "../cluster/cluster.ts";
 import type { OptionalWorkers } from "../cluster/optional-workers.ts";
-import { type Desired, desireNodes, resolveDesired } from "../config/desire-nodes.ts";
-import type { IdentifiedNode } from "../config/identify-nodes.ts";
 import { isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
 import {
   createSchematicLookup,
@@ -18,6 +16,8 @@ import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
 import { isUnseen, noteAbsent, noteUnseen } from "../diff/note-absent.ts";
+import { type Desired, desireNodes, resolveDesired } from "../layouts/desire-nodes.ts";
+import type { IdentifiedNode } from "../layouts/identify-nodes.ts";
 import type { Redactor } from "../redaction/create-redactor.ts";
 import { checkBudget } from "../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../shared/errors.ts";

@@ -2,9 +2,10 @@
  * topf generates each config in the form of the Talos version that the node runs, not the one in Git.
  * A talhelper layout does so until the node has been upgraded, because an older Talos rejects a newer form.
  */
-import { hasNodeList } from "../cluster/layouts.ts";
-import { type Desired, desireNodes } from "../config/desire-nodes.ts";
+
 import type { LiveReading } from "../diff/live-nodes.ts";
+import { type Desired, desireNodes } from "../layouts/desire-nodes.ts";
+import { layoutOf } from "../layouts/table.ts";
 import type { Note } from "../shared/errors.ts";
 import type { Revision } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
@@ -15,7 +16,7 @@ import type { PlanRequest } from "./plan-request.ts";
  * `sync` applies the config after the upgrade. If merging approves a sync, the diff has to show that config too.
  */
 export function followsRunningVersion({ cluster, command }: PlanRequest): boolean {
-  if (!hasNodeList(cluster.config)) return false;
+  if (!layoutOf(cluster.config).hasNodeList) return false;
   return /^apply\b/.test(command) || (/^diff\b/.test(command) && cluster.onMerge !== "sync");
 }
 

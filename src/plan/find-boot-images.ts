@@ -3,13 +3,13 @@ import type { DownloadCommand } from "../chatops/command.ts";
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { desireNodes } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
-import { identifyNodes } from "../config/identify-nodes.ts";
 import { emptySchematic, isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
 import type { ImageFactory } from "../config/schematic/image-factory.ts";
 import { parseSchematic } from "../config/schematic/parse-schematic.ts";
+import { desireNodes } from "../layouts/desire-nodes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
 import { UserError } from "../shared/errors.ts";
 
 export interface BootImage {

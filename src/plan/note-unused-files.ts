@@ -1,14 +1,17 @@
 import { belongsToNeighbor } from "../cluster/neighbors.ts";
-import { isTalosFile, mayBeTalosFile } from "../config/talos-files.ts";
-import type { NodeDiff } from "../diff/node-diff.ts";
+import { mayBeTalosFile, talosFileKind } from "../config/talos-files.ts";
+import { versionsOf } from "../diff/files/compare-file.ts";
+import { noteVersionChange } from "../diff/note-version-change.ts";
 import { ignoreUserError, type Note } from "../shared/errors.ts";
+import { noteUpgrades } from "./note-upgrades.ts";
+import type { Coverage } from "./offline/compare-by-file.ts";
 import { selectsAll } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
-/** Names the changed Talos files that a live plan hasn't read. Its diff is exact, so they reach no node. */
+/** Names the changed Talos files that a live plan hasn't read. They reach no node, unless tuppr reads them. */
 export async function noteUnusedFiles(
-  { cluster, files, selectors, changedPaths = [] }: PlanRequest,
-  { nodes, read }: { readonly nodes: readonly NodeDiff[]; readonly read: ReadonlySet<string> },
+  { cluster, files, defaultBranch, selectors, changedPaths = [] }: PlanRequest,
+  { nodes, built, read }: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<readonly Note[]> {
   // A node that fails may not have got to its files.
@@ -17,7 +20,13 @@ export async function noteUnusedFiles(
   const noteFile = async (file: string): Promise<readonly Note[]> => {
     // The path of an unreadable file can still show that it is a Talos file.
     const text = await files.read(file, { signal }).catch((error: unknown) => ignoreUserError(error) ?? "");
-    if (text === undefined || !isTalosFile(file, text)) return [];
+    const kind = text === undefined ? undefined : talosFileKind(file, text);
+    if (text === undefined || kind === undefined) return [];
+    if (kind === "tuppr") {
+      const old = await defaultBranch?.read(file, { signal }).catch(ignoreUserError);
+      const change = { head: { path: file, text, kind }, base: { path: file, text: old ?? "", kind } };
+      return [...versionsOf(change).flatMap(noteVersionChange), ...noteUpgrades(change, { cluster, nodes: built })];
+    }
 
     const message = "No node reads this changed file, so the plan doesn't show it";
     const hint = "If the nodes should get it, add it to the settings on the default branch.";

@@ -2,16 +2,16 @@
 
 import { findOptionalWorkers } from "../cluster/optional-workers.ts";
 import { type RepositoryFiles, recordReads } from "../cluster/repository-files.ts";
-import { templateNotes } from "../config/open-render-context.ts";
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
+import { templateNotes } from "../layouts/desire-nodes.ts";
 import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
 import { budgetForNodes } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
-import { compareByFile } from "./offline/compare-by-file.ts";
+import { compareByFile, type FileComparison } from "./offline/compare-by-file.ts";
 import { compareWithBase } from "./offline/compare-with-base.ts";
 import {
   type Compared,
@@ -52,6 +52,7 @@ export async function planChanges(
   const comparison = await (base === undefined ? compareLive(planning) : compareOffline(planning, base));
 
   const evidence = comparison.compared.map((node) => node.evidence);
+  const knowsLayout = evidence.length > 0 || comparison.hasProgram === true;
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
@@ -59,6 +60,7 @@ export async function planChanges(
     mode: base === undefined ? "live" : "offline",
     nodes: comparison.compared.map(({ diff }) => diff),
     files: comparison.files,
+    detected: cluster.detected && { knowsLayout, isOnlyCluster: !cluster.neighborPaths?.length },
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
     notes: [...templateNotes(cluster, head.context), ...comparison.notes],
   };
@@ -80,7 +82,7 @@ interface Planning {
   readonly reads: ReadonlyMap<string, unknown>;
 }
 
-interface Comparison extends Pick<Plan, "files" | "notes"> {
+interface Comparison extends FileComparison {
   readonly compared: readonly Compared[];
 }
 
@@ -88,8 +90,13 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
   const { optional, notes } = readOptionalWorkers(request, head);
   const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor, optional);
 
-  const coverage = { nodes: compared.map(({ diff }) => diff), read: new Set(reads.keys()) };
+  const coverage = coverageOf(compared, reads);
   return { compared, notes: [...notes, ...(await noteUnusedFiles(request, coverage, head.context))] };
+}
+
+function coverageOf(compared: readonly Compared[], reads: Planning["reads"]) {
+  const built = compared.flatMap(({ evidence }) => evidence.desired ?? []);
+  return { nodes: compared.map(({ diff }) => diff), built, read: new Set(reads.keys()) };
 }
 
 /** A pull request can remove a worker that the default branch's settings still name. Its diff only warns of that. */
@@ -108,8 +115,6 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
   const { request, head, ports, redactor, reads } = planning;
   const { compared, notes, ...gaps } = await compareWithBase({ ...request, base }, head, ports, redactor);
 
-  const read = new Set([...reads.keys(), ...(request.cluster.detected?.partlyFollowed ?? [])]);
-  const coverage = { nodes: compared.map(({ diff }) => diff), read, ...gaps };
-  const byFile = await compareByFile(request, coverage, head.context);
-  return { compared, notes: [...notes, ...byFile.notes], files: byFile.files };
+  const byFile = await compareByFile(request, { ...coverageOf(compared, reads), ...gaps }, head.context);
+  return { ...byFile, compared, notes: [...notes, ...byFile.notes] };
 }

@@ -1,13 +1,13 @@
 /** Tells each node what the other configs say about the cluster's secrets, so that its diff can find them. */
 
 import type { Cluster, Node } from "../cluster/cluster.ts";
-import { builtOf, type Desired, desireNodes } from "../config/desire-nodes.ts";
-import { identifyNodes } from "../config/identify-nodes.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import type { MachineConfig } from "../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { collectKeys } from "../diff/dangers/secret-rules.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
+import { builtOf, type Desired, desireNodes } from "../layouts/desire-nodes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
 import { ignoreUserError } from "../shared/errors.ts";
 
 interface KeySources {

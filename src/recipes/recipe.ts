@@ -1,9 +1,9 @@
 import type { Shell, ShellResult } from "./follow-shell.ts";
 import type { Trace } from "./trace.ts";
 
-/** A recipe of just, a task of Task or mise, a Make target, a script, or the code blocks of a Markdown page. */
+/** A recipe of just, a task of Task or mise, a Make target, or a script. */
 export interface Recipe {
-  readonly tool: "just" | "task" | "make" | "mise" | "script" | "page";
+  readonly tool: "just" | "task" | "make" | "mise" | "script";
   readonly file: string;
   readonly name: string;
   readonly text: string;

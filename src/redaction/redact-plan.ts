@@ -40,6 +40,7 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
     revision: text(plan.revision),
     command: text(plan.command),
     mode: plan.mode,
+    detected: plan.detected,
     nodes: plan.nodes.map(redact),
     files: plan.files?.map((file) => redactFile(file, secrets)),
     digest: plan.digest.value,
@@ -50,9 +51,9 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
 
 function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
   const { text } = secrets;
-  const { kind, content, lines } = file;
+  const { kind, content, program, lines } = file;
   const notes = file.notes.map((note) => redactNote(note, text));
-  const facts = { path: text(file.path), oldPath: redactData(file.oldPath, text), kind, lines, notes };
+  const facts = { path: text(file.path), oldPath: redactData(file.oldPath, text), kind, program, lines, notes };
   try {
     return { ...facts, content, documents: redactFileDocuments(file, secrets) };
   } catch {
@@ -128,6 +129,7 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
       isPending: isPending || undefined,
       path: redactPath({ kind, path }, secrets),
       origin: origin && redactLocation(origin, secrets.text),
+      basis: origin?.basis,
     })),
   };
 }

@@ -1,9 +1,10 @@
 /** Only redaction/ creates these types, and reports accept no others. */
 
-import type { MapNode } from "../config/tree/config-node.ts";
+import type { MapNode, Origin } from "../config/tree/config-node.ts";
 import type { DocumentId } from "../config/tree/machine-config.ts";
 import type { FileDiff } from "../diff/file-diff.ts";
 import type { ImageComparison, RebootForecast } from "../diff/node-diff.ts";
+import type { Plan } from "../diff/plan.ts";
 import type { ErrorCode, SourceLocation } from "../shared/errors.ts";
 import type { Safe, SafeText } from "./redact-data.ts";
 
@@ -35,6 +36,8 @@ export interface SafeChange {
   readonly kind: "added" | "removed" | "changed";
   readonly path: SafePath;
   readonly origin?: SafeLocation;
+  /** Set if no file has the new value. */
+  readonly basis?: Origin["basis"];
   readonly isPending?: boolean;
 }
 
@@ -80,14 +83,14 @@ export type SafeNodeDiff =
   /** Redaction failed, so only the number of changes is shown. */
   | (SafeNodeBase & { readonly kind: "withheld"; readonly changes: number });
 
-export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "lines"> {
+export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "program" | "lines"> {
   readonly path: SafeText;
   readonly oldPath?: SafeText;
   readonly documents: readonly SafeDocumentDiff[];
   readonly notes: readonly SafeNote[];
 }
 
-export interface SafePlan {
+export interface SafePlan extends Pick<Plan, "detected"> {
   readonly cluster: SafeText;
   readonly revision: SafeText;
   readonly command: SafeText;

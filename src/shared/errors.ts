@@ -26,6 +26,7 @@ export type ErrorCode =
   | "drain_blocked"
   | "factory_failed"
   | "file_missing"
+  | "file_too_large"
   | "fork_refused"
   | "gate_refused"
   | "github_failed"

@@ -2,14 +2,13 @@
 
 import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster, JobSetting } from "../cluster/cluster.ts";
-import { discoverNodes } from "../cluster/discover-nodes.ts";
-import { hasNodeList } from "../cluster/layouts.ts";
-import { type Desired, desireNodes } from "../config/desire-nodes.ts";
-import { identifyNodes } from "../config/identify-nodes.ts";
-import { templateNotes } from "../config/open-render-context.ts";
 import { parseJob } from "../config/parse-job.ts";
 import { checkStores } from "../config/secrets/resolve-secrets.ts";
 import { warnOfBootDangers } from "../diff/dangers/find-dangers.ts";
+import { type Desired, desireNodes, templateNotes } from "../layouts/desire-nodes.ts";
+import { discoverNodes } from "../layouts/discover-nodes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
+import { layoutOf } from "../layouts/table.ts";
 import { paint } from "../report/text/terminal.ts";
 import { type Note, UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
@@ -85,7 +84,7 @@ async function strayFiles(cluster: Cluster, { files }: Repository): Promise<read
     .map(({ name }) => ({
       code: "node_unlisted",
       severity: "warning",
-      message: `There is ${hasNodeList(cluster.config) ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
+      message: `There is ${layoutOf(cluster.config).hasNodeList ? "an entry" : "a patch"} for ${name}, but cluster ${cluster.name} doesn't list that node`,
       hint: "Add it to nodes, or remove the file.",
     }));
 }

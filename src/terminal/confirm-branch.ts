@@ -2,10 +2,10 @@
 import { posix } from "node:path";
 import { equalsCommit, openDefaultBranches } from "../adapters/workspace/git.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { readSettings } from "../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { sha256 } from "../diff/digest-plan.ts";
 import { logText } from "../report/text/plain-text.ts";
+import { readSettings } from "../settings/read-settings.ts";
 import { ignoreUserError, UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 import { confirm } from "./confirm.ts";

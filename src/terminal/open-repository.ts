@@ -4,10 +4,11 @@ import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { openWorkspace } from "../adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../cluster/choose-cluster.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { defaultSettingsPath, readSettings } from "../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { openRenderContext } from "../config/open-render-context.ts";
 import { type ClusterOptions, openFactory } from "../open-cluster.ts";
+import { readSettings } from "../settings/read-settings.ts";
 import type { CommandCall } from "./command.ts";
 
 export interface Repository {

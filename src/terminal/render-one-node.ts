@@ -1,8 +1,7 @@
 import { selectNodes } from "../chatops/select-nodes.ts";
-import { type Desired, desireNodes } from "../config/desire-nodes.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
-import { identifyNodes } from "../config/identify-nodes.ts";
-import { templateNotes } from "../config/open-render-context.ts";
+import { type Desired, desireNodes, templateNotes } from "../layouts/desire-nodes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
 import { UserError } from "../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 import { openContext, openRepository, readCluster } from "./open-repository.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { chooseClusters } from "../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const text = `clusters:

@@ -9,7 +9,7 @@ describe("docs/settings.schema.json", () => {
   const validate = new Ajv({ strict: false }).compile(JSON.parse(published));
 
   test.each([
-    "test/cluster/every-setting.yaml",
+    "test/settings/every-setting.yaml",
     "examples/talos-v1.11/.github/talos-chatops.yaml",
     "examples/talos-v1.13/.github/talos-chatops.yaml",
   ])("accepts %s", (path) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import { isWindowOpen, type MaintenanceWindow, nextWindow } from "../../src/cluster/windows.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const sunday = (from: string, to: string, timezone = "Europe/Berlin"): MaintenanceWindow => ({

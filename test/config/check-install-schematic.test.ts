@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkInstallSchematic } from "../../src/config/render-node.ts";
+import { checkInstallSchematic } from "../../src/layouts/render-node.ts";
 
 const [one, other] = ["1".repeat(64), "2".repeat(64)];
 const image = { reference: `factory.talos.dev/metal-installer/${one}:v1.13.8`, repository: "", schematic: one };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { desireNodes } from "../../src/config/desire-nodes.ts";
-import { identifyNodes } from "../../src/config/identify-nodes.ts";
 import { openRenderContext } from "../../src/config/open-render-context.ts";
-import { readProposed } from "../../src/onboarding/init/propose-settings.ts";
+import { desireNodes } from "../../src/layouts/desire-nodes.ts";
+import { identifyNodes } from "../../src/layouts/identify-nodes.ts";
+import { readProposed } from "../../src/settings/propose-clusters.ts";
 import type { Note } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
 import { parseDocuments } from "../../src/cluster/parse-documents.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { createDiffBudget, type Usage } from "../../src/shared/diff-budget.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import { placeholder } from "../../src/config/placeholder.ts";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
@@ -8,6 +7,7 @@ import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Readonly<Record<string, string | undefined>>;
@@ -102,7 +102,7 @@ describe("an upgrade of Talos", () => {
     const url = "https://github.com/siderolabs/talos/releases/tag/v1.13.9";
     const line = `- **Talos 1.13.8 → 1.13.9**: 3 nodes reboot. [Release notes](${url})`;
     expect(comment.split("\n").slice(0, 3)).toEqual([
-      "## Talos plan for `main`: Talos 1.13.8 → 1.13.9, 3 nodes reboot",
+      "## Talos plan for cluster `main`: Talos 1.13.8 → 1.13.9, 3 nodes reboot",
       "",
       line,
     ]);

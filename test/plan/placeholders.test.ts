@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import { placeholder } from "../../src/config/placeholder.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { readFolder, renderFirstNode } from "../support/render-repository.ts";

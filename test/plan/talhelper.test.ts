@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { formatPath } from "../../src/config/tree/config-node.ts";
 import { formatDocumentId } from "../../src/config/tree/machine-config.ts";
-import { pairClusters } from "../../src/onboarding/init/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
+import { pairClusters } from "../../src/settings/pair-clusters.ts";
 import { formatLocation } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import {

@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { formatPath } from "../../src/config/tree/config-node.ts";
-import { pairClusters } from "../../src/onboarding/init/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
+import { collectNotes } from "../../src/report/plan/plan-facts.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
-import { collectNotes, isBroken } from "../../src/report/plan/summarize-plan.ts";
+import { isBroken } from "../../src/report/plan/summarize-plan.ts";
+import { pairClusters } from "../../src/settings/pair-clusters.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Readonly<Record<string, string>>;

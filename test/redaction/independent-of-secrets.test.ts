@@ -3,13 +3,13 @@ import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
 import { describeParts } from "../../src/operations/engine/planning/compare-digests.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { sampleRuns } from "../support/sample-in-fast-run.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { composeTable } from "../../src/report/plan/compose-plan.ts";
+import { needsUpgrade } from "../../src/report/plan/plan-facts.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
-import { needsUpgrade } from "../../src/report/plan/summarize-plan.ts";
 import { safePlan } from "./cases.ts";
 
 it.each([

@@ -19,7 +19,7 @@ export const journeyFiles = [
   "bot/commands/{on-comment,on-label,on-rerequest,record-approval}",
   "bot/requests/{any-order,dispatching,follow-request,poll}",
   "cli/!(interrupts)",
-  "config/topf/read-topf-layers",
+  "layouts/topf/read-topf-layers",
   "contract/app-yml",
   "on-merge/on-merge",
   "onboarding/{doctor/doctor,init/init,setup/*,uninstall/uninstall}",

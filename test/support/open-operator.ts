@@ -8,9 +8,9 @@ import { connectTalos, type TalosConnection } from "../../src/adapters/talos/con
 import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import type { Cluster, Node } from "../../src/cluster/cluster.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import type { OperatePorts, OperationSpec } from "../../src/operations/operate.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "./memory-files.ts";
 
 /** The machines' addresses, as serializable data. */

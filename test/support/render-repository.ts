@@ -2,13 +2,13 @@ import { globSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
 import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../src/cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
-import { desireNodes, resolveDesired } from "../../src/config/desire-nodes.ts";
-import { identifyNodes } from "../../src/config/identify-nodes.ts";
 import { openRenderContext } from "../../src/config/open-render-context.ts";
 import { encodeMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { desireNodes, resolveDesired } from "../../src/layouts/desire-nodes.ts";
+import { identifyNodes } from "../../src/layouts/identify-nodes.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
+import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "./memory-files.ts";
 
 /** Path → text, without hidden files. */

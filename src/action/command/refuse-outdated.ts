@@ -3,9 +3,9 @@
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import { listFileIds } from "../../adapters/github/repository-files.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { clusterAt } from "../../cluster/discover-nodes.ts";
 import { recordReads } from "../../cluster/repository-files.ts";
-import { watchedPaths } from "../../on-merge/watched-paths.ts";
+import { clusterAt } from "../../layouts/discover-nodes.ts";
+import { watchedPaths } from "../../layouts/watched-paths.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { shortList } from "../../report/text/plain-text.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";

@@ -1,7 +1,7 @@
 import { coveredCode } from "../../diff/note-absent.ts";
 import { formatReceipt, openSigner } from "../../on-merge/signatures.ts";
 import type { SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
-import { isInvalid } from "../../report/plan/summarize-plan.ts";
+import { isInvalid } from "../../report/plan/plan-facts.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { Target } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";

@@ -6,8 +6,8 @@ import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
+import { differs } from "../../report/plan/plan-facts.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
-import { differs } from "../../report/plan/summarize-plan.ts";
 import { UserError } from "../../shared/errors.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
 import type { Job } from "../job/open-job.ts";
@@ -185,9 +185,9 @@ async function prepareReview(diff: PlanResult, request: ForecastRequest, job: Jo
 }
 
 function noteDetectedSettings({ baseClusters }: Selection, { settingsPath }: JobRepository, log: RunLog) {
-  const message = baseClusters
-    ? "The repository has no settings, so this diff uses the detected layout."
-    : `The default branch has no ${settingsPath}, so this diff uses the one in this branch.`;
+  if (baseClusters) return [];
+
+  const message = `The default branch has no ${settingsPath}, so this diff uses the one in this branch.`;
   return [{ code: "settings_detected", severity: "info", message: log.redactor.text(message) } as const];
 }
 

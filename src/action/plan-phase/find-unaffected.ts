@@ -1,20 +1,18 @@
 /** Decides whether changed files can matter to a cluster. It builds the configs and watches what they read. */
+
 import { isDeepStrictEqual } from "node:util";
 import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { clusterAt } from "../../cluster/discover-nodes.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
+import { unknownLayoutName } from "../../cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
-import { desireNodes } from "../../config/desire-nodes.ts";
-import {
-  changesVariable,
-  isTalosFile,
-  mayBeTalosFile,
-  mayBuildConfigs,
-  maySetVariables,
-} from "../../config/talos-files.ts";
+import { mayBuildConfigs } from "../../config/talos-files.ts";
+import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
+import { desireNodes } from "../../layouts/desire-nodes.ts";
+import { clusterAt } from "../../layouts/discover-nodes.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
+import { findUnevaluated } from "../../plan/offline/find-unevaluated.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { budgetForNodes } from "../../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
@@ -43,37 +41,68 @@ interface Used {
 }
 
 interface Build {
-  readonly clusters: readonly string[];
+  readonly clusters: readonly Cluster[];
   /** False if the layout is unknown or something is broken, so that not every input was read. */
   readonly isComplete: boolean;
   /** The variables that placeholders stand for. */
   readonly placeholders?: readonly string[];
 }
 
+export interface Unaffected {
+  /** Empty if the settings are broken. */
+  readonly names: readonly string[];
+  /** Without a known layout, the changes only look unrelated. */
+  readonly isProven: boolean;
+}
+
 /**
- * Returns the names of the clusters if the changes affect none of them. With broken settings, the list is empty.
+ * Names the clusters if the changes affect none of them.
  *
  * If the head's configs read no changed file, the base's read the same texts. So one side is enough.
  * @returns undefined if the changes need a diff
  */
-export async function findUnaffected(changes: Changes, choice: Choice, signal: AbortSignal) {
+export async function findUnaffected(
+  changes: Changes,
+  choice: Choice,
+  signal: AbortSignal,
+): Promise<Unaffected | undefined> {
   const { before, after, settings } = changes;
   const paths = [...new Set([...before, ...after])];
   if (paths.includes(choice.settingsPath)) return undefined;
 
+  const hasTalosFile = async (inputs: OtherInputs) => {
+    const found = await readFileChanges(paths, changes, inputs, { signal });
+    return found.changes.length + found.unreadable.length > 0;
+  };
+
   try {
-    if (await hasTalosFile(changes, signal)) return undefined;
+    // The files' own texts often decide, and cost no further call.
+    if (await hasTalosFile({ used: new Set(), programOf: () => undefined })) return undefined;
 
     const used: Used = { files: new Set(), folders: new Set(), isCutShort: false };
-    const build = await (settings === undefined ? buildDetected : buildFromSettings)(changes, used, choice, signal);
+    const hasSettings = settings !== undefined;
+    const build: Build | undefined = await (hasSettings ? buildFromSettings : buildDetected)(
+      changes,
+      used,
+      choice,
+      signal,
+    );
     if (build === undefined || used.isCutShort) return undefined;
-    if (await changesPlaceholder(changes, build, signal)) return undefined;
 
     const isListed = (path: string) =>
       before.includes(path) !== after.includes(path) && [...used.folders].some((folder) => isBelow(folder, path));
-    const mayBeInput = (path: string) => isListed(path) || (!build.isComplete && mayBeUnreadInput(path));
-    const isRelated = (path: string) => used.files.has(path) || (mayBeInput(path) && !path.endsWith(".md"));
-    return paths.some(isRelated) ? undefined : build.clusters;
+    if (paths.some((path) => used.files.has(path) || (isListed(path) && !path.endsWith(".md")))) return undefined;
+
+    const { programOf, hasProgram } = await findUnevaluated(
+      changes,
+      { ...build, hasSettings: hasSettings && build.clusters.length > 0 },
+      signal,
+    );
+    if (await hasTalosFile({ used: used.files, placeholders: build.placeholders, programOf })) return undefined;
+
+    const names = build.clusters.map(({ name }) => name);
+    const isKnown = hasSettings || names.length > 0;
+    return { names: isKnown ? names : [unknownLayoutName], isProven: names.length > 0 || hasProgram };
   } catch (error) {
     if (error instanceof UserError) return undefined;
     throw error;
@@ -83,24 +112,6 @@ export async function findUnaffected(changes: Changes, choice: Choice, signal: A
 /** Checks whether a path is in a folder, at any depth. `""` is the root. */
 export function isBelow(folder: string, path: string): boolean {
   return folder === "" || path.startsWith(`${folder}/`);
-}
-
-async function hasTalosFile({ base, head, before, after }: Changes, signal: AbortSignal): Promise<boolean> {
-  const findIn = (files: RepositoryFiles, paths: readonly string[]) =>
-    paths.filter(mayBeTalosFile).map(async (path) => isTalosFile(path, (await files.read(path, { signal })) ?? ""));
-  return (await Promise.all([...findIn(base, before), ...findIn(head, after)])).includes(true);
-}
-
-/** No build reads the file that gives the shell such a value. */
-async function changesPlaceholder(changes: Changes, { placeholders = [] }: Build, signal: AbortSignal) {
-  if (placeholders.length === 0) return false;
-
-  const { base, head, before, after } = changes;
-  const check = async (path: string) => {
-    const [old = "", now = ""] = await Promise.all([base.read(path, { signal }), head.read(path, { signal })]);
-    return changesVariable(now, old, placeholders);
-  };
-  return (await Promise.all([...new Set([...before, ...after])].filter(maySetVariables).map(check))).includes(true);
 }
 
 async function buildFromSettings({ base, head, settings }: Changes, used: Used, choice: Choice, signal: AbortSignal) {
@@ -117,7 +128,7 @@ async function buildFromSettings({ base, head, settings }: Changes, used: Used, 
 async function buildDetected(changes: Changes, used: Used, choice: Choice, signal: AbortSignal) {
   const { base, head } = changes;
   const { settingsPath: path, cluster: name, selectors } = choice;
-  const { detectClusters, unknownLayoutName } = await import("../../onboarding/init/detect-clusters.ts");
+  const { detectClusters } = await import("../../settings/detect-clusters.ts");
   const { changesTalosRecipe } = await import("../../recipes/changes-talos-recipe.ts");
 
   for (const file of new Set([...changes.before, ...changes.after])) {
@@ -131,8 +142,8 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
   const clusters = await detectClusters(head, signal);
   if (!isDeepStrictEqual(clusters, await detectClusters(base, signal))) return undefined;
 
-  const withNodes = clusters.filter(({ nodes }) => nodes.length > 0);
-  if (withNodes.length === 0) return { clusters: [unknownLayoutName], isComplete: false };
+  const withNodes = clusters.filter(({ nodes, detected }) => nodes.length > 0 && !detected?.isGuess);
+  if (withNodes.length === 0) return { clusters: [], isComplete: false };
   return buildClusters(
     chooseClusters({ path, clusters: withNodes }, { name, selectors }),
     { base, head: watch(head, used) },
@@ -158,7 +169,7 @@ async function buildClusters(clusters: readonly Cluster[], { base, head: files }
     if (results.some(({ kind }) => kind === "failed")) isComplete = false;
     placeholders.push(...listPlaceholders(results));
   }
-  return { clusters: clusters.map(({ name }) => name), isComplete, placeholders } satisfies Build;
+  return { clusters, isComplete, placeholders } satisfies Build;
 }
 
 function watch(files: RepositoryFiles, used: Used): RepositoryFiles {
@@ -178,9 +189,4 @@ function watch(files: RepositoryFiles, used: Used): RepositoryFiles {
       return files.list(directory, options).catch(noteFailure);
     },
   };
-}
-
-/** Guesses by its path whether a build that had gone further would have read a file. */
-function mayBeUnreadInput(path: string): boolean {
-  return /talos|tuppr|minijinja/i.test(path) && !path.startsWith(".github/");
 }

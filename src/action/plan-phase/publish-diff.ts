@@ -4,6 +4,7 @@ import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
 import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
 import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
+import { saysMoreThanGit } from "../../report/plan/summarize-plan.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -60,17 +61,17 @@ export async function publishDiff(
 /**
  * Decides whether a diff gets a comment.
  *
- * A pull request that changes no config gets only the check, unless an earlier comment is now wrong.
+ * An offline diff that tells no more than Git gets only the check, unless an earlier comment is now wrong.
  */
 async function needsComment(
   diff: ClusterDiff,
   { comment, isUnasked }: DiffPlaces,
   { post }: Publisher,
 ): Promise<boolean> {
-  if (!comment || !isUnasked || diff.kind !== "planned" || diff.drift !== "clean") return true;
+  if (!comment || !isUnasked || diff.kind !== "planned") return true;
 
-  const { mode, notes } = diff.result.safe;
-  if (mode !== "offline" || notes.some(({ code }) => code === "settings_changed")) return true;
+  const { safe } = diff.result;
+  if (safe.mode !== "offline" || saysMoreThanGit(safe)) return true;
 
   const earlier = await post((github, abortable) => listOwnComments(github, comment, abortable));
   return earlier?.length !== 0;

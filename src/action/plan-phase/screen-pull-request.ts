@@ -3,17 +3,17 @@
  *
  * They are the comparison, one overview, the tree, one batch of files and the check runs.
  */
-import { recordSuccesses } from "../../adapters/github/check-run.ts";
+import { recordCheckRuns } from "../../adapters/github/check-run.ts";
 import { compareCommits } from "../../adapters/github/commits.ts";
 import { listOwnComments, markedKey } from "../../adapters/github/own-comments.ts";
 import { type Overview, readOverview } from "../../adapters/github/read-overview.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits } from "../job/repository.ts";
-import { type Changes, findUnaffected, isBelow } from "./find-unaffected.ts";
+import { type Changes, findUnaffected, isBelow, type Unaffected } from "./find-unaffected.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
 export type Screening =
@@ -21,7 +21,7 @@ export type Screening =
   /** `defaultSha` is the head of the default branch, if that has been read. */
   | { readonly kind: "needs-diff"; readonly defaultSha?: string };
 
-/** Gives an unrelated pull request its green check. In any doubt, the pull request needs a diff. */
+/** Gives an unrelated pull request its check. In any doubt, the pull request needs a diff. */
 export async function screenPullRequest(pull: PullRequestCommits, job: Job): Promise<Screening> {
   const { github, settingsPath, withinBudget, signal } = job.repository;
   if (!isOfflinePlan(pull, job)) return { kind: "needs-diff" };
@@ -39,10 +39,10 @@ export async function screenPullRequest(pull: PullRequestCommits, job: Job): Pro
 
   const sides = openSides({ ...changed, mergeBase, headSha: pull.headSha }, overview, job);
   const changes = { ...changed, ...sides, settings: overview.settings };
-  const clusters = await withinBudget(() => findUnaffected(changes, job.inputs, signal));
-  if (clusters === undefined) return needsDiff;
+  const unaffected = await withinBudget(() => findUnaffected(changes, job.inputs, signal));
+  if (unaffected === undefined) return needsDiff;
 
-  await answerUnrelated(pull, clusters, overview, job);
+  await answerUnrelated(pull, unaffected, overview, job);
   return { kind: "answered" };
 }
 
@@ -86,10 +86,14 @@ function openSides(
   return { base, head: { ...head, read: readChanged(headSha) } };
 }
 
-async function answerUnrelated(pull: PullRequestCommits, clusters: readonly string[], overview: Overview, job: Job) {
+async function answerUnrelated(pull: PullRequestCommits, unaffected: Unaffected, overview: Overview, job: Job) {
   const { inputs, publisher } = job;
-  const title = "No changes for Talos";
-  const summary = `As of ${pull.headSha.slice(0, 7)}, this pull request changes no Talos file, and no file that talos-chatops builds the configs from.`;
+  const { names: clusters, isProven } = unaffected;
+  const subject = `As of ${pull.headSha.slice(0, 7)}, this pull request changes no`;
+  const title = isProven ? "No changes for Talos" : "No Talos file differs";
+  const summary = isProven
+    ? `${subject} Talos file, and no file that the configs are built from.`
+    : `${subject} file that looks like a Talos file. It is unknown how this repository builds its configs, so another file may affect them.`;
   publisher.log.info(summary);
 
   const planKeys = findPlanKeys(overview, clusters);
@@ -104,8 +108,9 @@ async function answerUnrelated(pull: PullRequestCommits, clusters: readonly stri
 
   // A branch rule can require a cluster's check, so each gets the name that a diff would give it.
   const names = clusters.length === 0 ? ["talos plan"] : clusters.map((cluster) => `talos plan / ${cluster}`);
-  const checks = { names, repositoryId: overview.repositoryId, sha: pull.headSha, title, summary };
-  if (inputs.check) await publisher.post((github, abortable) => recordSuccesses(github, checks, abortable));
+  const conclusion = isProven ? "success" : "neutral";
+  const checks = { names, repositoryId: overview.repositoryId, sha: pull.headSha, conclusion, title, summary } as const;
+  if (inputs.check) await publisher.post((github, abortable) => recordCheckRuns(github, checks, abortable));
 
   await writeSummary(summary);
   writeDiffOutputs([], publisher);

@@ -87,23 +87,29 @@ export async function recordCheckRun(
 }
 
 /**
- * Creates successful check runs that differ only in their names. Several take one call too, unless GraphQL fails.
+ * Creates finished check runs that differ only in their names. Several take one call too, unless GraphQL fails.
  *
  * @param repositoryId its id in the GraphQL API
  */
-export async function recordSuccesses(
+export async function recordCheckRuns(
   github: GitHub,
-  { names, repositoryId, sha, title, summary }: Successes,
+  { names, repositoryId, sha, conclusion, title, summary }: CheckRuns,
   options: GitHubCallOptions,
 ): Promise<void> {
-  const common = { repositoryId, headSha: sha, status: "COMPLETED", conclusion: "SUCCESS", output: { title, summary } };
+  const common = {
+    repositoryId,
+    headSha: sha,
+    status: "COMPLETED",
+    conclusion: conclusion.toUpperCase(),
+    output: { title, summary },
+  };
   const inputs = names.map((name) => ({ ...common, name }));
   if (names.length > 1 && (await createAll(github, inputs, options))) return;
 
-  for (const name of names) await recordCheckRun(github, { name, sha, conclusion: "success", title, summary }, options);
+  for (const name of names) await recordCheckRun(github, { name, sha, conclusion, title, summary }, options);
 }
 
-interface Successes extends Pick<CheckResult, "title" | "summary"> {
+interface CheckRuns extends Pick<CheckResult, "conclusion" | "title" | "summary"> {
   readonly names: readonly string[];
   readonly repositoryId: string;
   readonly sha: string;

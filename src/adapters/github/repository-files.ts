@@ -84,7 +84,7 @@ function refuseOddFile(path: string, entry: TreeEntry, { maxBytes }: FileLimits)
   }
   if (entry.bytes > maxBytes) {
     throw new UserError(`Cannot read ${path}: it has ${entry.bytes} bytes, more than ${maxBytes}`, {
-      code: "config_invalid",
+      code: "file_too_large",
       location: { file: path },
       hint: "Split it into smaller files.",
     });

@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { readSettings } from "../../cluster/read-settings.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { type CommandCall, commandOptions } from "../../terminal/command.ts";
 import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
 

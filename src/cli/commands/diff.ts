@@ -3,15 +3,16 @@ import { isAbsolute, resolve } from "node:path";
 import { readUsage } from "../../adapters/clock/read-usage.ts";
 import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
-import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { Revisions } from "../../cluster/repository-files.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import type { SafePlan } from "../../redaction/redacted.ts";
 import { completeHints } from "../../report/complete-hint.ts";
+import { needsUpgrade } from "../../report/plan/plan-facts.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
-import { isBroken, needsUpgrade, summarizePlan } from "../../report/plan/summarize-plan.ts";
+import { isBroken, summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { createDiffBudget } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
@@ -70,7 +71,7 @@ async function planOffline(call: CommandCall, repository: Repository, { base, he
 }
 
 async function detectPairs(call: CommandCall, revisions: Revisions) {
-  const { pairClusters } = await import("../../onboarding/init/pair-clusters.ts");
+  const { pairClusters } = await import("../../settings/pair-clusters.ts");
   const { selectors } = selectionOf(call);
   const pairs = await pairClusters(revisions, { name: call.options.text("cluster"), selectors, signal: call.signal });
   if (pairs.length === 1 || !call.output.json) return pairs;

@@ -1,6 +1,5 @@
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
 import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
 import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
 import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
@@ -13,6 +12,7 @@ import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../..
 import { type GitHubClients, openGitHub } from "../../onboarding/doctor/open-github.ts";
 import { readWorkflows } from "../../onboarding/doctor/read-workflow.ts";
 import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
 

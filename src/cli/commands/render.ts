@@ -1,5 +1,5 @@
-import { resolveDesired } from "../../config/desire-nodes.ts";
 import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import { resolveDesired } from "../../layouts/desire-nodes.ts";
 import { openStores } from "../../open-cluster.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirmBranch } from "../../terminal/confirm-branch.ts";

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ConfigSources } from "../../cluster/cluster.ts";
-import { hasNodeList } from "../../cluster/layouts.ts";
 import { compareSchematics } from "../../config/schematic/compare-schematics.ts";
 import { resolveSchematicId } from "../../config/schematic/schematic-id.ts";
+import { layoutOf } from "../../layouts/table.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { readInput } from "../../terminal/files.ts";
@@ -69,7 +69,7 @@ async function readFromNode(call: CommandCall, name: string): Promise<NamedSchem
 
   // Checked first: without a schematic, rendering fails with a less helpful error.
   const namesNoSchematic = [cluster.config, ...cluster.nodes].every(({ schematic }) => schematic === undefined);
-  if (!hasNodeList(cluster.config) && namesNoSchematic) throw missing;
+  if (!layoutOf(cluster.config).hasNodeList && namesNoSchematic) throw missing;
 
   const { schematic, image, notes } = requireBuilt(rendered);
   if (schematic === undefined) throw missing;

@@ -1,13 +1,12 @@
 /** Compares the repository with what the chosen mode needs, asks once, then changes what is out of date. */
 
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
-import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
 import { writersAreAdmins } from "../../onboarding/doctor/examine-credentials.ts";
 import { renderFindings } from "../../onboarding/doctor/finding.ts";
 import { openGitHub } from "../../onboarding/doctor/open-github.ts";
 import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
-import { withSettings } from "../../onboarding/init/propose-settings.ts";
 import { chooseMode, chooseRunner, currentMode, currentRunner } from "../../onboarding/setup/choose.ts";
 import { editSettings } from "../../onboarding/setup/edit-settings.ts";
 import { findAction } from "../../onboarding/setup/find-action.ts";
@@ -23,6 +22,8 @@ import { hasEnvironments, readSetupState, type SetupState } from "../../onboardi
 import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
 import { planWorkflows } from "../../onboarding/setup/workflows/plan-workflows.ts";
 import { logLine, wrapText } from "../../report/text/terminal.ts";
+import { withSettings } from "../../settings/propose-clusters.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { openRepository } from "../../terminal/open-repository.ts";

@@ -2,7 +2,7 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Command } from "../../chatops/command.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
+import { identifyNodes } from "../../layouts/identify-nodes.ts";
 import { issueTalosconfig } from "../../open-cluster.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../../terminal/command.ts";

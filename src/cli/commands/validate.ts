@@ -1,6 +1,6 @@
 import { chooseCluster } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import type { Note } from "../../shared/errors.ts";
 import {
   checkCluster,

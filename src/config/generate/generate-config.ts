@@ -25,7 +25,8 @@ export interface GeneratorInput {
 }
 
 /** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.4 or a later v1. */
-export function generateConfig(input: GeneratorInput): MachineConfig {
+export function generateConfig(given: GeneratorInput): MachineConfig {
+  const input = { ...given, origin: { ...given.origin, basis: given.talosVersion.origin?.basis ?? "default" } };
   const minor = contractOf(input.talosVersion);
   const [root, ...others] = minor < 14 ? singleDocumentForm(input, minor) : multiDocumentForm(input);
   const documents = [

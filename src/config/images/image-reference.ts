@@ -120,9 +120,9 @@ export function readInstallImage(config: MachineConfig): InstallImage | undefine
 }
 
 /** Reads what an offline diff knows of an image with a placeholder: at most its tag. */
-function withUnknownParts({ text: reference, origin }: ScalarNode): InstallImage | undefined {
-  const [, repository, tag] = /^(.*):(v\d[\w.-]*)$/.exec(reference) ?? [];
-  return repository === undefined ? undefined : { reference, repository, tag, origin };
+function withUnknownParts({ text: reference, origin }: ScalarNode): InstallImage {
+  const [, repository = reference, tag] = /^(.*):(v\d[\w.-]*)$/.exec(reference) ?? [];
+  return { reference, repository, tag, origin };
 }
 
 function imageNode(config: MachineConfig): ScalarNode | undefined {

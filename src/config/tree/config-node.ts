@@ -2,8 +2,15 @@
 import type { SourceLocation } from "../../shared/errors.ts";
 import { Secret } from "./secret.ts";
 
-/** The template file and line that wrote a value. */
-export type Origin = SourceLocation;
+/** Where a value comes from: usually a template's file and line. */
+export interface Origin extends SourceLocation {
+  /**
+   * Absent if the value was read there.
+   * - `default`: the file selects a generator, which writes this value unasked
+   * - `guess`: the same, but nothing says which version of the generator. No danger or reboot may rest on it.
+   */
+  readonly basis?: "default" | "guess";
+}
 
 export type ScalarValue = string | number | bigint | boolean | null | Secret;
 
@@ -150,4 +157,9 @@ function plain(node: ConfigNode | undefined): unknown {
   }
   if (node.value instanceof Secret) return ["secret", ...node.value.references];
   return typeof node.value === "bigint" ? ["number", node.value.toString()] : [typeof node.value, node.value];
+}
+
+/** Replaces an unknown value by a guess. */
+export function withGuess(node: ScalarNode, text: string): ScalarNode {
+  return { ...withText(node, text), origin: { file: "", ...node.origin, basis: "guess" } };
 }

@@ -1,10 +1,12 @@
 /** A merged config comes in. What `talosctl validate --mode metal` would report goes out, with template lines. */
+
 import type { Role } from "../../cluster/cluster.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import { documentFields } from "../fields/find-field.ts";
 import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
 import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
+import { hasPlaceholder } from "../placeholder.ts";
 import { knownSchemes } from "../secrets/find-references.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
@@ -155,6 +157,8 @@ function checkInstallImage(config: MachineConfig): readonly Note[] {
     const image = readInstallImage(config);
     if (image === undefined) return [];
     if (image.tag !== undefined) return checkPublished(image);
+    if (hasPlaceholder(image.reference)) return [];
+
     const hint = "Add the Talos version as the tag, even if there is a digest.";
     return [finding("error", "image_tag_missing", "The install image has no tag", { written: image, hint })];
   } catch (error) {

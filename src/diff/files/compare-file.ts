@@ -2,17 +2,17 @@
 
 import { posix } from "node:path";
 import { diffArrays } from "diff";
-import { parseEncrypted } from "../../config/sops/sops-file.ts";
+import { alignCiphertext } from "../../config/sops/align-ciphertext.ts";
 import type { TalosFileKind } from "../../config/talos-files.ts";
-import { scalarsOf } from "../../config/tree/config-node.ts";
 import { type ConfigDocument, documentKey } from "../../config/tree/machine-config.ts";
 import { orderLike } from "../compare-configs.ts";
 import { compareTrees } from "../compare-trees.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
+import { noteVersionChange } from "../note-version-change.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
+import { differsOnlyInVersions, findVersionChanges, type VersionChange } from "./find-version-changes.ts";
 import { noteGrants } from "./note-grants.ts";
-import { noteVersions } from "./note-versions.ts";
 import { readTalosFile, type WrittenFile } from "./read-talos-file.ts";
 
 export interface FileVersion {
@@ -26,34 +26,65 @@ export interface FileVersion {
 export interface FileChange {
   readonly head?: FileVersion;
   readonly base?: FileVersion;
+  /** The program that has the file as an input, such as Terraform. */
+  readonly program?: string;
 }
 
 const absent: WrittenFile = { documents: [], isTemplate: false, isEncrypted: false };
 
 /** Compares a file field by field if it can, and otherwise by counting lines. */
 export async function compareFile(change: FileChange): Promise<FileDiff> {
-  const { head, base } = change;
-  const [now, old] = [read(head), read(base)];
-  const isReadable = now.documents !== undefined && old.documents !== undefined;
-  const documents = isReadable ? compareDocuments(now.documents, old.documents) : [];
-  const [logic] = isReadable ? compareDocuments(now.logic ? [now.logic] : [], old.logic ? [old.logic] : []) : [];
-
-  const content = isReadable ? describeContent(logic ? [...documents, logic] : documents, now, change) : "lines";
-  const isPlainPatch = head !== undefined && (head.kind ?? base?.kind) === "config" && !now.isTemplate;
-  const errors = isPlainPatch && !now.isEncrypted ? await findNewFileErrors(head.path, head.text, base?.text) : [];
+  const { head, base, program } = change;
+  const aligned = head && base && alignCiphertext(head.path, base.text, head.text);
+  const [now, old] = [read(head), read(aligned && base ? { ...base, text: aligned } : base)];
+  const { documents, logic } = compareWritten(now, old);
   const isSecret = holdsSecrets(head, now, old) || holdsSecrets(base, old, now);
+  const versions = isSecret ? [] : versionsOf(change);
+
+  const content = describeContent(change, {
+    documents,
+    logic,
+    now,
+    isBump: versions.length > 0,
+    isReencrypted: Boolean(aligned),
+  });
+  const errors = await findErrors(change, now);
   const kind = kindOf(change);
   return {
     path: head?.path ?? base?.path ?? "",
     kind,
     oldPath: kind === "renamed" ? base?.path : undefined,
     content,
-    documents: content === "fields" ? documents : [],
+    program,
+    documents: content === "fields" ? (documents ?? []) : [],
     logic,
     lines: countLines(head?.text, base?.text),
     isSecret,
-    notes: isSecret ? errors : [...noteGrants(now, old), ...errors, ...noteVersions(documents)],
+    notes: isSecret ? errors : [...noteGrants(now, old), ...errors, ...versions.flatMap(noteVersionChange)],
   };
+}
+
+interface WrittenChanges {
+  /** Undefined if a side can't be read field by field. */
+  readonly documents?: readonly DocumentDiff[];
+  readonly logic?: DocumentDiff;
+}
+
+function compareWritten(now: WrittenFile, old: WrittenFile): WrittenChanges {
+  if (now.documents === undefined || old.documents === undefined) return {};
+
+  const [logic] = compareDocuments(now.logic ? [now.logic] : [], old.logic ? [old.logic] : []);
+  return { documents: compareDocuments(now.documents, old.documents), logic };
+}
+
+async function findErrors({ head, base }: FileChange, { isTemplate, isEncrypted }: WrittenFile) {
+  const isPlainPatch = head !== undefined && (head.kind ?? base?.kind) === "config" && !isTemplate && !isEncrypted;
+  return isPlainPatch ? findNewFileErrors(head.path, head.text, base?.text) : [];
+}
+
+/** Lists the versions of Talos and Kubernetes that change in a file. */
+export function versionsOf({ head, base }: FileChange): readonly VersionChange[] {
+  return head && base ? findVersionChanges(head.path, base.text, head.text) : [];
 }
 
 function read(version: FileVersion | undefined): WrittenFile {
@@ -62,7 +93,7 @@ function read(version: FileVersion | undefined): WrittenFile {
   const { path, text, kind } = version;
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
   if (variables !== undefined) return readTalosFile(path, variables);
-  return kind === "program" || path.endsWith(".tf") ? { ...absent, documents: undefined } : readTalosFile(path, text);
+  return kind === "program" ? { ...absent, documents: undefined } : readTalosFile(path, text);
 }
 
 /** Rewrites lines like `NAME=value`. Returns undefined if the text has any other. */
@@ -106,28 +137,33 @@ function compareDocuments(head: readonly ConfigDocument[], base: readonly Config
   return [...kept, ...removed];
 }
 
-function describeContent(documents: readonly DocumentDiff[], now: WrittenFile, change: FileChange) {
-  if (documents.length > 0) return isReencrypted(documents, now) ? "encrypted" : "fields";
+interface Findings extends WrittenChanges {
+  readonly now: WrittenFile;
+  /** A version of Talos or Kubernetes changes. */
+  readonly isBump: boolean;
+  readonly isReencrypted: boolean;
+}
+
+function describeContent({ head, base, program }: FileChange, findings: Findings): FileDiff["content"] {
+  const { documents, logic, now, isBump, isReencrypted } = findings;
+  if (documents === undefined && program !== undefined) return "unevaluated";
+  if (isBump && head?.path === base?.path && differsOnlyInVersions(base?.text ?? "", head?.text ?? ""))
+    return "version";
+  if (documents === undefined) return (head ?? base)?.kind === "program" ? "unevaluated" : "lines";
+  if (documents.length > 0 || logic) return "fields";
+  if (isReencrypted) return "encrypted";
 
   // Moving a line across `{% endif %}` changes no field and no statement. Nor does the order of a JSON patch.
-  const dependsOnOrder = now.logic !== undefined || /\bop["']?:/.test(change.head?.text ?? "");
-  return dependsOnOrder && withoutComments(change.head) !== withoutComments(change.base) ? "lines" : "same";
+  const dependsOnOrder = now.logic !== undefined || /\bop["']?:/.test(head?.text ?? "");
+  return dependsOnOrder && withoutComments(head) !== withoutComments(base) ? "lines" : "same";
 }
 
 function withoutComments(version: FileVersion | undefined): string {
-  const lines = (version?.text ?? "").split("\n").map((line) => line.trim());
+  const lines = (version?.text ?? "")
+    .replace(/\{#.*?#\}/gs, "")
+    .split("\n")
+    .map((line) => line.trim());
   return lines.filter((line) => line !== "" && !/^#(?![%{])/.test(line)).join("\n");
-}
-
-/** An edit with SOPS keeps the ciphertext of the other values, and SOPS doesn't hide their lengths. */
-function isReencrypted(documents: readonly DocumentDiff[], now: WrittenFile): boolean {
-  const changes = documents.flatMap((document) => document.changes);
-  const encrypted = now.documents?.flatMap(({ root }) => scalarsOf(root)).filter((node) => parseEncrypted(node)) ?? [];
-  const keepsLengths = changes.every(({ live, desired }) => {
-    const length = parseEncrypted(desired)?.data.length;
-    return length !== undefined && length === parseEncrypted(live)?.data.length;
-  });
-  return keepsLengths && changes.length > 1 && changes.length === encrypted.length;
 }
 
 /** `diffArrays` is quadratic in the number of edits. With more, all lines count as changed. */

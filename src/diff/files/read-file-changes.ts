@@ -1,6 +1,5 @@
 import { posix } from "node:path";
 import pMap from "p-map";
-import { findChangedFiles } from "../../cluster/find-changed-files.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import {
   changesVariable,
@@ -12,6 +11,7 @@ import {
 } from "../../config/talos-files.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
+import { findVersionChanges, maySetVersion } from "./find-version-changes.ts";
 
 export interface FileChanges {
   readonly changes: readonly FileChange[];
@@ -19,50 +19,56 @@ export interface FileChanges {
   readonly unreadable: readonly string[];
 }
 
-/** What counts as a Talos file, besides those that look like one. */
+/** What counts as a Talos file, besides those that look like one or change a version of Talos. */
 export interface OtherInputs {
   /** The files that configs are built from. */
   readonly used: ReadonlySet<string>;
   /** The variables that placeholders stand for. */
   readonly placeholders?: readonly string[];
+  /** Names the program that reads a file, if there is one that isn't evaluated. */
+  readonly programOf: (path: string) => string | undefined;
   /** Whether the change of a script can be missing from the configs. `other` is its text in the other revision. */
-  readonly mayMissScript: (text: string, other: string) => boolean;
+  readonly mayMissScript?: (text: string, other: string) => boolean;
 }
 
-/** Reads both revisions of each changed Talos file. It reads no file that is unchanged, or can't be one. */
+/** Checks by its path whether a changed file can matter to Talos. Nobody needs to read any other. */
+export function mayMatter(path: string, { used, programOf }: OtherInputs): boolean {
+  const isInput = used.has(path) || programOf(path) !== undefined;
+  return isInput || mayBeTalosFile(path) || maySetVariables(path) || maySetVersion(path);
+}
+
+/** Reads both revisions of the changed files, and keeps those that matter to Talos. */
 export async function readFileChanges(
+  paths: readonly string[],
   { head, base }: Revisions,
-  { used, placeholders = [], mayMissScript }: OtherInputs,
+  inputs: OtherInputs,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileChanges> {
   const readText = async (files: RepositoryFiles, path: string) =>
     (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
-  const toVersion = (path: string, text: string | undefined, other = ""): FileVersion | undefined => {
-    if (text === undefined) return undefined;
-
-    const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript(text, other);
-    const changesPlaceholder = maySetVariables(path) && changesVariable(text, other, placeholders);
-    const otherKind = isMissed || changesPlaceholder ? "program" : undefined;
-    return { path, text, kind: talosFileKind(path, text) ?? (used.has(path) ? "values" : otherKind) };
-  };
 
   const unreadable: string[] = [];
   const read = async (path: string): Promise<FileChange> => {
     try {
       const [now, old] = await Promise.all([readText(head, path), readText(base, path)]);
-      return { head: toVersion(path, now, old), base: toVersion(path, old, now) };
+      const isBump = maySetVersion(path) && findVersionChanges(path, old ?? "", now ?? "").length > 0;
+      const toVersion = (text: string | undefined, other = "") =>
+        text === undefined
+          ? undefined
+          : { path, text, kind: kindOf(path, [text, other], inputs) ?? (isBump ? "program" : undefined) };
+      return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf(path) };
     } catch (error) {
       if (!isAboutFiles(error)) throw error;
-      if (/talos/i.test(path) || talosFileKind(path, "") !== undefined) unreadable.push(path);
+      if (/talos/i.test(path) || inputs.programOf(path) || talosFileKind(path, "")) unreadable.push(path);
       return {};
     }
   };
 
-  const paths = await findChangedFiles(base, head, {
-    includes: (path) => mayBeTalosFile(path) || maySetVariables(path) || used.has(path),
-    signal,
-  });
-  const all = await pMap(paths, read, { concurrency: 64, signal });
+  const all = await pMap(
+    paths.filter((path) => mayMatter(path, inputs)),
+    read,
+    { concurrency: 64, signal },
+  );
   const changes = all.filter(({ head, base }) => (head?.kind ?? base?.kind) && head?.text !== base?.text);
   return {
     changes: pairRenames(
@@ -71,6 +77,16 @@ export async function readFileChanges(
     ),
     unreadable: unreadable.sort(),
   };
+}
+
+function kindOf(path: string, [text, other]: readonly [string, string], inputs: OtherInputs): FileVersion["kind"] {
+  const { used, placeholders = [], programOf, mayMissScript } = inputs;
+  const kind = talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined);
+  if (kind !== undefined) return kind;
+
+  const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
+  const changesPlaceholder = maySetVariables(path) && changesVariable(text, other, placeholders);
+  return isMissed || changesPlaceholder || programOf(path) ? "program" : undefined;
 }
 
 const stemOf = ({ path }: FileVersion) => posix.basename(path).replace(/(\.[a-z]\w*)+$/, "");
@@ -85,6 +101,6 @@ function pairRenames(changes: readonly FileChange[], keyOf: (version: FileVersio
   return [...groups.values()].flatMap((group) => {
     const head = group.find((change) => change.head)?.head;
     const base = group.find((change) => change.base)?.base;
-    return group.length === 2 && head && base ? [{ head, base }] : group;
+    return group.length === 2 && head && base ? [{ ...group[0], head, base }] : group;
   });
 }

@@ -3,7 +3,7 @@ import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from ".
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { pairDocuments } from "../compare-configs.ts";
 
-/** Gives the base the head's value wherever one of them is unknown. Returns `base` itself if that changes nothing. */
+/** Gives the base the head's value wherever one of them is unknown or guessed. Returns `base` itself if that changes nothing. */
 export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineConfig {
   const pairs = pairDocuments(base, head);
   let isChanged = false;
@@ -22,8 +22,8 @@ export function alignUnknown(base: MachineConfig, head: MachineConfig): MachineC
 }
 
 /** A missing secrets bundle is left to `compareSecrets`. */
-function isUnknown({ text }: ScalarNode): boolean {
-  return hasPlaceholder(text) && !isStandIn(text);
+function isUnknown({ text, origin }: ScalarNode): boolean {
+  return origin?.basis === "guess" || (hasPlaceholder(text) && !isStandIn(text));
 }
 
 function nodeBelow(node: ConfigNode | undefined, [step, ...rest]: ConfigPath): ConfigNode | undefined {

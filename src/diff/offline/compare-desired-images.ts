@@ -3,7 +3,6 @@ import type { DesiredNode } from "../../config/desired-node.ts";
 import {
   emptySchematic,
   isCustomInstaller,
-  isSchematicId,
   parseImageReference,
   readInstallImage,
 } from "../../config/images/image-reference.ts";
@@ -41,18 +40,23 @@ export function talosVersionOf({ config, talosVersion }: DesiredNode): string | 
   return readInstallImage(config)?.tag ?? talosVersion?.replace(/^(?=\d)/, "v");
 }
 
-/** A changed schematic file counts even if the image doesn't follow it: a recipe may compute the id when it upgrades. */
+/**
+ * Compares files with files, or images with images.
+ *
+ * A changed schematic file counts even if the image doesn't follow it: a recipe may compute the id when it upgrades.
+ */
 function chooseSchematics(base: DesiredNode, head: DesiredNode): readonly (KnownSchematic | undefined)[] {
   const isFileChanged = base.schematic && head.schematic && base.schematic.id !== head.schematic.id;
   return isFileChanged ? [base.schematic, head.schematic] : [schematicInImage(base), schematicInImage(head)];
 }
 
-function schematicInImage({ image, schematic }: DesiredNode): KnownSchematic | undefined {
-  if (image === undefined || isCustomInstaller(image)) return schematic;
+function schematicInImage({ image: reference = "", schematic }: DesiredNode): KnownSchematic | undefined {
+  // The version may be unknown.
+  const image = reference.replace(/:v?ref\+.*/, "");
+  if (isCustomInstaller(image)) return undefined;
 
   // Sidero's stock installer has no extensions.
   const id = parseImageReference(image)?.installer?.schematic ?? emptySchematic;
   if (id === schematic?.id) return schematic;
-  if (id === emptySchematic) return { id, text: "customization: {}" };
-  return isSchematicId(id) ? { id } : undefined;
+  return id === emptySchematic ? { id, text: "customization: {}" } : { id };
 }

@@ -1,6 +1,6 @@
 /** Sorts out the secrets that two revisions write differently, although their values may be the same. */
 import { isStandIn } from "../../config/placeholder.ts";
-import { formatPath, type MapNode, mapScalars, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
+import { formatPath, type MapNode, mapScalars, type ScalarNode } from "../../config/tree/config-node.ts";
 import { type ConfigDocument, documentId, documentKey, type MachineConfig } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
 import { compareConfigs } from "../compare-configs.ts";
@@ -18,9 +18,6 @@ interface Rewrite {
   readonly after: ScalarNode;
 }
 
-/** With fewer values, it is likelier that someone has edited them, and their fields are worth naming. */
-const minReencrypted = 3;
-
 /** A bundle gives each node more values. Fewer come from a patch that overrides them. */
 const minInBundle = 4;
 
@@ -28,9 +25,7 @@ const ciphertextHash = /\?version=\w+/g;
 const sopsFile = /(?<=ref\+sops:\/\/)[\w./%-]+(?=\?version=)/g;
 
 /**
- * Replaces the many lines of a re-encrypted SOPS file, or of a secrets bundle that only one revision has, by one note.
- *
- * An edit with SOPS keeps the ciphertext of the other values. So if a file keeps some, the rest stay in the diff.
+ * Replaces the many lines of a secrets bundle that only one revision has by one note, and drops those of a moved file.
  */
 export function compareSecrets(head: MachineConfig, base: MachineConfig): ComparedSecrets {
   const rewrites = listRewrites(head, withIdsOf(head, base));
@@ -39,15 +34,9 @@ export function compareSecrets(head: MachineConfig, base: MachineConfig): Compar
   const standIns = rewrites.filter(({ before, after }) => isStandIn(before.text) !== isStandIn(after.text));
   const inBundle = standIns.length < minInBundle ? [] : standIns;
 
-  const files = findReencryptedFiles(encrypted, head, base);
-  const isReencrypted = ({ before, after }: Rewrite) =>
-    newReferences(before, after).every((reference) => files.has(fileOf(reference)));
-  const reencrypted = encrypted.filter(isReencrypted);
-  const edited = encrypted.filter((rewrite) => !isReencrypted(rewrite));
-
   return {
-    base: applyRewrites(base, [...moved, ...reencrypted, ...inBundle]),
-    notes: [...[...files].map(describeReencrypted), ...describeEdited(edited), ...describeBundle(inBundle)],
+    base: applyRewrites(base, [...moved, ...inBundle]),
+    notes: [...describeEdited(encrypted), ...describeBundle(inBundle)],
   };
 }
 
@@ -75,26 +64,6 @@ function referencesIn({ text }: ScalarNode): readonly string[] {
   return text.match(/ref\+sops:\/\/[\w./%-]+\?version=\w+/g) ?? [];
 }
 
-function newReferences(before: ScalarNode, after: ScalarNode): readonly string[] {
-  return referencesIn(after).filter((reference) => !before.text.includes(reference));
-}
-
-function fileOf(reference: string): string {
-  return reference.slice("ref+sops://".length, reference.indexOf("?"));
-}
-
-/** Finds the files in which every value that the node uses has a new ciphertext. */
-function findReencryptedFiles(encrypted: readonly Rewrite[], head: MachineConfig, base: MachineConfig) {
-  const referencesOf = ({ documents }: MachineConfig) =>
-    new Set(documents.flatMap(({ root }) => scalarsOf(root)).flatMap(referencesIn));
-  const old = referencesOf(base);
-  const keptFiles = new Set([...referencesOf(head)].filter((reference) => old.has(reference)).map(fileOf));
-
-  const renewed = new Set(encrypted.flatMap(({ before, after }) => newReferences(before, after)));
-  const inWholeFiles = [...renewed].map(fileOf).filter((file) => !keptFiles.has(file));
-  return new Set(inWholeFiles.length < minReencrypted ? [] : inWholeFiles);
-}
-
 function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[]): MachineConfig {
   const byText = new Map(rewrites.map(({ before, after }) => [before.text, after]));
   const rewrite = (document: ConfigDocument) => {
@@ -103,16 +72,6 @@ function applyRewrites({ documents }: MachineConfig, rewrites: readonly Rewrite[
     return { ...document, root, id: byText.has(document.id.name ?? "") ? documentId(root) : document.id };
   };
   return { documents: documents.map(rewrite) };
-}
-
-function describeReencrypted(file: string): Note {
-  return {
-    code: "secrets_reencrypted",
-    severity: "warning",
-    message: "Secrets were re-encrypted",
-    hint: "Without the key, this diff can't tell whether their values changed too.",
-    location: { file },
-  };
 }
 
 /** The diff shows the fields of several values well enough. */

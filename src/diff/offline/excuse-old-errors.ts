@@ -10,8 +10,8 @@ export function excuseOldErrors(notes: readonly Note[], baseNotes: readonly Note
     isError(note) && unmatched.get(keyOf(note))?.pop() ? "old" : "others",
   );
 
-  const remarks = old.slice(0, maxShown).map(({ code, message, location }): Note => {
-    return { code, severity: "info", message: `Already in the base: ${message}`, location };
+  const remarks = old.slice(0, maxShown).map(({ message, location }): Note => {
+    return { code: "error_in_base", severity: "info", message: `Already in the base: ${message}`, location };
   });
   return [...others, ...remarks];
 }

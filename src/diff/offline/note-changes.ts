@@ -2,11 +2,11 @@
 
 import type { DesiredNode } from "../../config/desired-node.ts";
 import { isSchematicId, parseImageReference } from "../../config/images/image-reference.ts";
-import { compareTalosVersions, minorDistance, parseTalosVersion } from "../../config/images/talos-version.ts";
+import { parseTalosVersion } from "../../config/images/talos-version.ts";
 import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type { Note } from "../../shared/errors.ts";
 import { checkImageChange } from "../compare-images.ts";
-import { changeText, compareKubernetes, componentsOf, type KubernetesChange } from "../compare-kubernetes.ts";
+import { changeText, compareKubernetes, componentsOf } from "../compare-kubernetes.ts";
 import { type Danger, explainDanger } from "../dangers/danger.ts";
 import { findDesiredDangers, type Risks } from "../dangers/find-dangers.ts";
 import { explainGrant } from "../dangers/find-grants.ts";
@@ -15,6 +15,7 @@ import { describeInactive } from "../describe-inactive.ts";
 import { noteGrants } from "../files/note-grants.ts";
 import { readTalosFile } from "../files/read-talos-file.ts";
 import type { ChangedNode, DocumentDiff } from "../node-diff.ts";
+import { asOfflineWarning, checkKubernetesStep } from "../note-version-change.ts";
 import { talosVersionOf } from "./compare-desired-images.ts";
 
 /** Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays. */
@@ -95,17 +96,14 @@ function noteKeys([first]: readonly Danger[]): Note {
   };
 }
 
-const talosHints: ReadonlyMap<string, string> = new Map([
-  ["version_downgrade", "Check that the older version knows every field of the config."],
-  ["secureboot_installer_lost", "Use the installer whose name ends in -secureboot."],
-]);
-
-/** These are only warnings, because the nodes may run another version than the base, or be upgraded in steps. */
 function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: string): readonly Note[] {
   if (parseTalosVersion(version) === undefined) return [];
+  if (talosVersionOf(head) === undefined) {
+    const hint = "The repository no longer names a version that can be read, so check which one your tool takes.";
+    return [{ code: "talos_change", severity: "info", message: `Talos ${version.replace(/^v/, "")} → unknown`, hint }];
+  }
 
-  const notes = checkImageChange(head, { version, secureBoot: image.includes("-secureboot") });
-  return notes.map((note) => ({ ...note, severity: "warning", hint: talosHints.get(note.code) ?? note.hint }));
+  return checkImageChange(head, { version, secureBoot: image.includes("-secureboot") }).map(asOfflineWarning);
 }
 
 function noteKubernetes(head: DesiredNode, base: DesiredNode): readonly Note[] {
@@ -115,24 +113,9 @@ function noteKubernetes(head: DesiredNode, base: DesiredNode): readonly Note[] {
     const isPartial = alike.length < componentsOf(head).length;
     const hint = isPartial ? `Only for ${alike.map(({ component }) => component).join(", ")}.` : undefined;
     const change: Note = { code: "kubernetes_change", severity: "info", message, hint, location: alike[0]?.origin };
-    return [change, ...alike.slice(0, 1).flatMap(checkKubernetesStep)];
+    return [
+      change,
+      ...alike.slice(0, 1).flatMap(({ live, desired, origin }) => checkKubernetesStep(live, desired, origin)),
+    ];
   });
-}
-
-/** https://kubernetes.io/releases/version-skew-policy/ */
-function checkKubernetesStep({ live = "", desired = "", origin: location }: KubernetesChange): readonly Note[] {
-  const [from, to] = [live, desired].map(parseTalosVersion);
-  if (from === undefined || to === undefined) return [];
-
-  if (compareTalosVersions(to, from) < 0) {
-    const message = `Kubernetes ${desired} is older than ${live}`;
-    const hint = "Kubernetes doesn't support a downgrade to an older minor version.";
-    const isMinor = minorDistance(from, to) !== 0;
-    return [{ code: "kubernetes_downgrade", severity: "warning", message, hint: isMinor ? hint : undefined, location }];
-  }
-  if ((minorDistance(from, to) ?? 0) <= 1) return [];
-
-  const message = `From Kubernetes ${live} to ${desired} skips a minor version`;
-  const hint = `Upgrade to ${from.major}.${from.minor + 1} first.`;
-  return [{ code: "kubernetes_skips_minor", severity: "warning", message, hint, location }];
 }

@@ -1,12 +1,12 @@
 /** Templates in the single-document form come in. The same templates go out, with documents in place of old fields. */
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import type { Desired } from "../../config/desire-nodes.ts";
 import { readInstallImage } from "../../config/images/image-reference.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
 import { type Remarks, refusal } from "../../config/remarks.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
+import type { Desired } from "../../layouts/desire-nodes.ts";
 import { type Conversion, type Expectation, isError, renderAll, withWrites } from "../prove.ts";
 import { moveLines } from "./move-lines.ts";
 import { moveValues, usedFields } from "./move-values.ts";

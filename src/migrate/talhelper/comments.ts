@@ -1,8 +1,8 @@
 import { type Document, isMap, isNode, isScalar, isSeq, parseDocument } from "yaml";
 import { startPositionOf } from "../../config/remarks.ts";
-import { splitComments } from "../../config/talhelper/split-comments.ts";
 import { type ConfigNode, childrenOf, type Origin } from "../../config/tree/config-node.ts";
 import { encodeYaml } from "../../config/tree/encode-yaml.ts";
+import { splitComments } from "../../layouts/talhelper/split-comments.ts";
 
 interface Comment {
   /** Without the `#`. */

@@ -2,17 +2,17 @@
 import { findField } from "../../config/fields/find-field.ts";
 import type { SecretsBundle } from "../../config/generate/secrets-bundle.ts";
 import { refusal } from "../../config/remarks.ts";
-import { buildConfig, type PatchStep } from "../../config/talhelper/build-config.ts";
-import type { TalhelperNode } from "../../config/talhelper/read-node.ts";
-import type { PatchScope } from "../../config/talhelper/read-patch.ts";
-import { splitComments } from "../../config/talhelper/split-comments.ts";
-import { entriesOf, isEncrypted, type Talconfig } from "../../config/talhelper/talconfig.ts";
-import { mark } from "../../config/talhelper/variables.ts";
-import { requiredAt } from "../../config/topf/topf-file.ts";
 import { buildMap, type MapData } from "../../config/tree/build-map.ts";
 import { type ConfigNode, equalNodes, meaning, nodeAt, scalarAt } from "../../config/tree/config-node.ts";
 import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { buildConfig, type PatchStep } from "../../layouts/talhelper/build-config.ts";
+import type { TalhelperNode } from "../../layouts/talhelper/read-node.ts";
+import type { PatchScope } from "../../layouts/talhelper/read-patch.ts";
+import { splitComments } from "../../layouts/talhelper/split-comments.ts";
+import { entriesOf, isEncrypted, type Talconfig } from "../../layouts/talhelper/talconfig.ts";
+import { mark } from "../../layouts/talhelper/variables.ts";
+import { requiredAt } from "../../layouts/topf/topf-file.ts";
 import { checkResult, checkSource } from "./check-reencoding.ts";
 import type { Comments } from "./comments.ts";
 

@@ -2,26 +2,26 @@
 
 import { posix } from "node:path";
 import { parseDocument } from "yaml";
-import { readSettings } from "../../cluster/read-settings.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { usableName } from "../../cluster/settings-schema.ts";
 import { atLeast } from "../../config/images/talos-version.ts";
 import { type Remarks, refusal } from "../../config/remarks.ts";
-import { reformatted } from "../../config/talhelper/include-file.ts";
-import { readNode } from "../../config/talhelper/read-node.ts";
+import { nodeAt } from "../../config/tree/config-node.ts";
+import { validateConfig } from "../../config/validation/validate-config.ts";
+import { formatSettings } from "../../layouts/proposal.ts";
+import { reformatted } from "../../layouts/talhelper/include-file.ts";
+import { readNode } from "../../layouts/talhelper/read-node.ts";
 import {
   readTalconfig,
   readTalhelperFile,
   type Talconfig,
   type TalhelperPaths,
   talconfigItemsAt,
-} from "../../config/talhelper/talconfig.ts";
-import type { Shell } from "../../config/talhelper/variables.ts";
-import { talosVersion } from "../../config/talhelper/versions.ts";
-import { nodeAt } from "../../config/tree/config-node.ts";
-import { validateConfig } from "../../config/validation/validate-config.ts";
-import { formatSettings } from "../../onboarding/init/proposal.ts";
-import { proposeTopf } from "../../onboarding/init/propose-topf.ts";
+} from "../../layouts/talhelper/talconfig.ts";
+import type { Shell } from "../../layouts/talhelper/variables.ts";
+import { talosVersion } from "../../layouts/talhelper/versions.ts";
+import { proposeTopfFile } from "../../layouts/topf/propose-topf.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { type Conversion, isError, withWrites } from "../prove.ts";
 import { checkSource } from "./check-reencoding.ts";
 import { Comments } from "./comments.ts";
@@ -163,7 +163,10 @@ async function writeSettings(
   const { files, folder, bundleFile } = talconfig;
   const topf = posix.join(folder, "topf.yaml");
   const environment = shellVariables(talconfig);
-  const proposal = proposeTopf(topf, new Map([...writes, [bundleFile, await readTalhelperFile(bundleFile, files)]]));
+  const proposal = proposeTopfFile(
+    topf,
+    new Map([...writes, [bundleFile, await readTalhelperFile(bundleFile, files)]]),
+  );
   const secrets = environment.length > 0 ? { ...proposal.secrets, environment } : { ...proposal.secrets };
 
   const needsAddresses = nodes.some((node) => (dnsAddress(node) ?? node.host) !== node.host);

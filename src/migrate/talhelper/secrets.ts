@@ -3,12 +3,12 @@ import { refusal } from "../../config/remarks.ts";
 import { isReference } from "../../config/secrets/find-references.ts";
 import { decryptSops } from "../../config/sops/decrypt-sops.ts";
 import { parseSopsFile } from "../../config/sops/sops-file.ts";
-import { aescbcVariable } from "../../config/talhelper/field-patches.ts";
-import { readBundle } from "../../config/talhelper/read-bundle.ts";
-import { isEncrypted, type Talconfig } from "../../config/talhelper/talconfig.ts";
-import { hasMark, replaceMarks, type Variable, type Variables } from "../../config/talhelper/variables.ts";
 import { meaning, type ScalarNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { parseYaml } from "../../config/tree/parse-yaml.ts";
+import { aescbcVariable } from "../../layouts/talhelper/field-patches.ts";
+import { readBundle } from "../../layouts/talhelper/read-bundle.ts";
+import { isEncrypted, type Talconfig } from "../../layouts/talhelper/talconfig.ts";
+import { hasMark, replaceMarks, type Variable, type Variables } from "../../layouts/talhelper/variables.ts";
 import { UserError } from "../../shared/errors.ts";
 
 /**

@@ -2,11 +2,11 @@
 import { posix } from "node:path";
 import { isIpAddress } from "../../config/fields/parse-scalar.ts";
 import { emptySchematic } from "../../config/images/image-reference.ts";
-import type { Talconfig } from "../../config/talhelper/talconfig.ts";
-import { hasMark, replaceMarks } from "../../config/talhelper/variables.ts";
-import { talosVersion } from "../../config/talhelper/versions.ts";
 import { buildMap, buildScalar, type MapData } from "../../config/tree/build-map.ts";
 import { mapScalars, type ScalarNode, scalarAt, withText } from "../../config/tree/config-node.ts";
+import type { Talconfig } from "../../layouts/talhelper/talconfig.ts";
+import { hasMark, replaceMarks } from "../../layouts/talhelper/variables.ts";
+import { talosVersion } from "../../layouts/talhelper/versions.ts";
 import { type ConvertedNode, imageSettings, type Source } from "./convert-node.ts";
 import { placePatches, topfRole } from "./place-patches.ts";
 

@@ -1,8 +1,8 @@
 /** Finds access to the cluster that the repository's manifests give to runners of Actions Runner Controller. */
 import { posix } from "node:path";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { isCandidate, readTexts } from "../../layouts/read-texts.ts";
 import { withoutComments } from "../../recipes/read-recipes.ts";
-import { isCandidate, readTexts } from "../init/read-texts.ts";
 import { type Finding, findingsOf } from "./finding.ts";
 
 type Manifest = readonly [path: string, text: string];

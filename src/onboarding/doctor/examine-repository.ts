@@ -12,7 +12,7 @@ import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { readSettings } from "../../cluster/read-settings.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { checkEnvironment } from "./check-environment.ts";
 import { checkForkApproval, checkRunners } from "./check-runners.ts";
 import {

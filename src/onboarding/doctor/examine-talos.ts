@@ -1,8 +1,8 @@
 /** Checks the talosconfig, and whether the nodes are reachable from this machine. */
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
 import type { TalosAccess } from "../../health/observation.ts";
+import { identifyNodes } from "../../layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { isDueForRenewal, renewCommand } from "../../shared/renewal.ts";
 import type { CommandCall } from "../../terminal/command.ts";

@@ -4,7 +4,7 @@ import type { Cluster, Settings } from "../../cluster/cluster.ts";
 import { type RepositoryFiles, recordReads } from "../../cluster/repository-files.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { watchedPaths } from "../../on-merge/watched-paths.ts";
+import { watchedPaths } from "../../layouts/watched-paths.ts";
 import { inputRoots } from "../../operations/bootstrap/apps/collect-inputs.ts";
 import { bootstrapFolders, findAppsLayout } from "../../operations/bootstrap/apps/find-layout.ts";
 import { readKustomization } from "../../operations/bootstrap/apps/read-kustomization.ts";

@@ -1,8 +1,8 @@
 /** Other controllers that upgrade Talos nodes. They don't know the cluster's lock. */
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { isCandidate, readTexts } from "../../layouts/read-texts.ts";
 import { withoutComments } from "../../recipes/read-recipes.ts";
 import type { Note } from "../../shared/errors.ts";
-import { isCandidate, readTexts } from "./read-texts.ts";
 
 /** Matches an object of an API group in YAML, including its flow style and JSON. */
 const objectOf = (group: string) =>

@@ -2,6 +2,8 @@
 import { posix } from "node:path";
 import type { RenderContext } from "../../config/open-render-context.ts";
 import { isReference } from "../../config/secrets/find-references.ts";
+import type { Proposal } from "../../layouts/proposal.ts";
+import { readTexts } from "../../layouts/read-texts.ts";
 import { type AppsLayout, findAppsLayout } from "../../operations/bootstrap/apps/find-layout.ts";
 import { findVariables } from "../../operations/bootstrap/apps/find-variables.ts";
 import { kustomizationNames } from "../../operations/bootstrap/apps/read-kustomization.ts";
@@ -9,13 +11,10 @@ import { followRecipe, readRecipes, withoutComments } from "../../recipes/read-r
 import type { Recipe } from "../../recipes/recipe.ts";
 import { root, type Texts, Trace } from "../../recipes/trace.ts";
 import { findInputs } from "../../templates/jinja/index.ts";
-import { mainPath, type Proposal } from "./proposal.ts";
-import { readTexts } from "./read-texts.ts";
 
 /** Adds the `bootstrap` settings to a proposal. A variable whose value is unknown becomes a remark. */
 export async function withBootstrap(proposal: Proposal, texts: Texts, context: RenderContext): Promise<Proposal> {
-  const base = mainPath(proposal);
-  const layout = await findAppsLayout({ config: { base } }, context.files);
+  const layout = await findAppsLayout({ config: { base: `${proposal.folder}config.yaml` } }, context.files);
   const paths = await context.files.list(layout.directory);
   const recipes = readRecipes(texts);
 

@@ -5,12 +5,12 @@ import type { HealthCheck } from "../../cluster/cluster.ts";
 import { durationSeconds } from "../../cluster/operation-settings.ts";
 import { parseWithMergeKeys } from "../../cluster/parse-documents.ts";
 import { checkSchema } from "../../cluster/settings-schema.ts";
+import type { Proposal } from "../../layouts/proposal.ts";
 import { dataListAt, dataTextAt, entriesAt } from "../../recipes/read-data.ts";
 import { isRecipeFile, withoutComments } from "../../recipes/read-recipes.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import type { InlineValue } from "../../templates/jinja/index.ts";
 import { tupprObject } from "./find-upgraders.ts";
-import type { Proposal } from "./proposal.ts";
 
 /** A TalosUpgrade or KubernetesUpgrade. `spec` is undefined if the file isn't plain YAML. */
 interface Upgrade {

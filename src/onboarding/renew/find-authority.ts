@@ -1,10 +1,10 @@
 import { readAuthority, type TalosAuthority } from "../../adapters/talos/talosconfig/read-authority.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { desireNodes, resolveDesired } from "../../config/desire-nodes.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
 import { revealTextAt } from "../../config/tree/config-node.ts";
 import { rootDocument } from "../../config/tree/machine-config.ts";
+import { desireNodes, resolveDesired } from "../../layouts/desire-nodes.ts";
+import { identifyNodes } from "../../layouts/identify-nodes.ts";
 import { openStores } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";

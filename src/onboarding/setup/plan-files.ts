@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { lacksWorkflowScope } from "../../adapters/github/configure-repository.ts";
 import { type ProposedFiles, proposeFiles } from "../../adapters/github/setup-pull-request.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import type { SetupState } from "./setup-state.ts";

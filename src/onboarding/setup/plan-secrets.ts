@@ -4,7 +4,7 @@ import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adap
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
+import { identifyNodes } from "../../layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";

@@ -1,13 +1,14 @@
 import { posix } from "node:path";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import { recordReads } from "../../cluster/repository-files.ts";
 import { openRenderContext } from "../../config/open-render-context.ts";
+import { readProposed } from "../../settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkCluster, describeFinding, formatFinding } from "../../terminal/check-cluster.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { proposeSettings, readProposed } from "../init/propose-settings.ts";
+import { proposeSettings } from "../init/propose-settings.ts";
 import type { SetupState } from "./setup-state.ts";
 
 export interface SetupLayout {

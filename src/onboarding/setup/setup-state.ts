@@ -9,7 +9,7 @@ import { readIdentity } from "../../adapters/github/own-comments.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { findSetupBranch, type ProposedFiles, type SetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
-import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";

@@ -1,8 +1,8 @@
 /** Reads what talos-chatops has left in each cluster. */
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
-import { identifyNodes } from "../../config/identify-nodes.ts";
 import type { KubernetesNode, NodeReading } from "../../health/observation.ts";
+import { identifyNodes } from "../../layouts/identify-nodes.ts";
 import { openUninstallAccess } from "../../open-cluster.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";

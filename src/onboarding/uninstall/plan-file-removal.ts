@@ -1,5 +1,5 @@
 /** The files leave as they came: in a pull request, or without a token in the working tree. */
-import { defaultSettingsPath } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
 import { planFiles } from "../setup/plan-files.ts";

@@ -2,8 +2,9 @@
 import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { Settings } from "../../cluster/cluster.ts";
-import { defaultSettingsPath, readSettings } from "../../cluster/read-settings.ts";
+import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { readSettings } from "../../settings/read-settings.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../../terminal/command.ts";
 import { readWorkflows, type Workflow } from "../doctor/read-workflow.ts";

@@ -3,7 +3,6 @@
 import pMap from "p-map";
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../cluster/cluster.ts";
-import { type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
@@ -12,6 +11,7 @@ import { gateOperation } from "../../health/gates/gate-operation.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import { type Desired, desireNodes } from "../../layouts/desire-nodes.ts";
 import { openRevision, type Revision } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
 import { unplannable } from "../engine/gates/gate-plan.ts";

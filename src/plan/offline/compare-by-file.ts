@@ -1,22 +1,28 @@
 /** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
 
 import type { Cluster } from "../../cluster/cluster.ts";
+import { findChangedFiles } from "../../cluster/find-changed-files.ts";
 import { belongsToNeighbor } from "../../cluster/neighbors.ts";
-import { mayBuildConfigs, templateEnding } from "../../config/talos-files.ts";
+import type { DesiredNode } from "../../config/desired-node.ts";
+import { mayBuildConfigs } from "../../config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
-import { compareFile, type FileChange } from "../../diff/files/compare-file.ts";
-import { noteRecipients } from "../../diff/files/note-recipients.ts";
-import { readFileChanges } from "../../diff/files/read-file-changes.ts";
+import { compareFile, type FileChange, versionsOf } from "../../diff/files/compare-file.ts";
+import { noteEncryption } from "../../diff/files/note-encryption.ts";
+import { mayMatter, type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { Note } from "../../shared/errors.ts";
+import { listVersions, noteUpgrades } from "../note-upgrades.ts";
 import { selectsAll } from "../open-revision.ts";
 import type { PlanRequest } from "../plan-request.ts";
 import { editsGuessedBranch } from "./edits-guessed-branch.ts";
+import { findUnevaluated } from "./find-unevaluated.ts";
 import { listUnknownNames } from "./note-gaps.ts";
 
 /** What a comparison of nodes has covered. */
 export interface Coverage {
   readonly nodes: readonly NodeDiff[];
+  /** Those of them that were built from the head. */
+  readonly built: readonly DesiredNode[];
   /** The files that were read to build the nodes, in either revision. */
   readonly read: ReadonlySet<string>;
   /** A node is missing from `nodes`, because it can't be built. */
@@ -28,51 +34,84 @@ export interface Coverage {
 export interface FileComparison {
   readonly files?: readonly FileDiff[];
   readonly notes: readonly Note[];
+  /** A program such as Terraform builds configs. */
+  readonly hasProgram?: boolean;
 }
 
 /**
- * Compares each changed Talos file that no node has read, or whose edit the nodes' diffs would hide.
+ * Accounts for each changed file that matters to Talos. A file is left out only if the nodes' diffs prove its effect.
  *
- * Returns undefined if only some nodes are selected.
+ * It returns no files if only some nodes are selected.
  */
 export async function compareByFile(
-  { cluster, baseCluster = cluster, files, committed: head = files, base, selectors }: PlanRequest,
+  request: PlanRequest,
   coverage: Coverage,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileComparison> {
+  const { cluster, baseCluster = cluster, files, committed: head = files, base, selectors } = request;
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return { notes: [] };
 
-  const inputs = {
-    used: coverage.read,
-    placeholders: coverage.placeholders,
-    mayMissScript: (text: string, other: string) => mayMissScript([text, other], [cluster, baseCluster], coverage),
+  const { nodes, built, read: used, placeholders, isPartial } = coverage;
+  const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
+  const build = { clusters: [cluster], hasSettings: cluster.detected === undefined, isComplete };
+  const { programOf, hasProgram } = await findUnevaluated({ head, base }, build, signal);
+
+  const inputs: OtherInputs = {
+    used,
+    placeholders,
+    programOf,
+    mayMissScript: (...texts) => mayMissScript(texts, [cluster, baseCluster], coverage),
   };
-  const { changes, unreadable } = await readFileChanges({ head, base }, inputs, { signal });
+  const paths = await findChangedFiles(base, head, { includes: (path) => mayMatter(path, inputs), signal });
+  const { changes, unreadable } = await readFileChanges(paths, { head, base }, inputs, { signal });
 
   // What a failed node has read is in no diff.
-  const traced = tracedFiles(coverage.nodes);
-  const hasFailed = coverage.isPartial || coverage.nodes.some(({ kind }) => kind === "invalid");
-  const read = hasFailed ? traced : coverage.read;
-  const isUnread = (path: string) => !read.has(path) && (coverage.read.has(path) || !belongsToNeighbor(cluster, path));
+  const covered = isComplete ? used : tracedFiles(nodes);
+  const isOwn = (path: string) => used.has(path) || !belongsToNeighbor(cluster, path);
+  const own = changes.filter((change) => pathsOf(change).some(isOwn));
 
   const diffs: FileDiff[] = [];
-  const notes: Note[] = [];
-  for (const change of changes) {
-    const paths = [change.head, change.base].flatMap((version) => version?.path ?? []);
-    const isUntraced = paths.some((path) => read.has(path) && !traced.has(path));
-    const mayBeLost =
-      (isUntraced && mayChangeNoNode(change, coverage.nodes, cluster)) ||
-      (paths.some((path) => read.has(path)) && editsGuessedBranch(change, cluster));
-    const isOwn = paths.some((path) => read.has(path) || isUnread(path));
-    const recipients = isOwn ? noteRecipients(change) : undefined;
-    if (recipients) notes.push(recipients);
-    if (!paths.some(isUnread) && !mayBeLost && !recipients) continue;
+  for (const change of own) {
+    const isProven = pathsOf(change).every((path) => covered.has(path)) && !mayBeHidden(change, cluster, built);
+    const isReencrypted = noteEncryption(change).length > 0;
+    if (isProven && !isReencrypted) continue;
 
     const diff = await compareFile(change);
-    const isMissing = diff.content === "same" ? recipients !== undefined : mayBeLost;
-    if (paths.some(isUnread) || isMissing) diffs.push(withoutRepeatedNotes(diff, coverage.nodes));
+    const hasEdits = diff.content !== "encrypted" && (diff.content !== "same" || diff.kind !== "changed");
+    const isShown = hasEdits ? !isProven : isReencrypted;
+    if (isShown) diffs.push(withoutRepeatedNotes(diff, nodes));
   }
-  return { files: [...diffs, ...unreadable.filter(isUnread).map(unreadableFile)], notes };
+
+  const shown = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
+  const isUnchanged =
+    shown.length === 0 &&
+    own.every((change) => noteEncryption(change).length === 0) &&
+    !isPartial &&
+    nodes.every(({ kind }) => kind === "unchanged");
+  const notes = own.flatMap((change) => [
+    noteEncryption(change),
+    noteUpgrades(change, { cluster, nodes: built }),
+    isUnchanged ? noteSame(change, covered) : [],
+  ]);
+  return { files: shown, notes: notes.flat(), hasProgram };
+}
+
+const pathsOf = ({ head, base }: FileChange) => [head, base].flatMap((version) => version?.path ?? []);
+
+/** Checks whether the edit of a file that was rendered can matter although no node's config shows it. */
+function mayBeHidden(change: FileChange, cluster: Cluster, built: readonly DesiredNode[]): boolean {
+  // A recipe may read a version for `talosctl upgrade` from the file that has the templates' values.
+  const hasOtherVersion = versionsOf(change).some(({ product, to }) => !listVersions(product, built).includes(to));
+  return hasOtherVersion || editsGuessedBranch(change, cluster);
+}
+
+/** Says that an edit has no effect. That is the answer that Git can't give. */
+function noteSame(change: FileChange, covered: ReadonlySet<string | undefined>): Note {
+  const [file = ""] = pathsOf(change);
+  const message = covered.has(file)
+    ? "Every node gets the same config as before"
+    : "Only comments or formatting differ";
+  return { code: "same_configs", severity: "info", message, location: { file } };
 }
 
 /**
@@ -112,21 +151,6 @@ function tracedFiles(nodes: readonly NodeDiff[]): ReadonlySet<string | undefined
     ...changes.flatMap(({ origin, live }) => [origin?.file, live?.origin?.file]),
     ...notes.filter(({ code }) => code.startsWith("secret")).map(({ location }) => location?.file),
   ]);
-}
-
-/**
- * Checks whether an edit of a file that was read can matter although no node's config shows it.
- *
- * A schematic or an address needn't be in the config. Without settings, values are guesses, so a template may have
- * taken another branch than it really does. With settings, a config's edit that changes no node is a refactoring.
- */
-function mayChangeNoNode({ head, base }: FileChange, nodes: readonly NodeDiff[], { detected }: Cluster): boolean {
-  const { path = "", text = "", kind = base?.kind } = head ?? base ?? {};
-  const hasBranches = templateEnding.test(path) && /\b(if|for|range|with) /.test(text);
-  const changesNoNode = nodes.every((node) => node.kind === "unchanged");
-
-  if (kind !== "config") return changesNoNode;
-  return detected !== undefined && (changesNoNode || hasBranches);
 }
 
 /** A node that has read the file reports its mistakes, and knows more than the file alone tells. */

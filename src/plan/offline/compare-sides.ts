@@ -1,11 +1,9 @@
 /** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
 
 import type { Cluster, Node } from "../../cluster/cluster.ts";
-import { builtOf, type Desired } from "../../config/desire-nodes.ts";
 import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
-import { isStandIn } from "../../config/placeholder.ts";
+import { hasPlaceholder, isStandIn } from "../../config/placeholder.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
-import { isRefusedByTalos } from "../../config/validation/finding.ts";
 import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { explainGrant } from "../../diff/dangers/find-grants.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
@@ -13,6 +11,7 @@ import { alignUnknown } from "../../diff/offline/align-unknown.ts";
 import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
 import { compareRevisions } from "../../diff/offline/compare-revisions.ts";
 import { excuseOldErrors } from "../../diff/offline/excuse-old-errors.ts";
+import { builtOf, type Desired } from "../../layouts/desire-nodes.ts";
 import { type ErrorCode, type Note, UserError } from "../../shared/errors.ts";
 import { type Compared, invalid } from "../open-revision.ts";
 import { listUnknownNames, type UncomparedNode } from "./note-gaps.ts";
@@ -30,9 +29,6 @@ interface ClusterSides {
 
 /** Compares a node's head with its base, or says why that isn't possible. */
 export function compareSides({ name, head, base }: NodeSides, clusters: ClusterSides): Compared | UncomparedNode {
-  const wrongGuess = findWrongGuess(clusters);
-  if (wrongGuess !== undefined) return { name, cause: "limit", error: wrongGuess };
-
   if (head?.kind === "failed") {
     const { error } = head;
     if (isOwnLimit(error, clusters.head)) return { name, cause: "limit", error };
@@ -70,19 +66,7 @@ function findContradiction(head: DesiredNode, base: DesiredNode | undefined, { d
 
 const versionCodes = ["talos_too_old", "kubernetes_unsupported"];
 
-/** The base most likely runs. So if Talos would refuse it with the guessed patches, the guess is wrong. */
-function findWrongGuess({ base, baseNodes }: ClusterSides): UserError | undefined {
-  if (!base.detected?.guessesPatches) return undefined;
-
-  const notes = baseNodes.flatMap((node) => (node.kind === "built" ? node.desired.notes : []));
-  const refusal = notes.find((note) => isRefusedByTalos(note) && !versionCodes.includes(note.code));
-  if (refusal === undefined) return undefined;
-
-  const message = `The guessed patches don't fit the base: ${refusal.message}`;
-  return new UserError(message, { code: "layout_unknown", location: refusal.location });
-}
-
-const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "layout_unknown"];
+const ownLimits: readonly ErrorCode[] = ["template_unsupported", "factory_failed", "file_too_large", "layout_unknown"];
 
 /** Checks whether the repository's own tools may have no such problem. */
 function isOwnLimit({ code, location }: UserError, { detected }: Cluster): boolean {
@@ -134,11 +118,16 @@ function compareExisting(written: DesiredNode, base: DesiredNode, cluster: Clust
   const diff = compareRevisions(head, base);
   if (diff.kind === "invalid") return diff;
 
-  // Whether a value differs from an unknown one is unknown too, so no danger follows from that.
+  // Whether a value differs from an unknown one is unknown too, so no danger and no reboot follows from that.
   const known = alignUnknown(base.config, head.config);
   const judged = known === base.config ? diff : compareRevisions(head, { ...base, config: known });
   const notes = "notes" in judged ? judged.notes : [];
-  return { ...diff, notes: [...notes, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)] };
+  const { reboot } = judged.kind === "changed" ? judged : ({ reboot: { kind: "none" } } as const);
+  const lost = diff.notes.filter(
+    (note) => note.code === "talos_change" && !notes.some(({ code }) => code === note.code),
+  );
+  const all = [...notes, ...lost, ...noteAddress(head.node, base.node), ...noteLostBundle(head, base, cluster)];
+  return diff.kind === "changed" ? { ...diff, reboot, notes: all } : { ...diff, notes: all };
 }
 
 /** Checks whether only an unchanged install image names the version. An upgrade needn't update that image. */
@@ -156,7 +145,8 @@ function doubtVersion(note: Note): Note {
 /** Names a node's new address, which needn't be in its config. A node without one is contacted by its name. */
 function noteAddress(head: Node, base: Node): readonly Note[] {
   const hasNone = [head, base].every(({ name, address }) => address === name);
-  if (hasNone || head.address === base.address) return [];
+  const isUnknown = [head, base].some(({ address }) => hasPlaceholder(address));
+  if (hasNone || isUnknown || head.address === base.address) return [];
 
   const message = `The address of ${head.name} changes from ${base.address} to ${head.address}`;
   return [{ code: "address_changed", severity: "info", message }];

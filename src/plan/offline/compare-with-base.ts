@@ -1,19 +1,20 @@
 /** Compares two revisions without reading any node or secret. */
 
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import { clusterAt } from "../../cluster/discover-nodes.ts";
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { builtOf, type Desired, desireNodes } from "../../config/desire-nodes.ts";
 import { placeholderNames } from "../../config/placeholder.ts";
+import { alignCiphertext } from "../../config/sops/align-ciphertext.ts";
 import { type ConfigNode, scalarsOf } from "../../config/tree/config-node.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
+import { builtOf, type Desired, desireNodes } from "../../layouts/desire-nodes.ts";
+import { clusterAt } from "../../layouts/discover-nodes.ts";
 import type { Redactor } from "../../redaction/create-redactor.ts";
 import { budgetForNodes, checkBudget } from "../../shared/diff-budget.ts";
-import type { Note, UserError } from "../../shared/errors.ts";
+import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "../open-revision.ts";
 import type { PlanPorts, PlanRequest } from "../plan-request.ts";
-import { renderInFittingForm } from "./choose-topf-form.ts";
+import { renderInFittingForm } from "./choose-form.ts";
 import { compareSides } from "./compare-sides.ts";
 import { noteGaps, noteUncompared } from "./note-gaps.ts";
 import { pairNodes } from "./pair-nodes.ts";
@@ -37,7 +38,7 @@ export async function compareWithBase(
   const { signal } = head.context;
   const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
   budgetForNodes(baseCluster.nodes.length);
-  const base = await openOffline(baseCluster, request.base, ports, signal);
+  const base = await openOffline(baseCluster, withCiphertextOf(request.files, request.base), ports, signal);
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
   const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
@@ -80,6 +81,20 @@ export async function compareWithBase(
     isPartial: uncompared.length > 0,
     placeholders: listPlaceholders(now),
   };
+}
+
+/** Returns a view of the base in which a file that was only re-encrypted equals the head's. */
+function withCiphertextOf(head: RepositoryFiles, base: RepositoryFiles): RepositoryFiles {
+  const read: RepositoryFiles["read"] = async (path, options) => {
+    const old = await base.read(path, options);
+    if (!old?.includes("ENC[")) return old;
+
+    const now = await head
+      .read(path, options)
+      .catch((error: unknown) => (isAboutFiles(error) ? "" : Promise.reject(error)));
+    return alignCiphertext(path, old, now ?? "") ?? old;
+  };
+  return { ...base, read };
 }
 
 /** Finds the errors that a file has as it is written, so that no unknown value can have caused them. */

@@ -5,7 +5,12 @@ import { listUnknownNames } from "./note-gaps.ts";
 /** Checks whether a template's edit is in an `if` or `for` that an unknown value decides. No node may show it then. */
 export function editsGuessedBranch({ head, base }: FileChange, cluster: Cluster): boolean {
   const names = new Set([...listUnknownNames(cluster), ...(cluster.detected?.unset ?? [])]);
-  return names.size > 0 && guessedText(head?.text ?? "", names) !== guessedText(base?.text ?? "", names);
+  const [now, old] = [head, base].map((version) => guessedText(version?.text ?? "", names));
+  // Offline, a Go template takes each variable of the shell for set.
+  const testsShell = [head, base].some((version) =>
+    /\{\{-? *(if|with|range) [^}]*\b(env|expandenv) /.test(version?.text ?? ""),
+  );
+  return now !== old || (testsShell && cluster.detected !== undefined);
 }
 
 /** Joins the blocks whose conditions use one of the names, with all their branches. */

@@ -52,7 +52,9 @@ export function noteGaps(cluster: Cluster): readonly Note[] {
 
   const unset = cluster.detected?.unset ?? [];
   if (unset.length > 0) messages.push(`No value was found for ${listSome(unset)}, so templates see none`);
-  return messages.map((message) => ({ code: "layout_gap", severity: "info", message }));
+  const toNotes = (code: string, texts: readonly string[] = []) =>
+    texts.map((message): Note => ({ code, severity: "info", message }));
+  return [...toNotes("node_moved", cluster.detected?.moves), ...toNotes("layout_gap", messages)];
 }
 
 /** Lists the variables and definitions that placeholders stand for. */

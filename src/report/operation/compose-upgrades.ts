@@ -2,7 +2,7 @@
 
 import type { SafeNodeDiff } from "../../redaction/redacted.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
-import { needsUpgrade } from "../plan/summarize-plan.ts";
+import { needsUpgrade } from "../plan/plan-facts.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";

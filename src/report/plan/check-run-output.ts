@@ -6,8 +6,9 @@ import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/p
 import { plural, visibleText } from "../text/plain-text.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeLead, composeOverview } from "./compose-plan.ts";
+import { collectNotes, nameNodes } from "./plan-facts.ts";
 import { composeFooter } from "./render-comment.ts";
-import { collectNotes, nameNodes, summarizePlan } from "./summarize-plan.ts";
+import { summarizePlan } from "./summarize-plan.ts";
 
 export interface Annotation {
   readonly path: string;
@@ -19,7 +20,7 @@ export interface Annotation {
 }
 
 export interface CheckRunOutput {
-  /** `failure` if a config is invalid, `neutral` if a node couldn't be compared. Changes count as success. */
+  /** `failure` if a config is invalid, `neutral` if a node or a file couldn't be compared. Changes count as success. */
   readonly conclusion: "success" | "neutral" | "failure";
   readonly title: string;
   /** Markdown, at most 65,535 characters. */
@@ -51,7 +52,11 @@ export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRun
 function conclude(plan: SafePlan): CheckRunOutput["conclusion"] {
   const { invalid, unreachable, withheld } = summarizePlan(plan);
   if (invalid > 0 || collectNotes(plan).some(({ note }) => note.severity === "error")) return "failure";
-  return unreachable + withheld > 0 ? "neutral" : "success";
+
+  const { files = [], detected } = plan;
+  const hasUnread = files.some(({ content }) => ["unevaluated", "lines", "unreadable"].includes(content));
+  const isUnproven = files.length === 0 && detected?.knowsLayout === false;
+  return unreachable + withheld > 0 || hasUnread || isUnproven ? "neutral" : "success";
 }
 
 function pack(pieces: readonly Piece[]): string {

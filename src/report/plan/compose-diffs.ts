@@ -12,10 +12,10 @@ import { codeSpan, htmlText } from "../text/escape-markdown.ts";
 import { codeFence, type ReportContext } from "../text/markdown.ts";
 import { isLarge, namePieces } from "../text/node-tables.ts";
 import type { Piece, Wrapper } from "../text/pack-pieces.ts";
-import { cutText, plural, visibleText } from "../text/plain-text.ts";
+import { cutText, plural, shortId, visibleText } from "../text/plain-text.ts";
 import { describeFile } from "./describe-file.ts";
-import { formatSources, linkSources, sourceLines } from "./source-lines.ts";
-import { nameNodes } from "./summarize-plan.ts";
+import { isExplained, nameNodes } from "./plan-facts.ts";
+import { describeSources, linkSources, sourceLines } from "./source-lines.ts";
 
 /** Writes one collapsible diff for each group of nodes with the same changes, and one for each file. */
 export function composeDiffs(plan: SafePlan, context: ReportContext): readonly Piece[] {
@@ -23,14 +23,15 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
   let shown = 0;
 
   // A long diff, such as a new node's, doesn't collapse the short ones after it.
-  const opens = (changedLines: number) => {
-    const isOpen = shown + changedLines <= maxOpenLines;
-    if (isOpen) shown += changedLines;
+  const opens = (documents: readonly DocumentHunks[]) => {
+    const { length } = documents.flatMap(({ hunks }) => hunks).flatMap((hunk) => hunk.lines);
+    const isOpen = shown + length <= maxOpenLines;
+    if (isOpen) shown += length;
     return isOpen;
   };
 
   const ofNodes = groups.flatMap((group) => {
-    const details = detailsOf(group, plan, opens(group.added + group.removed));
+    const details = detailsOf(group, plan, !isOnlyVersions(group, plan) && opens(group.documents));
     const { short, list } = nameNodes(group.nodes, plan);
     const name = `the diff of ${short}`;
     return [
@@ -41,24 +42,29 @@ export function composeDiffs(plan: SafePlan, context: ReportContext): readonly P
 
   const ofFiles = (plan.files ?? []).flatMap((file) => {
     const documents = file.documents.map(hunksOf);
-    const lines = documents.flatMap(({ hunks }) => hunks).flatMap((hunk) => hunk.lines);
-    const details = fileDetails(file, opens(lines.filter(({ sign }) => sign !== " ").length));
-    const options = { plan, context, details, name: `the diff of ${file.path}`, isFile: true };
+    const details = fileDetails(file, file.kind !== "removed" && opens(documents));
+    const options = { plan, context, details, name: `the diff of ${file.path}` };
     return documents.flatMap((document) => composeDocument(document, options));
   });
   return [...ofNodes, ...ofFiles];
 }
 
-/** Diffs are collapsed after this many changed lines. */
-const maxOpenLines = 60;
+/** Diffs are collapsed after about one screen. */
+const maxOpenLines = 50;
+
+/** A highlight says the same in one line. */
+function isOnlyVersions({ nodes, documents }: ChangeGroup, plan: SafePlan): boolean {
+  const node = plan.nodes.find(({ name }) => name === nodes[0]);
+  const isNamed = ({ id, hunks }: DocumentHunks) =>
+    hunks.flatMap(({ changes }) => changes).every((change) => node && isExplained(id.kind, change, node));
+  return documents.every(isNamed);
+}
 
 interface DocumentOptions {
   readonly plan: SafePlan;
   readonly context: ReportContext;
   readonly details: Wrapper;
   readonly name: string;
-  /** A file's document without a kind needn't be a machine config, so it gets no title. */
-  readonly isFile?: boolean;
 }
 
 function fileDetails(file: SafeFileDiff, isOpen: boolean): Wrapper {
@@ -91,7 +97,7 @@ function composeDocument(document: DocumentHunks, options: DocumentOptions): rea
   const action = actions[document.kind];
   const title = `**${codeSpan(formatDocumentId(document.id))}**${action === "" ? "" : ` – ${action}`}`;
   const heading: Wrapper =
-    options.isFile && document.id.kind === undefined
+    document.id.kind === undefined
       ? { open: "", close: "" }
       : { open: `${title}\n\n`, reopen: `${title} (continued)\n\n`, close: "" };
 
@@ -115,7 +121,7 @@ function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"]): readonly string[] 
   let chunk: string[] = [`@@ ${header}`];
   let length = 0;
 
-  for (const line of hunk.lines.flatMap(wrapLine)) {
+  for (const line of withShortIds(hunk.lines).flatMap(wrapLine)) {
     if (chunk.length > chunkLines || length + line.length > chunkLength) {
       chunks.push(`${chunk.join("\n")}\n`);
       chunk = [];
@@ -125,6 +131,16 @@ function hunkChunks(hunk: Hunk, kind: DocumentHunks["kind"]): readonly string[] 
     length += line.length + 1;
   }
   return [...chunks, `${chunk.join("\n")}\n`];
+}
+
+/** Shortens the ids that are on both sides. They would push the real change past the right edge. */
+function withShortIds(lines: readonly HunkLine[]): readonly HunkLine[] {
+  const isOn = (side: HunkLine["sign"], id: string) =>
+    lines.some(({ sign, text }) => sign === side && text.includes(id));
+  return lines.map(({ sign, text }) => {
+    const shorten = (id: string) => (sign === " " || (isOn("-", id) && isOn("+", id)) ? shortId(id) : id);
+    return { sign, text: text.replace(/\b[0-9a-f]{64}\b/g, shorten) };
+  });
 }
 
 /** Continues a long line after `↪`. Cutting it off could hide a change. */
@@ -140,7 +156,7 @@ export function placeOf({ breadcrumb }: Hunk, kind: DocumentHunks["kind"]): stri
 
 function hunkHeader(hunk: Hunk, kind: DocumentHunks["kind"]): string {
   const place = placeOf(hunk, kind);
-  const sources = formatSources(sourceLines(hunk.changes));
+  const sources = describeSources(hunk.changes);
   const source = sources === "" ? "" : ` ${sources}`;
   return cutText(visibleText(`${place} @@${source}`).replaceAll("\n", " "), 300);
 }

@@ -43,6 +43,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
 interface BranchState {
   readonly hasPending: boolean;
   readonly isBehind?: boolean;
+  /** The merge starts an upgrade by tuppr. */
+  readonly hasTuppr?: boolean;
 }
 
 const behindText =
@@ -52,14 +54,14 @@ const pendingText = "Unless earlier merges have approved the pending changes, th
 /** Says what a sync of the pull request would do, and how it starts. */
 export function composeForecast(
   forecast: Safe<SyncForecast>,
-  { hasPending, isBehind }: BranchState,
+  { hasPending, isBehind, hasTuppr }: BranchState,
   { runUrl }: ReportContext,
 ): Piece {
   if (isBehind) return paragraph(behindText, "the forecast");
 
   const { command, onMerge, work, blockers, delays, unknown } = forecast;
   const subject = {
-    plan: `Merging changes no node. **${codeSpan(`/talos ${command}`)} applies this plan`,
+    plan: `Merging ${hasTuppr ? "applies no config" : "changes no node"}. **${codeSpan(`/talos ${command}`)} applies this plan`,
     ask: "**Merging requests approval to sync this plan",
     sync: `**Merging ${hasPending ? "starts" : "approves"} a sync of this plan`,
   }[onMerge];

@@ -1,17 +1,23 @@
 /** The Markdown above a plan's diffs: highlights, the node table, problems, notes, reboots and upgrades. */
 
-import type { SafeImage, SafeLocation, SafeNodeDiff, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type {
+  SafeFileDiff,
+  SafeImage,
+  SafeLocation,
+  SafeNodeDiff,
+  SafePlan,
+  SafeText,
+} from "../../redaction/redacted.ts";
 import { composeGrants, isGrant } from "../render-grants.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { plural, shortList } from "../text/plain-text.ts";
-import { describeFile, perFileNotice } from "./describe-file.ts";
+import { describeFile } from "./describe-file.ts";
 import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
-import { linkSource } from "./source-lines.ts";
 import {
   collectNotes,
   groupNodes,
@@ -20,7 +26,9 @@ import {
   needsReboot,
   needsUpgrade,
   type SharedNote,
-} from "./summarize-plan.ts";
+} from "./plan-facts.ts";
+import { linkSource } from "./source-lines.ts";
+import { listTopics } from "./summarize-plan.ts";
 
 /** Writes what comes before all else in a diff: its base if that is unusual, and the changes that grant access. */
 export function composeLead(plan: SafePlan, context: ReportContext): readonly Piece[] {
@@ -37,22 +45,63 @@ export function composeLead(plan: SafePlan, context: ReportContext): readonly Pi
 
 const isLead = (note: SharedNote["note"]) => isGrant(note) || note.code === "other_base";
 
-/** Writes what a diff means, its node table and its remarks. */
-export function composeOverview(plan: SafePlan, context: ReportContext, pending?: SafePlan): readonly Piece[] {
-  const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, context));
-  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note) && !isLead(note));
+/**
+ * Writes what a diff means, its node table and its remarks.
+ *
+ * @param options.isBrief leaves out of an offline diff what its diffs repeat, and what is true of every pull request
+ */
+export function composeOverview(
+  plan: SafePlan,
+  context: ReportContext,
+  { pending, isBrief = false }: { readonly pending?: SafePlan; readonly isBrief?: boolean } = {},
+): readonly Piece[] {
+  const isShort = isBrief && plan.mode === "offline";
+  const isShown = ({ note }: SharedNote) =>
+    !isHighlight(note) && !isLead(note) && !(isShort && standingCodes.includes(note.code));
+  const files = (plan.files ?? []).filter((file) => !isShort || needsLine(file));
   return [
-    ...listItems(highlights, "", "highlights"),
-    ...composeTable(plan, pending),
-    ...composeWarnings(plan, notes, context),
-    ...composeFiles(plan),
+    ...composeHighlights(plan, context),
+    ...(isShort ? [] : composeTable(plan, pending)),
+    ...composeWarnings(plan, collectNotes(plan).filter(isShown), context),
+    ...composeFiles(files),
+  ];
+}
+
+/** These notes describe the repository, and not the change. */
+const standingCodes = ["layout_gap", "error_in_base"];
+
+/** A file with a diff is named there, and one with only a new version or ciphertext in a highlight. */
+const needsLine = ({ content, documents }: SafeFileDiff) =>
+  documents.length === 0 && content !== "version" && content !== "encrypted";
+
+/** What the headline has already said about the whole cluster isn't said again. Only its details and links follow. */
+function composeHighlights(plan: SafePlan, context: ReportContext): readonly Piece[] {
+  const topics = listTopics(plan);
+  const isSaid = ({ title, nodes }: Highlight) =>
+    topics.includes(title) && [0, plan.nodes.length].includes(nodes.length);
+  const { said = [], others = [] } = Object.groupBy(listHighlights(plan), (one) => (isSaid(one) ? "said" : "others"));
+
+  const details = said.flatMap((one) => (one.details ? hintText(one.details) : []));
+  const links = said.flatMap(({ title, releaseNotes, locations }) => [
+    releaseNotes && link(`${title.split(" ")[0]} release notes`, releaseNotes),
+    linkPlaces(locations, plan, context),
+  ]);
+  const line = [...details, links.filter(Boolean).join(" · ")].filter(Boolean).join(" ");
+  return [
+    ...(line === "" ? [] : [paragraph(line, "highlights")]),
+    ...listItems(
+      others.map((one) => highlightText(one, plan, context)),
+      "",
+      "highlights",
+    ),
   ];
 }
 
 function highlightText(highlight: Highlight, plan: SafePlan, context: ReportContext): string {
   const { title, nodes, effect, details, locations, releaseNotes, image } = highlight;
   const { short } = nameNodes(nodes, plan, codeSpan);
-  const isNamed = nodes.length < plan.nodes.length && !short.startsWith(`${nodes.length} nodes`);
+  const isNamed =
+    nodes.length < plan.nodes.length && !short.startsWith(`${nodes.length} nodes`) && !effect?.startsWith(short);
   const who = effect === undefined ? short : `${effect}${isNamed ? ` (${short})` : ""}`;
 
   const subject = nodes.length === 0 ? bold(title) : `${bold(title)}: ${who}`;
@@ -134,14 +183,11 @@ function groupText({ names, text }: { names: SafeText[]; text: string }, plan: S
   return `${boldNodes(names, plan)}: ${text}`;
 }
 
-function composeFiles({ files = [], nodes }: SafePlan): readonly Piece[] {
-  const why = nodes.length === 0 ? "" : "The diff of the nodes doesn't cover these files. ";
-  const wrappers = [{ open: `### Changed files\n\n${why}${perFileNotice}\n\n`, close: "\n" }];
-  return files.map((file) => ({
-    wrappers,
-    text: `- ${codeSpan(file.path)}: ${describeFile(file, codeSpan)}\n`,
-    name: "changed files",
-  }));
+function composeFiles(files: readonly SafeFileDiff[]): readonly Piece[] {
+  return listSection(
+    "Changed files",
+    files.map((file) => `${codeSpan(file.path)}: ${describeFile(file, codeSpan)}`),
+  );
 }
 
 function listSection(title: string, items: readonly string[]): readonly Piece[] {
@@ -159,7 +205,7 @@ const maxListed = 40;
 function boldNodes(nodes: readonly SafeText[], plan: SafePlan): string {
   const { short, list } = nameNodes(nodes, plan, escapeMarkdown);
   const names = list === undefined || nodes.length > maxListed ? short : list;
-  return `**${names.replace(/^all /, "All ")}**`;
+  return `**${names.replace(/^all /, "All ").replace(/^the /, "The ")}**`;
 }
 
 function sentences(message: SafeText, place: string, hint: SafeText | undefined): string {

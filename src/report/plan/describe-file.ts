@@ -2,8 +2,7 @@
 import type { SafeFileDiff } from "../../redaction/redacted.ts";
 import { plural } from "../text/plain-text.ts";
 
-export const perFileNotice =
-  "This diff is per file, not per node. It shows what is written, not which nodes get it or whether they reboot.";
+export const perFileNotice = "The diff of a file doesn't show which nodes get it, or whether they reboot.";
 
 /**
  * Says what happens to a file: "renamed from a.yaml, 2 changes".
@@ -15,15 +14,19 @@ export function describeFile(file: SafeFileDiff, write: (path: string) => string
   return [file.kind === "changed" ? "" : action, describeContent(file)].filter((part) => part !== "").join(", ");
 }
 
-function describeContent({ kind, content, documents, lines }: SafeFileDiff): string {
+function describeContent({ kind, content, program, documents, lines }: SafeFileDiff): string {
   const isWhole = kind === "added" || kind === "removed";
   switch (content) {
     case "fields":
       return isWhole ? "" : plural(documents.flatMap(({ changes }) => changes).length, "change");
+    case "version":
+      return "only the version changes";
+    case "unevaluated":
+      return `${program ? `an input of ${program}` : "may affect the nodes"}, not evaluated`;
     case "same":
       return isWhole || lines.added + lines.removed === 0 ? "" : "only comments, formatting or metadata differ";
     case "encrypted":
-      return "secrets were re-encrypted, so their values may have changed too";
+      return "re-encrypted";
     case "lines":
       return `+${lines.added} −${lines.removed} lines, which can't be shown field by field`;
     case "unreadable":

@@ -3,7 +3,8 @@
 import { emptySchematic } from "../../config/images/image-reference.ts";
 import { installerHostRule } from "../../diff/dangers/access-rules.ts";
 import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
-import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, rebootsText } from "./summarize-plan.ts";
+import { shortId } from "../text/plain-text.ts";
+import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, nodesDo } from "./plan-facts.ts";
 
 export interface Highlight {
   /** `Talos 1.13.8 → 1.13.9` */
@@ -34,15 +35,22 @@ function listUpgrades(plan: SafePlan): readonly Highlight[] {
       image.upgrade.startsWith("version") && !notes.some(isForeignInstaller)
         ? talosNotes(image.desiredVersion ?? "")
         : undefined,
-    image: plan.mode === "live" && image.upgrade !== "discard" ? image.desiredImage : undefined,
+    image: plan.mode === "live" && image.upgrade !== "discard" ? shortImage(image) : undefined,
   });
 
   const groups = Map.groupBy(plan.nodes.filter(needsUpgrade), (node) => JSON.stringify(describe(node)));
   return [...groups.values()].flatMap((members) => {
     const nodes = members.map(({ name }) => name);
-    const effect = rebootsText(nodes.length);
+    const effect = nodesDo("reboot", members, plan);
     return members.slice(0, 1).map((first) => ({ ...describe(first), nodes, effect, locations: [] }));
   });
+}
+
+/** Shortens the id of a schematic that stays the same. */
+function shortImage({ desiredImage, liveSchematic, upgrade }: SafeImage): string | undefined {
+  return upgrade === "version" && liveSchematic
+    ? desiredImage?.replace(liveSchematic, shortId)
+    : desiredImage;
 }
 
 /** Sidero's release notes say nothing about such an image. */
@@ -60,7 +68,7 @@ function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSc
 }
 
 function listNotes(plan: SafePlan): readonly Highlight[] {
-  const notes = collectNotes(plan).filter(({ note }) => isHighlight(note));
+  const notes = collectNotes(plan).filter(({ note }) => isHighlight(note) && note.code !== "tuppr_upgrade");
 
   // Only some nodes may have a hint, such as the control plane nodes.
   return [...Map.groupBy(notes, ({ note }) => note.message)].map(([title, shared]) => ({

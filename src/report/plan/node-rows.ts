@@ -4,7 +4,7 @@ import type { SafeText } from "../../redaction/redact-data.ts";
 import type { SafeImage, SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
 import { plural, roleText } from "../text/plain-text.ts";
 import type { Badge } from "../text/terminal.ts";
-import { countChanges, rebootCause } from "./summarize-plan.ts";
+import { countChanges, rebootCause } from "./plan-facts.ts";
 
 export interface NodeRow {
   readonly name: SafeText;
@@ -24,7 +24,7 @@ export interface ImageChange {
 }
 
 /** Nothing tells which nodes get a file that is compared on its own. */
-const uncertainBadge: Badge = { icon: "⚪", text: "unchanged, unless a changed file applies", color: "dim" };
+const uncertainBadge: Badge = { icon: "⚪", text: "same rendered config", color: "dim" };
 
 /**
  * Describes each node of the plan in one row.
@@ -32,7 +32,7 @@ const uncertainBadge: Badge = { icon: "⚪", text: "unchanged, unless a changed 
  * @param pending the collapsed part of the plan. Its reboots are named here too.
  */
 export function nodeRows(plan: SafePlan, pending?: SafePlan): readonly NodeRow[] {
-  const hasMoreChanges = plan.files?.some(({ kind, content }) => kind !== "changed" || content !== "same");
+  const hasMoreChanges = plan.files?.some(({ content }) => content !== "same");
   return plan.nodes.map((node) => ({
     name: node.name,
     role: "role" in node ? roleText(node.role) : undefined,

@@ -9,6 +9,7 @@ import { commentLimits, isCutOff, type PageLayout, type Piece, paginate, summary
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
 import { composeLead, composeOverview } from "./compose-plan.ts";
+import { perFileNotice } from "./describe-file.ts";
 import { splitPlan } from "./split-plan.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
@@ -57,11 +58,17 @@ function renderPages(
 ): readonly string[] {
   const { forecast, isBehind } = context;
   const { own, pending } = splitPlan(plan);
-  const compose = (part: SafePlan) => [...composeOverview(part, context, pending), ...composeDiffs(part, context)];
+  const compose = (part: SafePlan) => [
+    ...composeOverview(part, context, { pending, isBrief: true }),
+    ...composeDiffs(part, context),
+  ];
 
+  const hasTuppr = plan.notes.some(({ code }) => code === "tuppr_upgrade");
   const pieces = [
     ...composeLead(plan, context),
-    ...(forecast ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind }, context)] : []),
+    ...(forecast
+      ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind, hasTuppr }, context)]
+      : []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
@@ -69,7 +76,9 @@ function renderPages(
     ...(pending ? collapsePending(compose(pending), pending) : []),
   ];
 
-  const title = `Talos plan for ${codeSpan(plan.cluster)}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
+  // A detected name may be a folder's, and only tells clusters apart.
+  const name = plan.detected?.isOnlyCluster ? "" : ` for cluster ${codeSpan(plan.cluster)}`;
+  const title = `Talos plan${name}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
   return paginate(pieces, { ...layout, title, footer: composeFooter(plan, context) });
 }
 
@@ -80,8 +89,14 @@ function collapsePending(pieces: readonly Piece[], pending: SafePlan): readonly 
 }
 
 /** Names the plan's revision, command and digest in small print. Nobody approves an offline plan, so it needs no digest. */
-export function composeFooter({ revision, command, digest, mode }: SafePlan, context: ReportContext): string {
-  const offline = ["Compared offline, head against base. No node was contacted and no secret was read"];
+export function composeFooter(
+  { revision, command, digest, mode, files = [] }: SafePlan,
+  context: ReportContext,
+): string {
+  const hasFileDiff = files.some(({ documents }) => documents.length > 0);
+  const offline = [
+    `Compared with the base, without contacting a node${hasFileDiff ? `. ${perFileNotice.slice(0, -1)}` : ""}`,
+  ];
   const facts =
     mode === "offline" ? offline : [`command ${codeSpan(command)}`, `digest ${codeSpan(digest.slice(0, 12))}`];
   return footerLine([`Revision ${linkRevision(revision, context)}`, ...facts], context);

@@ -34,7 +34,6 @@ import { describeFile, perFileNotice } from "./describe-file.ts";
 import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
-import { formatSources, sourceLines } from "./source-lines.ts";
 import {
   collectNotes,
   groupNodes,
@@ -43,8 +42,9 @@ import {
   needsReboot,
   needsUpgrade,
   type SharedNote,
-  summarizePlan,
-} from "./summarize-plan.ts";
+} from "./plan-facts.ts";
+import { describeSources } from "./source-lines.ts";
+import { summarizePlan } from "./summarize-plan.ts";
 
 /** Renders the plan for a terminal or a log, with diffs in Git's format. */
 export function renderTerminal(plan: SafePlan, options: TerminalOptions): string {
@@ -62,7 +62,7 @@ export function renderTerminal(plan: SafePlan, options: TerminalOptions): string
     table,
     ...warningTexts(plan, notes, options),
     ...groupChanges(plan).map((group) => groupText(group, plan, options)),
-    ...(plan.files?.length ? [wrapText(perFileNotice, options.width)] : []),
+    ...(plan.files?.some(({ documents }) => documents.length > 0) ? [wrapText(perFileNotice, options.width)] : []),
     ...(plan.files ?? []).map((file) => fileText(file, options)),
     paint(footerText(plan), "dim", options),
   ]);
@@ -197,7 +197,7 @@ function documentTitle({ id, kind }: DocumentHunks, options: TerminalOptions): s
 
 function hunkLines({ hunks, kind }: DocumentHunks, options: TerminalOptions): readonly string[] {
   return hunks.flatMap((hunk) => {
-    const sources = formatSources(sourceLines(hunk.changes));
+    const sources = describeSources(hunk.changes);
     const header = paint(
       logText(`@@ ${placeOf(hunk, kind)} @@${sources === "" ? "" : ` ${sources}`}`),
       "cyan",

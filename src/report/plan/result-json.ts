@@ -10,7 +10,8 @@ import type {
   SafePlan,
 } from "../../redaction/redacted.ts";
 import type { Note } from "../../shared/errors.ts";
-import { differs, rebootCause, summarizePlan } from "./summarize-plan.ts";
+import { differs, rebootCause } from "./plan-facts.ts";
+import { summarizePlan } from "./summarize-plan.ts";
 
 /** The plan as JSON. Renaming a field or a code requires a new `version`. */
 export interface PlanJson {
@@ -53,7 +54,7 @@ export interface NodeResult {
   readonly notes: readonly Note[];
 }
 
-export interface FileResult extends Pick<SafeFileDiff, "kind" | "content" | "lines"> {
+export interface FileResult extends Pick<SafeFileDiff, "kind" | "content" | "program" | "lines"> {
   readonly path: string;
   readonly oldPath?: string;
   readonly changes: readonly ChangeResult[];
@@ -119,8 +120,17 @@ function failureOf(node: SafeNodeDiff) {
   return {};
 }
 
-function fileResult({ path, oldPath, kind, content, lines, documents, notes }: SafeFileDiff): FileResult {
-  return { path, oldPath, kind, content, lines, changes: changeResults(documents), notes: notes.map(noteResult) };
+function fileResult({ path, oldPath, kind, content, program, lines, documents, notes }: SafeFileDiff): FileResult {
+  return {
+    path,
+    oldPath,
+    kind,
+    content,
+    program,
+    lines,
+    changes: changeResults(documents),
+    notes: notes.map(noteResult),
+  };
 }
 
 function changeResults(documents: readonly SafeDocumentDiff[]): readonly ChangeResult[] {

@@ -12,7 +12,7 @@ export interface SourceLines {
 
 /** Finds the template lines that caused the changes. */
 export function sourceLines(changes: readonly SafeChange[]): readonly SourceLines[] {
-  const origins = changes.flatMap((change) => change.origin ?? []);
+  const origins = changes.flatMap(({ origin, basis }) => (basis ? [] : (origin ?? [])));
   const byFile = Map.groupBy(origins, (origin) => origin.file);
   return [...byFile].flatMap(([file, places]) => {
     const lines = [...new Set(places.map((place) => place.line))].filter((line) => line !== undefined);
@@ -38,8 +38,16 @@ function formatLines({ from, to }: SourceLines): string {
 
 const maxRanges = 4;
 
+const basisTexts = { default: "generated default", guess: "generated default, for a guessed Talos version" };
+
+/** Names the lines that caused the changes. If no file has their values, it says so. */
+export function describeSources(changes: readonly SafeChange[]): string {
+  const basis = changes.find((change) => change.basis)?.basis;
+  return formatSources(sourceLines(changes)) || (basis ? basisTexts[basis] : "");
+}
+
 /** Formats source lines as `talos/machineconfig.yaml.j2:16,22-24`. An ellipsis replaces further lines and files. */
-export function formatSources(sources: readonly SourceLines[]): string {
+function formatSources(sources: readonly SourceLines[]): string {
   const [first] = sources;
   if (first === undefined) return "";
 

@@ -1,7 +1,7 @@
 /** Divides a pull request's plan in two. Each change is in exactly one part, so together they show what is approved. */
 import { formatPath } from "../../config/tree/config-node.ts";
 import type { SafeDocumentDiff, SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
-import { differs, isInvalid } from "./summarize-plan.ts";
+import { differs, isInvalid } from "./plan-facts.ts";
 
 /** Problems and notes stay in `own`, which is never collapsed. */
 export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pending?: SafePlan } {

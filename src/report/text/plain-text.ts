@@ -95,3 +95,8 @@ export function shorten(text: string, maxLength: number): string {
   const line = singleLine(visibleText(text));
   return line.length <= maxLength ? line : `${line.slice(0, maxLength - 1).toWellFormed()}…`;
 }
+
+/** Shortens an id of 64 digits, such as a schematic's. */
+export function shortId(id: string): string {
+  return `${id.slice(0, 8)}…`;
+}

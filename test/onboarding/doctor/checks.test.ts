@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import type { RegisteredRunner } from "../../../src/adapters/github/actions-settings.ts";
 import type { App, Deliveries, Installation, Webhook } from "../../../src/adapters/github/app-state.ts";
 import type { EnvironmentRules } from "../../../src/adapters/github/environment.ts";
-import { readSettings } from "../../../src/cluster/read-settings.ts";
 import {
   checkApp,
   checkDeliveries,
@@ -16,6 +15,7 @@ import { checkBranchSettings, checkPeople, checkSettings } from "../../../src/on
 import { checkDefaults } from "../../../src/onboarding/doctor/check-workflows.ts";
 import { checkCredential, checkReachability } from "../../../src/onboarding/doctor/examine-talos.ts";
 import type { Finding } from "../../../src/onboarding/doctor/finding.ts";
+import { readSettings } from "../../../src/settings/read-settings.ts";
 import { eventNeeds, permissionNeeds } from "../../../src/shared/app-needs.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 

@@ -1,11 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the recipes are shell scripts
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { desireNodes } from "../../../src/config/desire-nodes.ts";
-import { identifyNodes } from "../../../src/config/identify-nodes.ts";
 import { openRenderContext } from "../../../src/config/open-render-context.ts";
 import { encodeMachineConfig } from "../../../src/config/tree/machine-config.ts";
-import { proposeSettings, readProposed } from "../../../src/onboarding/init/propose-settings.ts";
+import { desireNodes } from "../../../src/layouts/desire-nodes.ts";
+import { identifyNodes } from "../../../src/layouts/identify-nodes.ts";
+import { proposeSettings } from "../../../src/onboarding/init/propose-settings.ts";
+import { readProposed } from "../../../src/settings/propose-clusters.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 
 type Files = Record<string, string>;

@@ -5,7 +5,6 @@ import type { OperationCommand } from "../../../src/chatops/command.ts";
 import { formatCommand } from "../../../src/chatops/format-command.ts";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
 import type { Cluster } from "../../../src/cluster/cluster.ts";
-import { readSettings } from "../../../src/cluster/read-settings.ts";
 import {
   type ApprovedPlan,
   continueOperation,
@@ -18,6 +17,7 @@ import {
   type RunnerPlace,
 } from "../../../src/operations/operate.ts";
 import type { OperationProgress } from "../../../src/operations/state/operation.ts";
+import { readSettings } from "../../../src/settings/read-settings.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { toValue } from "../../../src/config/topf/template-data.ts";
 import { parseYaml } from "../../../src/config/tree/parse-yaml.ts";
+import { toValue } from "../../../src/layouts/topf/template-data.ts";
 import { functions } from "../../../src/templates/go/functions.ts";
 import { renderGoTemplate } from "../../../src/templates/go/render-go-template.ts";
 import { userError } from "../../support/user-error.ts";

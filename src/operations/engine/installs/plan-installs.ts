@@ -1,7 +1,6 @@
 /** Plans the first config for machines in maintenance mode: which machine gets it, and which disk it overwrites. */
 
 import type { Node } from "../../../cluster/cluster.ts";
-import { type Desired, desireNodes, resolveDesired } from "../../../config/desire-nodes.ts";
 import type { DesiredNode } from "../../../config/desired-node.ts";
 import { scalarAt } from "../../../config/tree/config-node.ts";
 import { encodeMachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
@@ -11,6 +10,7 @@ import type { GateCode, GateFinding } from "../../../health/gate.ts";
 import { gateImages } from "../../../health/gates/gate-images.ts";
 import { desiredTarget } from "../../../health/intent.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
+import { type Desired, desireNodes, resolveDesired } from "../../../layouts/desire-nodes.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Redactor } from "../../../redaction/create-redactor.ts";
 import { UserError } from "../../../shared/errors.ts";

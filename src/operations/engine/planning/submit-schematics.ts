@@ -1,11 +1,12 @@
 /** The Image Factory serves only schematics that it has been sent. The plan names a new one, and the operation sends it. */
-import { desireNodes } from "../../../config/desire-nodes.ts";
+
 import type { DesiredSchematic } from "../../../config/desired-node.ts";
 import { parseImageReference } from "../../../config/images/image-reference.ts";
 import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
+import { desireNodes } from "../../../layouts/desire-nodes.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "./executable-plan.ts";

@@ -1,0 +1,34 @@
+/** The files and values of one node, by the settings. */
+import type { Cluster, ConfigSources, Role } from "./cluster.ts";
+
+export type NodeSources = ConfigSources & { readonly fileName: string };
+
+/** Returns the cluster's `config` with one node's overrides applied. */
+export function nodeSources({ config, nodes }: Cluster, name: string): NodeSources {
+  const entry = nodes.find((node) => node.name === name);
+  return {
+    ...config,
+    schematic: entry?.schematic ?? config.schematic,
+    patches: entry?.patches ?? config.patches,
+    variables: { ...config.variables, ...entry?.variables },
+    fileName: entry?.fileName ?? name,
+  };
+}
+
+/** Fills in `{node}` and `{role}` in a path. */
+export function layerPath(
+  path: string,
+  node: { readonly name: string; readonly role: Role },
+  roleNames: ConfigSources["roleNames"],
+): string {
+  return path.replaceAll("{node}", () => node.name).replaceAll("{role}", () => roleNames[node.role]);
+}
+
+let collator: Intl.Collator | undefined;
+
+/** Sorts `node-2` before `node-10`. */
+export function compareNames(a: string, b: string): number {
+  // Creating a collator takes several milliseconds.
+  collator ??= new Intl.Collator("en", { numeric: true });
+  return collator.compare(a, b);
+}

@@ -1,0 +1,138 @@
+/** Finds new versions of Talos and Kubernetes in a file of any language, by the words that come before each number. */
+import { isForOthers } from "../../config/talos-files.ts";
+import type { SourceLocation } from "../../shared/errors.ts";
+
+export type Product = "Talos" | "Kubernetes";
+
+/** Only version numbers leave this file, because the rest of a line may be secret. They have no leading `v`. */
+export interface VersionChange {
+  readonly product: Product;
+  readonly from: string;
+  readonly to: string;
+  readonly location: SourceLocation;
+}
+
+interface Mention {
+  readonly product: Product;
+  readonly version: string;
+  readonly line: number;
+}
+
+const textFile =
+  /\.(ya?ml|json5?|toml|env|envrc|tf|tofu|hcl|tfvars|sh|just|mk|py|go|ts|js|nix|ps1|cue|j2|tpl|tftpl|tmpl)$|(justfile|makefile)$/i;
+/** These name the versions of a workstation's tools, or are generated. */
+const toolFile = /(^|\/)(aqua|devbox|flake|package|renovate|\.pre-commit)[^/]*$|[._-](test|lock)\.\w+$/;
+
+/** Checks by its path whether a file can set a version for the nodes. */
+export function maySetVersion(path: string): boolean {
+  return textFile.test(path) && !toolFile.test(path) && !isForOthers(path);
+}
+
+/** Lists the versions that the head's text has in place of others. Kubernetes counts only in a file about Talos. */
+export function findVersionChanges(file: string, base: string, head: string): readonly VersionChange[] {
+  const isAboutTalos = /talos|talconfig|talenv|topf|siderolabs/i.test(file + head);
+  if (!isAboutTalos || isForOthers(file)) return [];
+
+  const [old, now] = [listMentions(base), listMentions(head)];
+  return (["Talos", "Kubernetes"] as const).flatMap((product) => {
+    const [removed, added] = [onlyIn(old, now, product), onlyIn(now, old, product)];
+    const changes = added.flatMap(({ version: to, line }, index) => {
+      const from = (removed[index] ?? removed.at(-1))?.version;
+      return from === undefined ? [] : { product, from, to, location: { file, line } };
+    });
+    return changes.filter(
+      (change) => change === changes.find(({ from, to }) => from === change.from && to === change.to),
+    );
+  });
+}
+
+/** Checks whether two texts differ in nothing but the versions of Talos and Kubernetes, and in comments. */
+export function differsOnlyInVersions(base: string, head: string): boolean {
+  const withoutVersions = (text: string) => {
+    const numbered = new Set(listMentions(text).map(({ line }) => line));
+    const lines = text
+      .split("\n")
+      .map((line, index) => (numbered.has(index + 1) ? line.replace(versionNumber, "") : line));
+    return lines.filter((line) => !comment.test(line)).join("\n");
+  };
+  return withoutVersions(base) === withoutVersions(head);
+}
+
+/** Lists the mentions that `others` lacks. Each of those cancels one equal mention. */
+function onlyIn(mentions: readonly Mention[], others: readonly Mention[], product: Product): readonly Mention[] {
+  const left = Map.groupBy(others, (other) => `${other.product} ${other.version}`);
+  return mentions.filter((one) => one.product === product && !left.get(`${product} ${one.version}`)?.pop());
+}
+
+/** An IP address has a fourth number. */
+const versionNumber =
+  /(?<![\d.])v?(1\.\d{1,2}\.\d{1,2}(?:-(?:alpha|beta|rc)\.\d+)?)(?!\.?\d)(?:@sha256:[0-9a-f]{64})?/g;
+const comment = /^\s*(#|\/\/)/;
+const prose = /^\s*(description|desc|summary|error_message|echo)\b/;
+const maxLineLength = 500;
+
+function listMentions(text: string): readonly Mention[] {
+  // mise has the versions of its tools in this table.
+  const lines = text
+    .replace(/(?<=^\[tools\]\n)(?:(?!\[).*\n?)+?(?=^\[|(?!.|\n))/m, (tools) => tools.replace(/.+/g, ""))
+    .split("\n");
+
+  return lines.flatMap((line, index) => {
+    if (comment.test(line) || prose.test(line) || line.length > maxLineLength) return [];
+
+    const [code = "", remark] = line.split(/\s(?:#|\/\/)\s/, 2);
+    const parts = code.split(versionNumber);
+    return parts.flatMap((version, position) => {
+      if (position % 2 === 0) return [];
+      const product = productOf(parts[position - 1] ?? "", [remark, lines[index - 1]], () => listParents(lines, index));
+      // An image such as registry.k8s.io/kube-proxy has this version, but a chart that is named kubernetes doesn't.
+      const isPlausible = product === "Talos" || Number(version.split(".")[1]) >= 20;
+      return product && isPlausible ? { product, version, line: index + 1 } : [];
+    });
+  });
+}
+
+/** Words that can stand between a product's name and its version. */
+const filler =
+  /^(v|ver|version|release|tag|default|value|image|name|linux|os|target|desired|initial|update|upgrade|to|string|var|variable|const|local|export|env|readonly|secureboot|metal|nocloud|schematic|id|factory|dev|[0-9a-f]{64})$/;
+const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
+
+/**
+ * Reads what a version belongs to: from its own line, then from a comment for Renovate, then from the keys above it.
+ *
+ * The last word that isn't filler decides. So `talos_ccm_version` and `talosctl_version` are other products.
+ */
+function productOf(label: string, comments: readonly (string | undefined)[], parents: () => readonly string[]) {
+  const named = comments.flatMap(
+    (text = "") => /renovate:.*?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
+  );
+  // In a line of code, this repository stands for the download of talosctl.
+  if (label.includes("siderolabs/talos")) return undefined;
+
+  const word = lastWord(label) ?? [...named, ...parents()].map(lastWord).find(Boolean) ?? "";
+  if (word === "talos" || (word === "installer" && /talos|siderolabs/i.test(label + named.join()))) return "Talos";
+  return kubernetesWord.test(word) ? "Kubernetes" : undefined;
+}
+
+function lastWord(text: string): string | undefined {
+  const withoutVariables = text.replace(/\$\{[^}]*\}|\{\{[^}]*\}\}|\$\([^)]*\)/g, "");
+  const words =
+    withoutVariables
+      .replace(/([a-z])([A-Z])/g, "$1 $2")
+      .toLowerCase()
+      .match(/[a-z\d]+/g) ?? [];
+  return words.findLast((word) => !filler.test(word));
+}
+
+const maxLinesAbove = 30;
+
+/** Lists the lines that open the blocks around a line, innermost first. */
+function listParents(lines: readonly string[], index: number): readonly string[] {
+  const indentOf = (line = "") => line.search(/\S/);
+  const parents: string[] = [];
+  for (const line of lines.slice(Math.max(0, index - maxLinesAbove), index).reverse()) {
+    const isOuter = indentOf(line) >= 0 && indentOf(line) < indentOf(parents.at(-1) ?? lines[index]);
+    if (isOuter && !comment.test(line)) parents.push(line);
+  }
+  return parents;
+}

@@ -1,0 +1,201 @@
+/** Gives each name in the templates the value that the recipe passes. A name without a known value stays empty. */
+import { Scalar } from "yaml";
+import type { Definition } from "../../cluster/cluster.ts";
+import { entriesAt, readData } from "../../recipes/read-data.ts";
+import type { Layer } from "../../recipes/trace.ts";
+import { findInputs } from "../../templates/jinja/index.ts";
+import { assumeValue } from "./assume-values.ts";
+import type { NodeBuild } from "./find-builds.ts";
+
+type Node = NodeBuild & { readonly schematic: Layer | undefined };
+
+/** One layer of one node uses a name. */
+interface Use {
+  readonly section: "variables" | "definitions";
+  readonly name: string;
+  readonly node: Node;
+  readonly file: string;
+  /** What the recipe passes, with marks. */
+  readonly passed: string | undefined;
+  /** The same as a value for the settings. */
+  readonly value: string | undefined;
+}
+
+/**
+ * Proposes the variables, definitions and data files that the templates need. `byNode` has the variables that differ
+ * between nodes, and `assumed` the values for an offline diff. For a guessed layout, shared values come from naming conventions.
+ */
+export function proposeValues(
+  nodes: readonly Node[],
+  { isGuess, defined }: { readonly isGuess: boolean; readonly defined: readonly string[] },
+) {
+  const dataFiles = nodes.flatMap(({ layers, name, trace }) =>
+    layers.flatMap(({ template }) => {
+      const readable = template?.dataFiles.filter((file) => readData(trace.texts, file)) ?? [];
+      return readable.length > 0 ? [readable.map((file) => file.replace(`/${name}.`, "/{node}."))] : [];
+    }),
+  );
+  const questions: string[] = [];
+  if (new Set(dataFiles.map(String)).size > 1) {
+    questions.push("The recipe passes different data files to its templates. Check definitionFiles.");
+  }
+
+  const config = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
+  const assumed = { variables: new Map<string, unknown>(), definitions: new Map<string, unknown>() };
+  const byNode = new Map<string, Record<string, string>>();
+  const all = nodes.flatMap((node) =>
+    node.layers.concat(node.schematic ?? []).flatMap((layer) => findUses(layer, node, defined)),
+  );
+  for (const group of Map.groupBy(all, ({ section, name }) => `${section}.${name}`).values()) {
+    const uses = group.map((use) => (isFlagOff(use, group) ? { ...use, value: "" } : use));
+    const [first] = uses;
+    if (first === undefined) continue;
+
+    const { section, name } = first;
+    const value = isGuess ? conventions.find(([pattern]) => pattern.test(name))?.[1] : sharedValue(name, uses);
+    if (value === undefined && section === "variables" && dependsOnlyOn("name", uses)) {
+      for (const use of uses) byNode.set(use.node.name, { ...byNode.get(use.node.name), [name]: use.value ?? "" });
+    } else {
+      config[section].set(name, value ?? missing(uses.find((use) => use.value === undefined) ?? first));
+      assumed[section].set(name, value ?? assume(first, uses));
+    }
+
+    if (uses.some((use) => /^v?\d+\.\d+\.\d+$/.test(use.value ?? ""))) {
+      questions.push(
+        `${name} is a copy of the version in the recipe and won't follow its updates. Read it from a file with files['path'].`,
+      );
+    }
+  }
+
+  const variables = Object.fromEntries(config.variables);
+  const definitions = Object.fromEntries(config.definitions);
+  return {
+    config: { variables, definitions, definitionFiles: [...new Set(dataFiles.flat())] },
+    assumed: { variables: withoutUnset(assumed.variables), definitions: withoutUnset(assumed.definitions) },
+    unset: [...assumed.variables, ...assumed.definitions].flatMap(([name, value]) => (value === undefined ? name : [])),
+    byNode,
+    questions,
+  };
+}
+
+function withoutUnset(values: ReadonlyMap<string, unknown>) {
+  return Object.fromEntries([...values].filter(([, value]) => value !== undefined));
+}
+
+/** Chooses what an offline diff uses for an unknown value: what its name means, or else what the templates need. */
+function assume({ name, section, node }: Use, uses: readonly Use[]): Definition | undefined {
+  const convention = conventions.find(([pattern]) => pattern.test(name))?.[1];
+  const lacksSchematic = convention?.includes("schematic") && uses.some((use) => use.node.schematic === undefined);
+  if (convention !== undefined && !lacksSchematic) return convention;
+
+  const templates = [...new Set(uses.map(({ file }) => file))].map((file) => node.trace.texts.get(file)).join("\n");
+  // Data that is piped in can define any name.
+  const isPassed = uses.some((use) => use.passed !== undefined || (section === "definitions" && use.node.unclear));
+  return assumeValue(name, templates, { isPassed });
+}
+
+function findUses({ file, template }: Layer, node: Node, defined: readonly string[]): readonly Use[] {
+  const { texts } = node.trace;
+  const inFiles =
+    template?.dataFiles.flatMap((dataFile) => entriesAt(readData(texts, dataFile)).map(([key]) => key)) ?? [];
+  // A template may set a name in one branch only, so keep every definition that it mentions.
+  const mentioned = [...(template?.definitions.keys() ?? [])]
+    .map((name) => ({ kind: "definition", name: name.replace(/:$/, ""), file }))
+    .filter(({ name }) => texts.get(file)?.includes(name));
+
+  return [...mentioned, ...findInputs(file, texts)].flatMap(({ kind, name, file }): Use[] => {
+    if (kind === "variable") {
+      const passed = template?.variables.get(name) ?? implicitValue(name, texts.get(file) ?? "", node);
+      return [{ section: "variables", name, node, file, passed, value: toSetting(passed, node) }];
+    }
+
+    const typed = template?.definitions.get(`${name}:`);
+    const passed = typed ?? template?.definitions.get(name);
+    if (kind !== "definition" || (passed === undefined && [...defined, ...inFiles].includes(name))) return [];
+    const literal = /^(true|false|[\d\s,:[\]{}]|"[\w ./:-]*")+$/.test(typed ?? "") ? `{{ ${typed} }}` : undefined;
+    const value = typed === undefined ? toSetting(passed, node) : literal;
+    return [{ section: "definitions", name, node, file, passed, value }];
+  });
+}
+
+/** Infers a variable that the recipe doesn't set. A reference only works if the template prints it unchanged. */
+function implicitValue(name: string, template: string, { role }: Node): string | undefined {
+  const fields = template
+    .split("\n")
+    .filter((line) => line.split(/\W/).includes(name))
+    .map((line) => /^ *(\w+): *(["']?)\{\{ *ENV(\.\w+|\[["']\w+["']\]) *\}\}\2 *$/.exec(line)?.[1] ?? "other");
+  if (name === "MACHINE_TYPE" && fields.join() === "type") return role;
+  const isCredential = (field: string) => /^(crt|key|token|id|secret|password|\w+EncryptionSecret)$/.test(field);
+  return fields.length > 0 && fields.every(isCredential) ? `env://${name}` : undefined;
+}
+
+/** Checks whether the recipe sets a flag only for other nodes, and the template can't tell unset from empty. */
+function isFlagOff({ name, file, node, passed }: Use, uses: readonly Use[]): boolean {
+  const canTell = new RegExp(`${name.replace(/\W/g, ".")}\\W*(is |default|d\\(|,|[=!]= *["']{2})`).test(
+    node.trace.texts.get(file) ?? "",
+  );
+  return passed === undefined && !canTell && uses.some((other) => other.file === file && other.value === "true");
+}
+
+function toSetting(passed: string | undefined, { trace, schematic }: Node): string | undefined {
+  if (!passed) return passed;
+
+  return trace.replace(passed, (mark) => {
+    if (mark.kind === "lookup") return `{{ ${mark.expression} }}`;
+    return mark.kind === "schematic" && mark.layer.file === schematic?.file ? "{{ node.schematic }}" : undefined;
+  });
+}
+
+type Convention = readonly [name: RegExp, value: string, valueFor: (node: Node) => string | undefined];
+
+const roleFlag = (name: RegExp, role: string): readonly Convention[] => [
+  [name, `{{ 'true' if node.role == '${role}' else '' }}`, (node) => node.role && (node.role === role ? "true" : "")],
+  [name, `{{ node.role == '${role}' }}`, (node) => node.role && `{{ ${node.role === role} }}`],
+];
+
+/** What common names mean. This keeps the settings right for a role that the cluster doesn't have yet. */
+const conventions: readonly Convention[] = [
+  ...roleFlag(/^(IS_?)?(CONTROLLER|CONTROL_?PLANE|CP|MASTER)$/i, "controlplane"),
+  ...roleFlag(/^(IS_?)?WORKER$/i, "worker"),
+  [/^(TALOS_)?SCHEMATIC(_ID)?$/i, "{{ node.schematic }}", () => undefined],
+  [/^((NODE|MACHINE)_?(ROLE|TYPE)|ROLE)$/i, "{{ node.role }}", (node) => node.role],
+  [/^(NODE|NODE_?NAME|HOSTNAME)$/i, "{{ node.name }}", (node) => node.name],
+  [/^NODE_(IP|ADDRESS)$/i, "{{ node.address }}", () => undefined],
+];
+
+/** Finds one value or expression that is right for all nodes, if there is one. */
+function sharedValue(name: string, uses: readonly Use[]): string | undefined {
+  if (!dependsOnlyOn("name", uses)) return undefined;
+
+  const convention = conventions.find(
+    ([pattern, , valueFor]) => pattern.test(name) && uses.every(({ node, value }) => valueFor(node) === value),
+  );
+  if (convention !== undefined) return convention[1];
+  if (uses.every(({ node, value }) => value === node.name)) return "{{ node.name }}";
+  if (new Set(uses.map(({ value }) => value)).size === 1) return uses[0]?.value;
+
+  const isAboutRole =
+    /CONTROL|WORKER|ROLE|TYPE/i.test(name) &&
+    uses.every(({ node, value }) => node.role && /^[\w-]*$/.test(value ?? ""));
+  if (!isAboutRole || !dependsOnlyOn("role", uses)) return undefined;
+
+  const valueFor = (role: string) => uses.find(({ node }) => node.role === role)?.value;
+  return `{{ '${valueFor("controlplane")}' if node.role == 'controlplane' else '${valueFor("worker")}' }}`;
+}
+
+/** Checks that all values are known, and equal for nodes with the same name or role. */
+function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {
+  return uses.every(
+    (use) =>
+      use.value !== undefined && uses.every(({ node, value }) => node[key] !== use.node[key] || value === use.value),
+  );
+}
+
+/** Creates an empty YAML value, with a comment that says where it is needed. */
+function missing({ file, passed, value, node }: Use): Scalar {
+  const source =
+    value === undefined ? `takes it from: ${node.trace.describe(passed ?? "")}` : "passes different values";
+  return Object.assign(new Scalar(null), {
+    comment: ` TODO: ${file} uses it${passed === undefined ? "" : `. The recipe ${source}`}`,
+  });
+}

@@ -1,0 +1,106 @@
+/** The repository's files in, the clusters that its recipes build with `talosctl gen config` out. Nothing is guessed. */
+import { isDeepStrictEqual } from "node:util";
+import type { Role } from "../../cluster/cluster.ts";
+import type { Texts } from "../../recipes/trace.ts";
+import { agreeOn, buildRole, type GeneratedNode } from "./build-nodes.ts";
+import {
+  clusterNamesOf,
+  collectEvidence,
+  type Evidence,
+  hasCommittedBase,
+  ownersOf,
+  patchFilesOf,
+  prefer,
+  roleOf,
+  roles,
+} from "./evidence.ts";
+import { type NodePatches, onlyValue } from "./find-node-patches.ts";
+import type { Build } from "./follow-talosctl.ts";
+
+export interface GeneratedCluster {
+  readonly folder: string;
+  readonly nodes: readonly GeneratedNode[];
+  /** The nodes that are left out, because no recipe tells which patches they get. */
+  readonly unplaced: readonly string[];
+}
+
+/** Finds the clusters in `folders`, with each node's patches in order. */
+export function findGenConfigs(texts: Texts, folders: readonly string[]): readonly GeneratedCluster[] {
+  return collectEvidence(texts, folders).flatMap((evidence) => findCluster(evidence) ?? []);
+}
+
+function findCluster(evidence: Evidence): GeneratedCluster | undefined {
+  const followed = evidence.nodes.flatMap((node) => followNode(node, evidence) ?? []);
+  const isCommitted = followed.length === 0 && evidence.builds.some((build) => hasCommittedBase(build, evidence));
+  if (isCommitted || clusterNamesOf(evidence.builds).length > 1) return undefined;
+
+  const placed = [...followed, ...nodesByOutput(evidence)];
+  const nodes = [...placed, ...otherRoles(placed, evidence)];
+  if (!nodes.some(({ patches }) => patches.some(({ file }) => file))) return undefined;
+
+  const unplaced = evidence.nodes.map(({ name }) => name).filter((name) => !placed.some((node) => node.name === name));
+  return { folder: evidence.folder, nodes, unplaced };
+}
+
+/** Builds a node from the recipes that pass its patches. If its role is unknown, both roles must get the same ones. */
+function followNode(node: NodePatches, evidence: Evidence): GeneratedNode | undefined {
+  const isOwn = (build: Build) => {
+    const files = patchFilesOf(build);
+    const hasOnlyItsPatches =
+      onlyValue(ownersOf(build, evidence.nodes)) === node && new Set(files).size === files.length;
+    return hasOnlyItsPatches && !hasCommittedBase(build, evidence);
+  };
+  const ask = (role?: Role) => evidence.follow({ name: node.name, file: node.files[0] ?? "", role }).filter(isOwn);
+
+  const unasked = evidence.builds.filter(isOwn);
+  const build = (role: Role) => {
+    const fitting = [...unasked, ...ask(role)].filter((one) => (roleOf(one) ?? role) === role);
+    const preferred = prefer(
+      fitting,
+      (one) => unasked.includes(one),
+      ({ isIntermediate }) => !isIntermediate,
+    );
+    const built = agreeOn(preferred, role, evidence);
+    return built && { ...built, name: node.name };
+  };
+
+  const role = node.role ?? commonRole(unasked);
+  if (role !== undefined) return build(role);
+
+  const [first, second] = roles.flatMap((one) => build(one) ?? []);
+  if (first === undefined || second === undefined) return first;
+  return isDeepStrictEqual(first.patches, second.patches) ? { ...first, role: undefined } : undefined;
+}
+
+/** Finds the nodes that have no patch of their own, but a numbered file that a recipe writes: `out/worker-1.yaml`. */
+function nodesByOutput(evidence: Evidence): readonly GeneratedNode[] {
+  const final = evidence.builds.filter(
+    (build) => !build.isIntermediate && ownersOf(build, evidence.nodes).length === 0,
+  );
+  const byName = Map.groupBy(final, ({ output = "" }) => /(?:^|\/)([a-z][\w-]*\d)\.ya?ml$/i.exec(output)?.[1]);
+
+  return [...byName].flatMap(([name, builds]) => {
+    const role = commonRole(builds);
+    if (name === undefined || role === undefined || evidence.nodes.some((node) => node.name === name)) return [];
+
+    const built = agreeOn(builds, role, evidence);
+    return built ? { ...built, name } : [];
+  });
+}
+
+/** Builds one config for each role that has no node. Workers need a sign that they exist, such as a patch of their own. */
+function otherRoles(placed: readonly GeneratedNode[], evidence: Evidence): readonly GeneratedNode[] {
+  const missing = roles.filter((role) => !placed.some((node) => (node.role ?? role) === role));
+  const built = missing.flatMap((role) => buildRole(role, evidence) ?? []);
+  const filesFor = (role: Role) =>
+    [...placed, ...built].flatMap((node) => (node.role === role ? node.patches.flatMap(({ file }) => file || []) : []));
+
+  const hasWorkerPatch = filesFor("worker").some((file) => !filesFor("controlplane").includes(file));
+  // `gen config` writes a worker's config unasked, so only a recipe's own words count.
+  const namesWorkers = evidence.builds.some(({ recipe }) => /worker/i.test(recipe.text));
+  return built.filter(({ role }) => role === "controlplane" || hasWorkerPatch || namesWorkers);
+}
+
+function commonRole(builds: readonly Build[]): Role | undefined {
+  return onlyValue(builds.flatMap((build) => roleOf(build) ?? []));
+}

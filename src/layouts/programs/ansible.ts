@@ -1,0 +1,21 @@
+import { type FindInputs, filesWith, namedBy } from "./program.ts";
+
+const yaml = /\.ya?ml$/;
+const task = /^ *- +(name|hosts|ansible\.builtin\.\w+):/m;
+const ansibleFile = /(^|\/)(ansible|playbooks?|roles|tasks)\/|(^|\/)(site|playbook)[^/]*$/;
+const variables = /(^|\/)((group|host)_vars|inventor(y|ies))(\/|\.)|(^|\/)hosts\.(ini|ya?ml)$/;
+
+/** The inputs are the roles and playbooks that call Talos' tools, the files that they name, and the inventory. */
+export const findAnsibleInputs: FindInputs = (texts) => {
+  const isPlay = (file: string, text = "") =>
+    task.test(text) && (ansibleFile.test(file) || /^[ -]+hosts:|ansible\./m.test(text));
+  const files = filesWith(texts, yaml, /talosctl|talhelper|\btalos_(gen|config|machine)/).filter((file) =>
+    isPlay(file, texts.get(file)),
+  );
+  if (files.length === 0) return undefined;
+
+  const roles = files.flatMap((file) => /^(.*\/)?roles\/[^/]+\//.exec(file)?.[0] ?? []);
+  const isNamed = namedBy(files, texts);
+  return (path) =>
+    files.includes(path) || roles.some((role) => path.startsWith(role)) || variables.test(path) || isNamed(path);
+};

@@ -1,0 +1,76 @@
+import { Document, isPair, visit } from "yaml";
+import type { Detection, HealthCheck, Role } from "../cluster/cluster.ts";
+import { usableName } from "../cluster/settings-schema.ts";
+import type { ProposedSecrets } from "./propose-secrets.ts";
+
+/** The settings that `init` proposes for one cluster. Undefined and empty entries aren't written. */
+export interface Proposal {
+  readonly name: string;
+  /** The folder of its configs. It ends in `/`, or is empty for the root. */
+  readonly folder: string;
+  /** Where the settings come from, and what else you should know. */
+  readonly remarks: readonly string[];
+  readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
+  readonly nodes: readonly ProposedNode[];
+  readonly secrets?: ProposedSecrets;
+  readonly operations?: object;
+  readonly bootstrap?: object;
+  readonly checks?: readonly HealthCheck[];
+  /** What an offline diff assumes where `init` asks. It isn't written. */
+  readonly offline?: OfflineAssumptions;
+}
+
+export interface OfflineAssumptions extends Detection {
+  /** Replaces entries of `config`. */
+  readonly config: Proposal["config"];
+}
+
+export interface ProposedNode {
+  readonly name: string;
+  readonly role: Role | undefined;
+  readonly address: string | undefined;
+  readonly schematic?: string;
+  readonly patches?: readonly (string | { readonly inline: string })[];
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
+const akeylessRemark =
+  "For ak:// secrets, set AKEYLESS_ACCESS_ID and AKEYLESS_ACCESS_KEY. The login of the akeyless CLI isn't used.";
+
+/** Formats the proposals as a settings file, with their remarks as a comment at the top. */
+export function formatSettings(proposals: readonly Proposal[]): string {
+  const clusters = proposals.map((proposal) => [proposal.name, clusterSettings(proposal)] as const);
+  const document = new Document({ clusters: new Map(clusters) }, { aliasDuplicateObjects: false });
+  visit(document, {
+    Collection(_, collection, ancestors) {
+      const [, , section, ...below] = ancestors.filter(isPair).map(({ key }) => String(key));
+      collection.flow = /^(nodes|secrets)$/.test(section ?? "") && below.length > 0;
+    },
+  });
+
+  const header = [
+    "Written by talos-chatops init. Review it before you commit it.",
+    ...proposals.flatMap(({ remarks }) => remarks),
+    ...(proposals.some(({ secrets }) => secrets?.akeyless) ? [akeylessRemark] : []),
+  ];
+  document.commentBefore = header.map((line) => ` ${line}`).join("\n");
+  return document.toString({ lineWidth: 0, nullStr: "" });
+}
+
+function clusterSettings({ name, config, nodes, secrets, operations, checks, bootstrap }: Proposal): object {
+  const settings: Record<string, unknown> = { environment: `talos-${name}`, config: withoutEmpty(config) };
+  if (nodes.length > 0) settings["nodes"] = new Map(nodes.map(nodeEntry));
+  return { ...settings, ...withoutEmpty({ secrets, operations, checks, bootstrap }) };
+}
+
+function nodeEntry({ name, ...node }: ProposedNode): readonly [name: string, settings: object] {
+  const key = usableName(name);
+  const settings = withoutEmpty(node);
+  return key === name ? [key, settings] : [key, { ...settings, fileName: name }];
+}
+
+function withoutEmpty(settings: object): object {
+  return Object.fromEntries(
+    Object.entries(settings).filter(([, value]) => value === true || Object.keys(value ?? {}).length > 0),
+  );
+}

@@ -1,0 +1,16 @@
+import type { ConfigSources } from "../cluster/cluster.ts";
+import { baseAndPatches } from "./base-and-patches/definition.ts";
+import { genConfig } from "./gen-config/definition.ts";
+import type { Layout } from "./layout.ts";
+import { talhelper } from "./talhelper/definition.ts";
+import { topf } from "./topf/definition.ts";
+
+/** In the order of detection. A repository that has moved to another layout often keeps its old talconfig. */
+export const layouts: readonly Layout[] = [topf, baseAndPatches, talhelper, genConfig];
+
+/** Returns the layout that the settings select. */
+export function layoutOf(config: Pick<ConfigSources, "topf" | "talhelper" | "generate">): Layout {
+  if (config.topf) return topf;
+  if (config.talhelper) return talhelper;
+  return config.generate ? genConfig : baseAndPatches;
+}

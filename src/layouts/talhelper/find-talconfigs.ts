@@ -1,0 +1,12 @@
+import type { Texts } from "../../recipes/trace.ts";
+
+export const talconfigName = /(^|\/)talconfig\.ya?ml$/;
+
+/** Finds talhelper's cluster files. They can have any name, so their keys identify them too. */
+export function findTalconfigs(texts: Texts): readonly string[] {
+  const keys = [/^clusterName:/m, /^endpoint:/m, /^nodes:/m, /\bhostname:/, /\bcontrolPlane:/];
+  const isTalconfig = ([file, text]: readonly [string, string]) =>
+    talconfigName.test(file) ||
+    (/\.ya?ml$/.test(file) && !/sample|example|template/i.test(file) && keys.every((key) => key.test(text)));
+  return [...texts].filter(isTalconfig).map(([file]) => file);
+}

@@ -1,0 +1,85 @@
+import { posix } from "node:path";
+import { namePattern } from "../../cluster/settings-schema.ts";
+import { clusterFolder } from "../../recipes/recipe.ts";
+import type { Texts } from "../../recipes/trace.ts";
+import { folderBefore } from "../file-names.ts";
+import type { Survey } from "../layout.ts";
+import type { Proposal } from "../proposal.ts";
+import { proposeSecrets } from "../propose-secrets.ts";
+import { findTalconfigs } from "./find-talconfigs.ts";
+import { defaultPaths, parseTalenv } from "./talenv.ts";
+
+/** Proposes a cluster for each talconfig, unless another layout has taken its folder over. */
+export function proposeTalhelper({ texts, found }: Survey): readonly Proposal[] {
+  const isFree = (file: string) => !found.some(({ folder }) => folder === folderBefore(file));
+  return findTalconfigs(texts)
+    .filter(isFree)
+    .map((file) => proposeTalconfig(file, texts));
+}
+
+/** Proposes a cluster for a talconfig, with its env files, its bundle and the secret stores that they refer to. */
+function proposeTalconfig(file: string, texts: Texts): Proposal {
+  const talconfig = texts.get(file) ?? "";
+  const folder = posix.dirname(file);
+  const read = (paths: readonly string[]) =>
+    paths
+      .map((path) => texts.get(path) ?? "")
+      .join("\n")
+      .replace(/(^|\s)#.*/g, "");
+  const beside = (name: "talenv" | "talsecret") => defaultPaths(file, name).filter((path) => texts.has(path));
+
+  const patches = talconfig.match(/(?<=@)[\w./-]+/g)?.map((path) => posix.join(folder, path)) ?? [];
+  const otherBundle = beside("talsecret").length === 0 ? findOtherBundle(folder, texts) : undefined;
+  const inputs = [file, ...patches, ...(otherBundle ? [otherBundle] : beside("talsecret"))];
+
+  const otherEnvFile = findOtherEnvFile(folder, unsetIn(read(inputs), read(beside("talenv"))), texts);
+  const envFiles = [...beside("talenv"), ...(otherEnvFile ? [otherEnvFile] : [])];
+
+  // A variable may be a secret, so it counts as one until you move it to config.variables.
+  const fromShell = unsetIn(read(inputs), read(envFiles)).map((name) => `env://${name}`);
+  const text = [read(inputs), read(envFiles), ...fromShell].join("\n");
+
+  const clusterName = /^clusterName: *(?:&\S+ +)?["']?([^\s"']+)/m.exec(talconfig)?.[1] ?? "";
+  return {
+    name: namePattern.exec(clusterName)?.[0] ?? clusterFolder(file) ?? "main",
+    folder: folderBefore(file),
+    remarks: [
+      `Nodes, versions and patches come from ${file}.`,
+      ...(text.includes("ENC[") ? ["To compare with live nodes, set SOPS_AGE_KEY or SOPS_AGE_KEY_FILE."] : []),
+    ],
+    config: { talhelper: file, envFiles: otherEnvFile && envFiles, secretsBundle: otherBundle },
+    nodes: [],
+    secrets: proposeSecrets(text),
+  };
+}
+
+/** Lists the variables that a text uses and the env text doesn't set. */
+function unsetIn(text: string, env: string): readonly string[] {
+  const known = new Set(parseTalenv(env).map(({ name }) => name));
+  return [...text.matchAll(/\$\$|\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\}|\benv "(\w+)"/g)]
+    .flatMap(([, bare, braced, called]) => bare ?? braced ?? called ?? [])
+    .filter((name) => !known.has(name));
+}
+
+/** Finds the file for `--secret-file`, such as generated/talsecret.yaml. With several, it doesn't guess. */
+function findOtherBundle(folder: string, texts: Texts): string | undefined {
+  const isBelow = (path: string) => !posix.relative(folder, path).startsWith("../");
+  const found = [...texts].filter(
+    ([path, text]) => /\.ya?ml$/.test(path) && isBelow(path) && /^trustdinfo:/m.test(text),
+  );
+  return found.length === 1 ? found[0]?.[0] : undefined;
+}
+
+/** Finds the file for `--env-file`, such as ../clusterenv.yaml, by the variables that it sets. */
+function findOtherEnvFile(folder: string, unset: readonly string[], texts: Texts): string | undefined {
+  const found = [...texts].filter(([path, text]) => {
+    const isNear = [folder, posix.dirname(folder)].includes(posix.dirname(path));
+    if (!isNear || !/env[^/]*\.ya?ml$/.test(path) || /sample|example/.test(path)) return false;
+
+    const body = text.replace(/^sops:.*/ms, "");
+    const names = parseTalenv(body).map(({ name }) => name);
+    const isFlat = !names.includes(undefined) && !/^ +[^\s#]/m.test(body);
+    return isFlat && unset.some((name) => names.includes(name));
+  });
+  return found.length === 1 ? found[0]?.[0] : undefined;
+}

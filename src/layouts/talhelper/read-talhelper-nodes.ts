@@ -1,0 +1,99 @@
+import * as z from "zod/mini";
+import type { ConfigSources, NodeEntry } from "../../cluster/cluster.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import { addressPattern, namePattern, usableName } from "../../cluster/settings-schema.ts";
+import type { DiscoveredNodes } from "../layout.ts";
+import { readNodeList } from "../read-node-list.ts";
+import { findBeside, parseTalenv } from "./talenv.ts";
+
+/**
+ * Reads the nodes in a talconfig.
+ *
+ * Nothing is decrypted. A node with a secret address is contacted by its name.
+ */
+export async function readTalhelperNodes(
+  config: ConfigSources,
+  files: RepositoryFiles,
+  options: { readonly signal?: AbortSignal },
+): Promise<DiscoveredNodes> {
+  const file = config.base;
+  const schema = talconfigSchema(await readPlainVariables(file, config, files));
+  return readNodeList({ layout: "talhelper", file, schema, toEntries }, files, options);
+}
+
+const isEncrypted = (text: string) => text.startsWith("ENC[");
+const isUnknown = (text: string) => isEncrypted(text) || /\$|:\/\//.test(text);
+
+async function readPlainVariables(file: string, config: ConfigSources, files: RepositoryFiles) {
+  const variables = new Map(Object.entries(config.variables).filter(([, text]) => !text?.includes("{")));
+  for (const path of config.envFiles ?? (await findBeside(file, "talenv", files))) {
+    const source = (await files.read(path)) ?? "";
+    for (const { name, text } of parseTalenv(source.replace(/^sops:.*/ms, "")))
+      if (name !== undefined) variables.set(name, isEncrypted(text) ? null : text);
+  }
+  return variables;
+}
+
+/** @param variables null stands for a value that is set, but unknown */
+function talconfigSchema(variables: ReadonlyMap<string, string | null>) {
+  const substitute = (value: unknown) =>
+    String(value ?? "").replace(/\$(\w+)|\$\{(\w+)(?::?[-=]([^${}]*))?\}/g, (whole, bare, braced, fallback) => {
+      const text = variables.get(bare ?? braced);
+      return text === null ? whole : text || (fallback ?? whole);
+    });
+  const text = (rule: string, isValid: (value: string) => boolean) =>
+    z.pipe(z.pipe(z.optional(z.unknown()), z.transform(substitute)), z.string().check(z.refine(isValid, rule)));
+
+  const isAddress = (address: string) => isUnknown(address) || addressPattern.test(address);
+  const node = z.object(
+    {
+      hostname: text("must be a host name", (name) => isUnknown(name) || namePattern.test(name)),
+      ipAddress: text("must be an IP address or a host name", (list) => addressesOf(list).every(isAddress)),
+      controlPlane: text("must be true or false", (flag) => isTrue(flag) || isFalse(flag)),
+    },
+    "must have a hostname and an ipAddress",
+  );
+
+  const listRule = "must list the nodes";
+  return z.object({ nodes: z.array(node, listRule).check(z.minLength(1, listRule)) }, "must be a map");
+}
+
+/** SOPS doesn't hide lengths, and `true` has four bytes, `false` five. Any other length tells nothing. */
+const isTrue = (flag: string) => /^(true|y|yes|on|ENC\[AES256_GCM,data:[\w+/]{6}==,.*)$/i.test(flag);
+const isFalse = (flag: string) => /^(false|no?|off|ENC\[AES256_GCM,data:[\w+/]{7}=,.*|)$/i.test(flag);
+
+function addressesOf(list: string): readonly string[] {
+  if (list === "") return [];
+  return isEncrypted(list) ? [list] : list.split(",").map((address) => address.trim());
+}
+
+type Declaration = Readonly<Record<"hostname" | "ipAddress" | "controlPlane", string>>;
+
+/** An entry with several addresses is a group of machines with the same config. Each is a node. */
+function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position: number): readonly NodeEntry[] {
+  const host = hostOf(hostname) ?? `node-${position + 1}`;
+  const role = isTrue(controlPlane) ? "controlplane" : "worker";
+  const entry = (fileName: string, address = host): NodeEntry => ({
+    name: usableName(fileName),
+    fileName,
+    role,
+    address: isUnknown(address) ? fileName : address,
+    position,
+    variables: {},
+  });
+
+  const addresses = addressesOf(ipAddress);
+  if (addresses.length < 2) return [entry(host, addresses[0])];
+  return addresses.map((address, index) => entry(toName(`${host}-${address}`) ?? `${host}-${index + 1}`, address));
+}
+
+/** Leaves out a secret domain. If the rest is a secret too, the name of its variable takes its place. */
+function hostOf(hostname: string): string | undefined {
+  if (isEncrypted(hostname)) return undefined;
+  return isUnknown(hostname) ? toName(hostname.replace(/\..*/s, "")) : hostname;
+}
+
+function toName(text: string): string | undefined {
+  const words = text.match(/[\w.]+/g) ?? [];
+  return namePattern.exec(words.join("-"))?.[0];
+}

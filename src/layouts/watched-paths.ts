@@ -1,0 +1,40 @@
+import { posix } from "node:path";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { valueFiles } from "../config/node-variables.ts";
+import { layoutOf } from "./table.ts";
+
+/**
+ * Lists the files and folders that can affect a cluster. A merge has to change one of them to start a sync.
+ *
+ * It doesn't render, because most runs are idle.
+ */
+export async function watchedPaths(
+  cluster: Cluster,
+  files: RepositoryFiles,
+  settingsPath: string,
+): Promise<readonly string[]> {
+  const { config, nodes } = cluster;
+  const { base, patches, schematic, secretsBundle, envFiles = [], definitionFiles = [] } = config;
+  const layers = [...patches, ...nodes.flatMap((node) => node.patches ?? [])].filter(({ inline }) => !inline);
+  const templates = [base, schematic, ...layers.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
+  const values = [config.variables, config.definitions, { ...config.generate }, ...nodes.map((node) => node.variables)];
+
+  const paths = [
+    // Templates can include any file in their folders.
+    ...templates.map((file) => file && folderOf(file)),
+    ...definitionFiles.map((file) => (file.includes("{") ? folderOf(file) : file)),
+    ...values.flatMap((definitions) => [...valueFiles({ variables: {}, definitions })]),
+    ...(await layoutOf(config).listInputs(cluster, files)),
+    ...envFiles,
+    secretsBundle,
+    settingsPath,
+    ".minijinja.toml",
+  ].flatMap((path) => (path === undefined ? [] : posix.normalize(path)));
+
+  const isInWatchedFolder = (path: string) => paths.some((other) => path.startsWith(`${other}/`));
+  return [...new Set(paths.filter((path) => !isInWatchedFolder(path)))];
+}
+
+/** Returns the folder of a path, up to its first placeholder or wildcard. */
+const folderOf = (pattern: string) => posix.dirname(pattern.replace(/[{*].*/, "any"));

@@ -1,0 +1,45 @@
+/** Finds the files that can affect the nodes although no rendered config shows it. */
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { Revisions } from "../../cluster/repository-files.ts";
+import { isForOthers } from "../../config/talos-files.ts";
+import { findPrograms } from "../../layouts/programs/find-programs.ts";
+import { watchedPaths } from "../../layouts/watched-paths.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
+
+export interface Unevaluated {
+  /** A program that is known by its name builds configs, so all other files are unrelated. */
+  readonly hasProgram: boolean;
+  /** Names the program that reads a file. */
+  programOf(path: string): string | undefined;
+}
+
+interface Build {
+  readonly clusters: readonly Cluster[];
+  /** The settings say how the configs are built, so no program does. */
+  readonly hasSettings: boolean;
+  /** There are nodes, and all were built. A node that fails may not have got to all of its files. */
+  readonly isComplete: boolean;
+}
+
+/** Finds the inputs of programs in both revisions. After an incomplete build, all that a layout could read counts too. */
+export async function findUnevaluated(
+  { head, base }: Revisions,
+  { clusters, hasSettings, isComplete }: Build,
+  signal: AbortSignal,
+): Promise<Unevaluated> {
+  const found = hasSettings ? [] : (await Promise.all([findPrograms(head, signal), findPrograms(base, signal)])).flat();
+  const { named = [], scripts = [] } = Object.groupBy(found, ({ name }) => (name === "a script" ? "scripts" : "named"));
+  const programs = isComplete ? named : [...named, ...scripts];
+
+  const unbuilt = isComplete ? [] : clusters.filter(({ nodes }) => nodes.length > 0);
+  const lists = await Promise.all(unbuilt.map((cluster) => watchedPaths(cluster, head, "").catch(ignoreUserError)));
+  const isWatched = (path: string) => lists.flat().some((input) => path === input || path.startsWith(`${input}/`));
+
+  return {
+    hasProgram: named.length > 0,
+    programOf(path) {
+      const program = programs.find(({ isInput }) => isInput(path))?.name;
+      return program ?? (isWatched(path) && !isForOthers(path) ? "a node that can't be built" : undefined);
+    },
+  };
+}

@@ -1,0 +1,177 @@
+/** The facts about a plan that all output formats share. */
+
+import { standsForRole } from "../../cluster/node-group.ts";
+import { parseTalosVersion } from "../../config/images/talos-version.ts";
+import { controllerCode, isRefusedByTalos } from "../../config/validation/finding.ts";
+import type {
+  SafeChange,
+  SafeImage,
+  SafeLocation,
+  SafeNodeDiff,
+  SafeNote,
+  SafePlan,
+  SafeText,
+} from "../../redaction/redacted.ts";
+import { formatLocation } from "../../shared/errors.ts";
+import { isLarge, listNames } from "../text/node-tables.ts";
+import { plural } from "../text/plain-text.ts";
+
+/** Checks whether the node's config can't be built, or Talos or one of its controllers would refuse it. */
+export function isInvalid(node: SafeNodeDiff): boolean {
+  return node.kind === "invalid" || (node.kind === "changed" && node.notes.some(isRefused));
+}
+
+const isRefused = (note: SafeNote) =>
+  isRefusedByTalos(note) || (note.code === controllerCode && note.severity === "error");
+
+/** Checks whether the node's Talos has to be upgraded, or a staged upgrade discarded. */
+export function needsUpgrade(node: SafeNodeDiff): node is SafeNodeDiff & { readonly image: SafeImage } {
+  return "image" in node && node.image !== undefined && node.image.upgrade !== "none";
+}
+
+/** Checks whether the node's config or image differs from the repository. */
+export function differs(node: SafeNodeDiff): boolean {
+  return node.kind === "changed" || needsUpgrade(node);
+}
+
+/** Notes that name the change in a few words, so that a headline can have them. */
+export const topicCodes = ["talos_change", "kubernetes_change", "secrets_reencrypted", "secrets_bundle_moved"];
+
+/** Checks whether a note says what the change is. A diff shows such notes first. */
+export function isHighlight({ code }: SafeNote): boolean {
+  return [...topicCodes, "node_added", "node_removed", "node_renamed", "same_configs", "tuppr_upgrade"].includes(code);
+}
+
+/** Counts the changes in all documents of a node. */
+export function countChanges(node: Extract<SafeNodeDiff, { kind: "changed" }>): number {
+  return node.documents.reduce((sum, document) => sum + document.changes.length, 0);
+}
+
+/** Checks whether the node's config changes need a reboot. An upgrade doesn't count. */
+export function needsReboot(node: SafeNodeDiff): node is Extract<SafeNodeDiff, { kind: "changed" }> {
+  return node.kind === "changed" && node.reboot.kind !== "none";
+}
+
+export interface SharedNote {
+  readonly note: SafeNote;
+  /** Empty for a note on the whole plan. */
+  readonly nodes: readonly SafeText[];
+  /** Each node can have the cause in a file of its own. */
+  readonly locations: readonly SafeLocation[];
+}
+
+const severities = ["error", "warning", "info"] as const;
+
+/** Collects all notes, most severe first. A note that several nodes share appears once. */
+export function collectNotes(plan: SafePlan): readonly SharedNote[] {
+  const all = [
+    ...[...plan.notes, ...(plan.files ?? []).flatMap(({ notes }) => notes)].map((note) => ({ note, nodes: [] })),
+    ...plan.nodes.flatMap(({ name, notes }) => notes.map((note) => ({ note, nodes: [name] }))),
+  ];
+  const alike = Map.groupBy(all, ({ note }) => JSON.stringify([note.code, note.severity, note.message, note.hint]));
+
+  const shared = [...alike.values()].flatMap((entries) => {
+    const nodes = [...new Set(entries.flatMap((entry) => entry.nodes))];
+    const places = entries.flatMap(({ note }) => note.location ?? []);
+    const locations = [...new Map(places.map((place) => [formatLocation(place), place])).values()];
+    return entries.slice(0, 1).map(({ note }) => ({ note: withNodeNames(note, nodes), nodes, locations }));
+  });
+  return shared.sort((a, b) => severities.indexOf(a.note.severity) - severities.indexOf(b.note.severity));
+}
+
+/** Nodes share a note only if it names none of them, so its hint gets their names after the grouping. */
+function withNodeNames(note: SafeNote, nodes: readonly SafeText[]): SafeNote {
+  if (note.hint === undefined || nodes.length === 0 || isLarge(nodes)) return note;
+  return { ...note, hint: note.hint.replace("<nodes>", nodes.join(" ")) as SafeText }; // all parts are redacted
+}
+
+/** Groups the nodes that `describe` gives the same text. Drops those with an empty text. */
+export function groupNodes<Diff extends SafeNodeDiff>(nodes: readonly Diff[], describe: (node: Diff) => string) {
+  return [...Map.groupBy(nodes, describe)]
+    .filter(([text]) => text !== "")
+    .map(([text, members]) => ({ text, kind: members[0]?.kind, names: members.map((node) => node.name) }));
+}
+
+export interface NodeNames {
+  /** For a title: the names, "all 12 nodes", "11 nodes, all but k8s-5" or a count. */
+  readonly short: string;
+  /** All names, if `short` is only a count. */
+  readonly list?: string;
+}
+
+const maxNames = 6;
+const maxExceptions = 3;
+
+/**
+ * Names some of the plan's nodes as briefly as possible.
+ *
+ * @param write escapes a name for the output format
+ */
+export function nameNodes(
+  nodes: readonly SafeText[],
+  plan: SafePlan,
+  write: (name: SafeText) => string = (name) => name,
+): NodeNames {
+  const named = new Set(nodes);
+  const others = plan.nodes.filter((node) => !named.has(node.name)).map((node) => node.name);
+  if (plan.nodes.some(isRole)) return { short: nameRoles(nodes, plan, write) };
+  if (others.length === 0 && nodes.length > 1) return { short: `all ${nodes.length} nodes` };
+
+  const names = listNames(nodes, write);
+  if (nodes.length <= maxNames) return { short: names };
+  if (others.length <= maxExceptions) {
+    return { short: `${nodes.length} nodes, all but ${others.map(write).join(", ")}` };
+  }
+  return { short: `${nodes.length} nodes`, list: names };
+}
+
+const isRole = (node: SafeNodeDiff) => "address" in node && standsForRole(node);
+
+/** Nobody knows how many nodes a role has, so nothing is counted. */
+function nameRoles(names: readonly SafeText[], plan: SafePlan, write: (name: SafeText) => string): string {
+  const nodes = plan.nodes.filter(({ name }) => names.includes(name));
+  if (nodes.length === plan.nodes.length && nodes.length > 1) return "all nodes";
+
+  const nameOf = (node: SafeNodeDiff) => {
+    if (!isRole(node) || !("role" in node)) return write(node.name);
+    return node.role === "worker" ? "the workers" : "the control plane nodes";
+  };
+  return nodes.map(nameOf).join(", ");
+}
+
+/** Writes `1 node reboots`, `3 nodes reboot`, or `the workers reboot` if the plan has roles in place of nodes. */
+export function nodesDo(verb: string, nodes: readonly SafeNodeDiff[], plan: SafePlan): string {
+  if (!nodes.some(isRole)) return `${plural(nodes.length, "node")} ${verb}${nodes.length === 1 ? "s" : ""}`;
+  return `${nameRoles(
+    nodes.map(({ name }) => name),
+    plan,
+    String,
+  )} ${verb}`;
+}
+
+const versionField =
+  /^(machine\.(install|kubelet)|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube\w+|Unattended\w+\.installer)\.image$/;
+
+/** Checks whether a change only sets an image whose new version or schematic a highlight names. */
+export function isExplained(kind: string | undefined, change: SafeChange, node: SafeNodeDiff): boolean {
+  const field = [kind ?? [], change.path].flat().join(".");
+  if (change.kind !== "changed" || !versionField.test(field)) return false;
+  return /install/i.test(field) ? needsUpgrade(node) : node.notes.some(({ code }) => code === "kubernetes_change");
+}
+
+/** Says why a sync would reboot the node, if it would. */
+export function rebootCause(node: SafeNodeDiff): "upgrade" | "config" | undefined {
+  if (needsUpgrade(node)) return "upgrade";
+  return needsReboot(node) ? "config" : undefined;
+}
+
+/** Names an upgrade in a few words. A headline isn't escaped, so it has no tag that isn't a version. */
+export function nameUpgrade({ upgrade, liveVersion, desiredVersion }: SafeImage): string {
+  if (upgrade === "discard") return "A staged upgrade is discarded";
+  if (upgrade === "schematic") return "New Talos image";
+  return `Talos ${versionText(liveVersion)} → ${versionText(desiredVersion)}`;
+}
+
+function versionText(tag = ""): string {
+  return parseTalosVersion(tag) === undefined ? "unknown" : tag.replace(/^v/, "");
+}
