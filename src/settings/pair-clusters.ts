@@ -11,6 +11,7 @@ import { layerPath } from "../cluster/node-sources.ts";
 import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts";
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
 import { mayBeTalosFile } from "../config/talos-files.ts";
+import { findPrograms } from "../layouts/programs/find-programs.ts";
 import { formatSettings } from "../layouts/proposal.ts";
 import { UserError } from "../shared/errors.ts";
 import { detectClusters } from "./detect-clusters.ts";
@@ -32,8 +33,8 @@ interface PairOptions {
 /**
  * Detects the clusters of both revisions, each on its own, and pairs them.
  *
- * Guessed clusters, and nodes that only one side understands, are left out, so that their files are compared one by one. Without any known
- * layout, the result is one pair without nodes.
+ * Guessed clusters, and nodes that only one side understands, are left out, so that their files are compared
+ * one by one. Without any known layout, the result is one pair without nodes.
  * @throws UserError `cluster_unknown` if no cluster has the given name
  */
 export async function pairClusters(revisions: Revisions, options: PairOptions): Promise<readonly ClusterPair[]> {
@@ -176,11 +177,18 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
   const isOneFile = config.patches.length === 0 && config.generate === undefined;
   if (isOneFile && otherPaths.has(config.base)) return [cluster, cluster] as const;
 
-  const ownPaths = new Set(await own.list("", { signal }));
-  const changed = await findChangedFiles(other, own, { includes: mayBeTalosFile, signal });
-  const mayBeReplaced = changed.some((path) => !ownPaths.has(path) && /talos|\.tf$/i.test(path));
   const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
-  return [mayBeReplaced || hasItsFiles ? absent : cluster, absent] as const;
+  return [hasItsFiles || (await mayBeReplaced(own, other, signal)) ? absent : cluster, absent] as const;
+}
+
+/** Checks whether the other revision may build the same nodes in a way that isn't understood. */
+async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
+  const programs = await findPrograms(other, signal);
+  const includes = (path: string) =>
+    (mayBeTalosFile(path) && /talos/i.test(path)) || programs.some(({ isInput }) => isInput(path));
+
+  const ownPaths = new Set(await own.list("", { signal }));
+  return (await findChangedFiles(other, own, { includes, signal })).some((path) => !ownPaths.has(path));
 }
 
 /** Leaves out the nodes that the other side has the files of, but doesn't list. They are neither new nor removed. */

@@ -53,7 +53,7 @@ describe("an offline plan", () => {
 
     expect(check).toMatchObject({ conclusion: "success", title: "1 file changes" });
     for (const text of [comments.join(""), check.summary + check.text, terminal]) {
-      expect(text).toContain("per file, not per node");
+      expect(text).toContain("doesn't show which nodes get it");
       expect(text).toContain('-vm.swappiness: "10"\n+vm.swappiness: "20"');
     }
     expect(json).toMatchObject({
@@ -73,7 +73,6 @@ describe("an offline plan", () => {
   });
 
   test.each([
-    ["Talos", "a.yaml", "machine:\n  install:\n    image: example.com/own:vX\n"],
     ["Talos", "a.yaml", "- op: add\n  path: /machine/install/image\n  value: ghcr.io/siderolabs/installer:vX\n"],
     ["Talos", "talconfig.yaml", "clusterName: meadow\ntalosVersion: vX\n"],
     ["Kubernetes", "talconfig.yaml", "clusterName: meadow\nkubernetesVersion: X\n"],
@@ -83,23 +82,24 @@ describe("an offline plan", () => {
     const { check, comments, terminal, everything } = await edit(`extra/${name}`, before, after);
 
     const title = `${product} 1.30.4 → 1.30.5`;
-    expect(check).toMatchObject({ conclusion: "success", title: `${title}, 1 file changes` });
-    expect(comments.join("")).toContain(`- **${title}**. [Release notes](https://github.com/`);
+    expect(check).toMatchObject({ conclusion: "success", title });
+    expect(comments.join("")).toContain(`${title}\n\n[${product} release notes](https://github.com/`);
     expect(terminal).toMatch(product === "Talos" ? "releases/tag/v1.30.5" : "CHANGELOG-1.30.md#v1305");
     expect(everything).not.toMatch(/nodes? reboot/);
   });
 
   test.each([
     ["another image", "patch.yaml", "cluster:\n  coreDNS:\n    image: example.com/coredns:vX\n"],
+    ["an installer with tags of its own", "patch.yaml", "machine:\n  install:\n    image: example.com/own:vX\n"],
     ["a secret file", "secret.yaml", "machine:\n  install:\n    image: ghcr.io/siderolabs/installer:vX\n"],
   ])("names no version for %s", async (_, name, text) => {
     const { check } = await edit(`extra/${name}`, text.replace("X", "1.9.4"), text.replace("X", "1.9.5"));
     expect(check.title).toBe("1 file changes");
   });
 
-  test("shows an edit that was read but is in no config", async () => {
+  test("names a new address, although it is in no config", async () => {
     const { terminal } = await edit("garden/topf.yaml", topf("192.0.2.11"), topf("192.0.2.12"));
-    expect(changedLines(terminal).join("\n")).toMatch(/^-.*192\.0\.2\.11\n\+.*192\.0\.2\.12$/);
+    expect(terminal).toContain("The address of fig changes from 192.0.2.11 to 192.0.2.12");
   });
 
   test("shows the files of a node that can't be built, and its error once", async () => {
@@ -108,7 +108,7 @@ describe("an offline plan", () => {
     expect(check.conclusion).toBe("failure");
     expect(json.files).toMatchObject([
       { path: "garden/all/a.yaml", content: "fields" },
-      { path: "garden/all/b.yaml", content: "lines", notes: [] },
+      { path: "garden/all/b.yaml", content: "unevaluated", notes: [] },
     ]);
   });
 
@@ -160,13 +160,19 @@ describe("an offline plan without settings", () => {
     ]);
   });
 
-  test("shows an edit in a branch that no node takes, also if another file changes the nodes", async () => {
+  test("confirms that an edit in a branch that no node takes has no effect", async () => {
     const branch = (value: string) => `{{ if eq .Node.Host "pear" }}\n${sysctl(value)}{{ end }}\n`;
     const before = { "topf.yaml": topf("192.0.2.11"), "all/a.yaml.tpl": branch("1"), "all/b.yaml": sysctl("3") };
 
-    expect(await plansOf(before, { "all/a.yaml.tpl": branch("2"), "all/b.yaml": sysctl("4") })).toMatchObject([
-      { headline: "1 of 1 node changes, 1 more file changes", files: [{ path: "all/a.yaml.tpl" }] },
-    ]);
+    expect(await plansOf(before, { "all/a.yaml.tpl": branch("2") })).toMatchObject([{ headline: "no changes" }]);
+  });
+
+  test("shows an edit in a branch that an unknown value decides, also if another file changes the nodes", async () => {
+    const branch = (value: string) => `{{ if eq (env "SITE") "attic" }}\n${sysctl(value)}{{ end }}\n`;
+    const before = { "topf.yaml": topf("192.0.2.11"), "all/a.yaml.tpl": branch("1"), "all/b.yaml": sysctl("3") };
+
+    const [plan] = await plansOf(before, { "all/a.yaml.tpl": branch("2"), "all/b.yaml": sysctl("4") });
+    expect(plan?.files?.map(({ path }) => path)).toContain("all/a.yaml.tpl");
   });
 
   test("names a script that builds configs in an unknown way, and shows its variables", async () => {
@@ -177,8 +183,8 @@ describe("an offline plan without settings", () => {
     });
 
     expect((await plansOf(texts("1"), texts("2")))[0]?.files).toMatchObject([
-      { path: "talos/build.sh", content: "lines" },
-      { path: "talos/versions.env", changes: [{ path: "TALOS" }] },
+      { path: "talos/build.sh", content: "unevaluated" },
+      { path: "talos/versions.env", content: "version" },
     ]);
   });
 
@@ -229,7 +235,7 @@ describe("the diff of a file", () => {
     ["a.yaml", "machine:\n  pods:\n    - spec:\n        command: @\n", "sleep", "reboot", "command: @"],
     ["a.yaml", "apiVersion: v1alpha1\nkind: FutureConfig\nphrase: @\n", "plum", "pear", "phrase: @"],
     ["a.yaml.j2", '{% set zone = "@" %}\nmachine: {}\n', "attic", "cellar", `- '{% set zone = "@" %}'`],
-    ["talenv.yaml", "talosVersion: @\n", "v1.13.8", "v1.13.9", "talosVersion: @"],
+    ["talenv.yaml", "installDisk: @\n", "/dev/sda", "/dev/sdb", "installDisk: @"],
     ["talconfig.yaml", "patches:\n  - |\n    machine:\n      type: @\n", "init", "worker", "type: @"],
   ])("shows the field that changes in %s: %j", async (name, text, old, now, line) => {
     const { terminal, check } = await edit(`x/${name}`, text.replace("@", old), text.replace("@", now));
@@ -240,22 +246,23 @@ describe("the diff of a file", () => {
 
   const [open, close, time] = ["{% if a %}\n", "{% endif %}\n", "  time: {}\n"];
   test.each([
-    ["a.yaml", sysctl("1"), `# why\n${sysctl("1")}`, "only comments, formatting or metadata differ"],
-    ["talenv.sops.yaml", sops("AAAA", "BBBB"), sops("CCCC", "DDDD"), "secrets were re-encrypted"],
-    ["talenv.sops.yaml", sops("AAAA", "BBBB"), sops("AAAA", "DDDD"), "-two: <old secret>\n+two: <secret>"],
-    ["a.yaml.j2", `machine:\n${open}${time}${close}`, `machine:\n${open}${close}${time}`, "+1 −1 lines"],
-    ["a.yaml.j2", "machine:\n  a: {{ b }}\n c\n", "machine:\n  a: {{ d }}\n c\n", "+1 −1 lines"],
+    ["a.yaml", sysctl("1"), `# why\n${sysctl("1")}`, "Only comments or formatting differ", "success"],
+    ["talenv.sops.yaml", sops("AAAA", "BBBB"), sops("CCCC", "DDDD"), "secrets were re-encrypted", "success"],
+    ["talenv.sops.yaml", sops("AAAA", "BBBB"), sops("AAAA", "DDDD"), "-two: <old secret>\n+two: <secret>", "success"],
+    ["a.yaml.j2", `machine:\n${open}${time}${close}`, `machine:\n${open}${close}${time}`, "+1 −1 lines", "neutral"],
+    ["a.yaml.j2", "machine:\n  a: {{ b }}\n c\n", "machine:\n  a: {{ d }}\n c\n", "+1 −1 lines", "neutral"],
     [
       "main.tf",
       'data "talos_machine_configuration" "a" {\n}\n',
       'data "talos_machine_configuration" "b" {\n}\n',
-      "+1 −1 lines",
+      "an input of Terraform, not evaluated",
+      "neutral",
     ],
-  ])("describes %s with %j", async (name, before, after, words) => {
+  ])("describes %s with %j", async (name, before, after, words, conclusion) => {
     const { terminal, check } = await edit(`x/${name}`, before, after);
 
     expect(terminal).toContain(words);
-    expect(check).toMatchObject({ conclusion: "success", title: "1 file changes" });
+    expect(check.conclusion).toBe(conclusion);
   });
 
   test.each([
@@ -263,15 +270,15 @@ describe("the diff of a file", () => {
     ["a new repeated key", sysctl("1"), `${sysctl("1")}  sysctls: {}\n`, "failure"],
     ["a new misspelt key", sysctl("1"), "machine:\n  sysctl: {}\n", "failure"],
     ["a new wrong type", sysctl("1"), "machine:\n  certSANs: a\n", "failure"],
-    ["YAML that was broken", "machine:\n  a: [\n", "machine:\n  b: [\n", "success"],
+    ["YAML that was broken", "machine:\n  a: [\n", "machine:\n  b: [\n", "neutral"],
     ["a key that was misspelt", "machine:\n  sysctl: {}\n", "machine:\n  sysctl: {}\n  type: worker\n", "success"],
     ["a key that a newer Talos may have", sysctl("1"), "machine:\n  quantumLink: {}\n", "success"],
     ["a deletion", sysctl("1"), "machine:\n  certSANs:\n    $patch: delete\n", "success"],
     ["an escaped deletion", sysctl("1"), "machine:\n  certSANs:\n    $$patch: delete\n", "success"],
     ["a blank that a script fills", sysctl("1"), "machine:\n  type: NODE_TYPE\n", "success"],
     ["a shell variable", sysctl("1"), "machine:\n  certSANs: $NAMES\n", "success"],
-    ["a blank that isn't YAML", sysctl("1"), "machine:\n  type: @TYPE@\n", "success"],
-    ["a tag that we don't know", sysctl("1"), "machine:\n  type: !env TYPE\n", "success"],
+    ["a blank that isn't YAML", sysctl("1"), "machine:\n  type: @TYPE@\n", "neutral"],
+    ["a tag that we don't know", sysctl("1"), "machine:\n  type: !env TYPE\n", "neutral"],
   ])("with %s concludes the check", async (_, before, after, conclusion) => {
     expect((await edit("x/a.yaml", before, after)).check.conclusion).toBe(conclusion);
   });

@@ -100,7 +100,7 @@ describe("an upgrade of Talos", () => {
     const { comment, check, terminal, json } = await diff(topf({ talosVersion: "v1.13.9" }));
 
     const url = "https://github.com/siderolabs/talos/releases/tag/v1.13.9";
-    const line = `- **Talos 1.13.8 → 1.13.9**: 3 nodes reboot. [Release notes](${url})`;
+    const line = `[Talos release notes](${url})`;
     expect(comment.split("\n").slice(0, 3)).toEqual([
       "## Talos plan for cluster `main`: Talos 1.13.8 → 1.13.9, 3 nodes reboot",
       "",
@@ -191,7 +191,7 @@ describe("an upgrade of Kubernetes", () => {
   test("is named once, with its release notes", async () => {
     const { comment, check } = await diff(topf({ kubernetesVersion: "v1.35.3" }));
 
-    expect(check.title).toBe("Kubernetes 1.35.2 → 1.35.3, 3 of 3 nodes change");
+    expect(check.title).toBe("Kubernetes 1.35.2 → 1.35.3");
     expect(count(comment, "CHANGELOG/CHANGELOG-1.35.md#v1353")).toBe(1);
     expect(comment).not.toContain("### Notes");
   });
@@ -199,7 +199,7 @@ describe("an upgrade of Kubernetes", () => {
   test("says if it leaves components out", async () => {
     const { comment } = await diff(patch({ kubelet: { image: "ghcr.io/siderolabs/kubelet:v1.35.3" } }));
 
-    expect(comment).toContain("**Kubernetes 1.35.2 → 1.35.3**: all 3 nodes. Only for kubelet.");
+    expect(comment).toContain("Kubernetes 1.35.2 → 1.35.3\n\nOnly for kubelet.");
   });
 });
 
@@ -250,7 +250,7 @@ test("added and removed nodes are named, and a removed node's config isn't shown
   const removed = await diff(topf({ nodes: nodes.slice(0, 2) }));
 
   expect(added.check.title).toBe("1 node added");
-  expect(added.comment).toContain("| `garden-fig-03` | control plane | 🟡 **added** |");
+  expect(added.comment).toContain("- **Added to the repository**: `garden-fig-03`.");
   expect(added.comment).toContain("```diff");
   expect(removed.check.title).toBe("1 node removed");
   expect(removed.comment).toContain("- **Removed from the repository**: `garden-pea-01`.");
@@ -430,10 +430,10 @@ test("the names of nodes stay readable if a redacted field holds them", async ()
     "{ endpoint: 'udp://192.0.2.50:5140', format: json_lines, extraTags: { host: {{ .Node.Host }} } }";
   const logs = { "all/logs.yaml.tpl": `machine: { logging: { destinations: [${destination}] } }` };
 
-  const { comment, json } = await diff(topf({ nodes: nodes.slice(1) }), logs);
+  const { check, json } = await diff(topf({ nodes: nodes.slice(1) }), logs);
 
-  expect(comment).toContain("| `garden-fig-02` |");
-  expect(comment).toContain("| `garden-fig-01` |");
+  expect(check.summary).toContain("| `garden-fig-02` |");
+  expect(check.summary).toContain("| `garden-fig-01` |");
   expect(json.nodes[0]).toMatchObject({ name: "garden-fig-02", address: "192.0.2.12" });
 });
 

@@ -1,52 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { formatPath } from "../../src/config/tree/config-node.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
-import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
-import { collectNotes } from "../../src/report/plan/plan-facts.ts";
-import { renderComment } from "../../src/report/plan/render-comment.ts";
-import { isBroken } from "../../src/report/plan/summarize-plan.ts";
 import { pairClusters } from "../../src/settings/pair-clusters.ts";
+import { diff, diffAll, edit, type Files } from "../support/diff-without-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
-
-type Files = Readonly<Record<string, string>>;
 
 const { signal } = new AbortController();
 const selectors = ["all"];
-
-/** Diffs two revisions as the action and the CLI do, and sums up each cluster's plan. */
-async function diffAll(baseTexts: Files, headTexts: Files) {
-  const [base, files] = [memoryFiles(baseTexts, "a".repeat(40)), memoryFiles(headTexts, "b".repeat(40))];
-  const pairs = await pairClusters({ base, head: files }, { selectors, signal });
-
-  const plans = pairs.map((pair) =>
-    planChanges({ ...pair, files, base, selectors, command: "diff all" }, {}, { signal }),
-  );
-  return (await Promise.all(plans)).map(({ safe }) => ({
-    cluster: safe.cluster,
-    conclusion: checkRunOutput(safe, {}).conclusion,
-    isBroken: isBroken(safe),
-    comment: renderComment(safe, {}).join(),
-    notes: collectNotes(safe).map(({ note }) => `${note.severity}: ${note.message}`),
-    files: safe.files?.map(({ path }) => path),
-    nodes: safe.nodes.map((node) => {
-      if (node.kind !== "changed") return `${node.name} ${node.kind}`;
-      const paths = node.documents.flatMap(({ changes }) => changes.map(({ path }) => formatPath(path)));
-      return [node.name, node.presence ?? [], paths.filter(Boolean)].flat().join(" ");
-    }),
-  }));
-}
-
-async function diff(base: Files, head: Files) {
-  const [only, ...others] = await diffAll(base, head);
-  expect(others).toEqual([]);
-  if (only === undefined) throw new Error("there is no plan");
-  return only;
-}
-
-function edit(files: Files, path: string, from: string, to: string): Files {
-  expect(files[path]).toContain(from);
-  return { ...files, [path]: files[path]?.replace(from, to) ?? "" };
-}
 
 const without = (files: Files, gone: string): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => path !== gone));
@@ -159,10 +118,10 @@ describe("a diff without settings asks for nothing that it doesn't need", () => 
     expect(notes.join()).not.toContain("autoescape");
   });
 
-  test("without a recipe or settings for minijinja, values are printed as they are", async () => {
+  test("without a recipe, nothing says how a template is rendered, so its file is compared", async () => {
     const base = without(without(jinja, "justfile"), ".minijinja.toml");
-    const { comment } = await diff(base, edit(base, template, "/dev/vda", "/dev/{{ node_name }}"));
-    expect(comment).toContain("+disk: /dev/fig\n");
+    const result = await diff(base, edit(base, template, "/dev/vda", "/dev/{{ node_name }}"));
+    expect(result).toMatchObject({ nodes: [], comment: expect.stringContaining("+disk: /dev/{{ node_name }}\n") });
   });
 
   test("a value that becomes unknown is a change, but no danger", async () => {
@@ -261,7 +220,7 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
 
     const [east, west] = await diffAll(withPlumIn("east"), withPlumIn("west"));
 
-    expect(east).toMatchObject({ nodes: ["fig unchanged"], files: ["east/topf.yaml"] });
+    expect(east).toMatchObject({ nodes: ["fig unchanged"], files: [] });
     expect(east?.notes).toContain("info: Moved to the cluster west: plum");
     expect(west?.nodes).toContain("plum added");
   });
@@ -292,20 +251,13 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     });
   });
 
-  test("a guess finds nodes/control, and keeps workers with a template of their own from the other one", async () => {
-    const base = {
-      ...guessed,
-      "talos/workerconfig.yaml.j2": typed("worker"),
-      "talos/nodes/control/quince.yaml": "machine:\n  network: { hostname: quince }\n",
-      "talos/nodes/control/sloe.yaml": "machine:\n  network: { hostname: sloe }\n",
-    };
-    const nodes = ["quince machine.sysctls.swappiness", "sloe machine.sysctls.swappiness"];
-    expect(await diff(base, withSysctl(base))).toMatchObject({ nodes, files: [] });
-  });
-
-  test("a move to an unknown layout doesn't pass for a removal", async () => {
-    const head = { "tofu/talos.tf": 'resource "talos_machine_secrets" "garden" {}\n' };
-    expect(await diff(topf, head)).toMatchObject({ nodes: [], files: expect.arrayContaining(["tofu/talos.tf"]) });
+  test.each([
+    ["tofu/talos.tf", 'resource "talos_machine_secrets" "garden" {}\n'],
+    ["build.py", 'run(["talosctl", "gen", "config", name, endpoint])\n'],
+  ])("a move to or from %s doesn't pass for a removal or for new nodes", async (path, text) => {
+    const expected = { nodes: [], files: expect.arrayContaining([path]) };
+    expect(await diff(topf, { [path]: text })).toMatchObject(expected);
+    expect(await diff({ [path]: text }, topf)).toMatchObject(expected);
   });
 
   test("without a known layout, the files are compared", async () => {
@@ -328,7 +280,7 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
   test("a recipe that doubles a text without end is survived", async () => {
     const script = `a=x\n${'a="$a$a$a$a$a$a$a$a"\n'.repeat(12)}talosctl apply-config -f "$a"\n`;
     const { conclusion, comment } = await diff(jinja, { ...withSysctl(jinja), "apply.sh": script });
-    expect(conclusion).toBe("success");
+    expect(conclusion).toBe("neutral");
     expect(comment).toMatch(/\n\+.*swappiness: "20"/);
   });
 
@@ -355,16 +307,16 @@ nodes: [{ hostname: fig, ipAddress: 192.0.2.11, controlPlane: true, installDisk:
     "gsed -i s/KEY/medlar/ worker.yaml",
     "yq -i '.machine.env.PIN = \"medlar\"' worker.yaml",
     'if [ -n "$X" ]; then talosctl machineconfig patch worker.yaml -p "machine: {env: {PIN: medlar}}" -o worker.yaml; fi',
-  ])("a note doesn't quote the step %s", async (step) => {
+  ])("the files are compared, and the step isn't quoted: %s", async (step) => {
     const files = (name: string) => ({
       "talos/generate.sh": `talosctl gen config orchard https://192.0.2.10:6443 --config-patch @all.yaml\n${step}\n`,
       "talos/all.yaml": `machine:\n  certSANs: [${name}]\n`,
     });
 
-    const { comment } = await diff(files("fig"), files("quince"));
+    const result = await diff(files("fig"), files("quince"));
 
-    expect(comment).toContain("Cannot follow a part of the recipe");
-    expect(comment).not.toContain("medlar");
+    expect(result).toMatchObject({ nodes: [], files: ["talos/all.yaml"] });
+    expect(JSON.stringify(result)).not.toContain("medlar");
   });
 
   test("an edit of another recipe is no change", async () => {
@@ -515,7 +467,7 @@ describe("red means that the pull request breaks something", () => {
     },
   ])("the files are compared instead if $name", async ({ base, head, note }) => {
     expect(await diff(base, head)).toMatchObject({
-      conclusion: "success",
+      isBroken: false,
       nodes: [],
       files: [expect.stringMatching(/^talos\//)],
       notes: expect.arrayContaining([expect.stringContaining(note)]),

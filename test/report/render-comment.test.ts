@@ -34,8 +34,8 @@ describe("renderComment()", () => {
     const html = toHtml(body);
     const elements = new Set([...html.matchAll(/<([a-z0-9]+)/g)].map((match) => match[1]));
     expect([...elements].sort()).toEqual(
-      ["a", "b", "blockquote", "code", "details", "h2", "h3", "li", "p", "pre", "sub", "summary"]
-        .concat(["strong", "table", "tbody", "td", "th", "thead", "tr", "ul"])
+      ["a", "b", "blockquote", "code", "details", "h2", "p", "pre", "sub", "summary"]
+        .concat(["strong", "table", "tbody", "td", "th", "thead", "tr"])
         .sort(),
     );
     const links = [...html.matchAll(/href="([^"]*)"/g)].map((match) => match[1]);

@@ -93,11 +93,7 @@ export async function findUnaffected(
       before.includes(path) !== after.includes(path) && [...used.folders].some((folder) => isBelow(folder, path));
     if (paths.some((path) => used.files.has(path) || (isListed(path) && !path.endsWith(".md")))) return undefined;
 
-    const { programOf, hasProgram } = await findUnevaluated(
-      changes,
-      { ...build, hasSettings: hasSettings && build.clusters.length > 0 },
-      signal,
-    );
+    const { programOf, hasProgram } = await findUnevaluated(changes, build, signal);
     if (await hasTalosFile({ used: used.files, placeholders: build.placeholders, programOf })) return undefined;
 
     const names = build.clusters.map(({ name }) => name);

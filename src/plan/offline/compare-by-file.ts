@@ -53,7 +53,7 @@ export async function compareByFile(
 
   const { nodes, built, read: used, placeholders, isPartial } = coverage;
   const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
-  const build = { clusters: [cluster], hasSettings: cluster.detected === undefined, isComplete };
+  const build = { clusters: [cluster], isComplete };
   const { programOf, hasProgram } = await findUnevaluated({ head, base }, build, signal);
 
   const inputs: OtherInputs = {
@@ -72,7 +72,8 @@ export async function compareByFile(
 
   const diffs: FileDiff[] = [];
   for (const change of own) {
-    const isProven = pathsOf(change).every((path) => covered.has(path)) && !mayBeHidden(change, cluster, built);
+    const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
+    const isProven = isCovered && !mayBeHidden(change, cluster, built);
     const isReencrypted = noteEncryption(change).length > 0;
     if (isProven && !isReencrypted) continue;
 

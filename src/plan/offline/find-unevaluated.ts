@@ -15,8 +15,6 @@ export interface Unevaluated {
 
 interface Build {
   readonly clusters: readonly Cluster[];
-  /** The settings say how the configs are built, so no program does. */
-  readonly hasSettings: boolean;
   /** There are nodes, and all were built. A node that fails may not have got to all of its files. */
   readonly isComplete: boolean;
 }
@@ -24,10 +22,10 @@ interface Build {
 /** Finds the inputs of programs in both revisions. After an incomplete build, all that a layout could read counts too. */
 export async function findUnevaluated(
   { head, base }: Revisions,
-  { clusters, hasSettings, isComplete }: Build,
+  { clusters, isComplete }: Build,
   signal: AbortSignal,
 ): Promise<Unevaluated> {
-  const found = hasSettings ? [] : (await Promise.all([findPrograms(head, signal), findPrograms(base, signal)])).flat();
+  const found = (await Promise.all([findPrograms(head, signal), findPrograms(base, signal)])).flat();
   const { named = [], scripts = [] } = Object.groupBy(found, ({ name }) => (name === "a script" ? "scripts" : "named"));
   const programs = isComplete ? named : [...named, ...scripts];
 

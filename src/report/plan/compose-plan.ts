@@ -174,7 +174,7 @@ function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context:
       paragraph(alertBlock(kind === "invalid" ? "CAUTION" : "WARNING", text), "a problem"),
     ),
     ...foldedList(plural(folded.length, "more problem"), folded, "a problem"),
-    ...listSection("Notes", notes),
+    ...(notes.length === 1 ? notes.map((note) => paragraph(note, "notes")) : listSection("Notes", notes)),
     ...listSection("Reboots", reboots),
   ];
 }

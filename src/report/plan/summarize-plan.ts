@@ -120,12 +120,12 @@ const tupprNotes = (plan: SafePlan) => [
   ...new Set(plan.notes.flatMap(({ code, message }) => (code === "tuppr_upgrade" ? message : []))),
 ];
 
-/** `Talos 1.13.8 → 1.13.9: tuppr upgrades 3 nodes after the merge` */
+/** `Talos 1.13.8 → 1.13.9, tuppr upgrades 3 nodes after the merge` */
 function subjectOf(plan: SafePlan): string {
   const topics = listTopics(plan).map((topic) =>
     topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()),
   );
-  return [shortList(topics, 3), tupprNotes(plan).join(", ")].filter(Boolean).join(": ");
+  return [shortList(topics, 3), ...tupprNotes(plan)].filter(Boolean).join(", ");
 }
 
 function liveParts(plan: SafePlan, counts: Counts): readonly string[] {

@@ -56,7 +56,7 @@ const related: readonly (readonly [string, Edits])[] = [
 
 it("findUnaffected() without settings asks for a diff of an env file for Talos, but not of an app's", async () => {
   expect(await find(orchard, { "shell.env": "TALOS_VERSION=v1.11.2\n" })).toBeUndefined();
-  expect(await find(orchard, { "shell.env": "ZONE=a\n" })).toHaveLength(1);
+  expect(await find(orchard, { "shell.env": "ZONE=a\n" })).toMatchObject({ isProven: true });
 });
 
 it("findUnaffected() asks for a diff if mise changes a variable that a placeholder stands for", async () => {
@@ -64,7 +64,7 @@ it("findUnaffected() asks for a diff if mise changes a variable that a placehold
   const files = { ...smallTalhelper("worker: { nodeLabels: { disk: $DISK } }"), ...mise("sda", "a") };
 
   expect(await find(files, mise("sdb", "a"))).toBeUndefined();
-  expect(await find(files, mise("sda", "b"))).toHaveLength(1);
+  expect(await find(files, mise("sda", "b"))).toMatchObject({ isProven: true });
 });
 
 describe.each([
@@ -72,7 +72,7 @@ describe.each([
   { name: "without settings", settings: undefined },
 ])("findUnaffected() $name", ({ settings }) => {
   it.each(unrelated)("names the cluster for %s", async (_, edits) => {
-    expect(await find(orchard, edits, settings)).toHaveLength(1);
+    expect(await find(orchard, edits, settings)).toMatchObject({ isProven: true });
   });
 
   it.each(related)("asks for a diff of %s", async (_, edits) => {
@@ -82,7 +82,7 @@ describe.each([
   it("doesn't blame an app for a broken base, but can't tell what the base would read", async () => {
     const broken = { ...orchard, ...edit("metal/machineconfig.yaml.j2", "  sysctls:", "{% if %}") };
 
-    expect(await find(broken, appUpdate, settings)).toHaveLength(1);
+    expect(await find(broken, appUpdate, settings)).toMatchObject({ isProven: true });
     expect(await find(broken, { "talos/motd.txt": "hello" }, settings)).toBeUndefined();
   });
 
@@ -111,16 +111,16 @@ describe("findUnaffected()", () => {
     const apps = Array.from({ length: 300 }, (_, index) => [`kubernetes/apps/a${index}/app.yaml`, release("1.0.0")]);
     const large = { ...orchard, ...Object.fromEntries(apps) };
 
-    expect(await find(large, appUpdate)).toEqual(["orchard"]);
+    expect(await find(large, appUpdate)).toEqual({ names: ["orchard"], isProven: true });
     expect(await find(large, edit("kubernetes/apps/upgrades/versions.yaml", "1.11.1", "1.11.2"))).toBeUndefined();
   });
 
   it("tells an app from a Talos file in an unknown layout", async () => {
-    expect(await find(unknownLayout, appUpdate)).toEqual(["main"]);
+    expect(await find(unknownLayout, appUpdate)).toEqual({ names: ["main"], isProven: false });
     expect(await find(unknownLayout, { "one/patch.yaml": null })).toBeUndefined();
   });
 
   it("names no cluster if the settings are broken", async () => {
-    expect(await find(orchard, appUpdate, "clusters: [")).toEqual([]);
+    expect(await find(orchard, appUpdate, "clusters: [")).toEqual({ names: [], isProven: false });
   });
 });

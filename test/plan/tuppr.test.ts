@@ -1,0 +1,92 @@
+import { describe, expect, test } from "vitest";
+import { diff, diffAll, edit, type Files } from "../support/diff-without-settings.ts";
+import { smallTalhelper, talenv } from "../support/talhelper-repository.ts";
+
+const talosPath = "kubernetes/apps/upgrades/os.yaml";
+const kubernetesPath = "kubernetes/apps/upgrades/api.yaml";
+const upgrade = (kind: string, version: string) => `apiVersion: tuppr.home-operations.com/v1alpha1
+kind: ${kind}Upgrade
+metadata:
+  name: cluster
+spec:
+  ${kind.toLowerCase()}:
+    version: ${version}
+`;
+const tuppr = { [talosPath]: upgrade("Talos", "v1.11.5"), [kubernetesPath]: upgrade("Kubernetes", "v1.34.1") };
+const base: Files = { ...smallTalhelper(), ...tuppr };
+const toTalos = (version: string, files = base) => edit(files, talosPath, "v1.11.5", version);
+
+describe("a new version in one of tuppr's objects", () => {
+  test("is an upgrade of the nodes, and the configs are behind", async () => {
+    const { headline, notes, comment, getsComment } = await diff(base, toTalos("v1.11.6"));
+
+    expect(headline).toBe("Talos 1.11.5 → 1.11.6, tuppr upgrades 2 nodes after the merge");
+    expect(notes).toContain("warning: The configs still name Talos 1.11.5");
+    expect(comment).toContain("releases/tag/v1.11.6");
+    expect(getsComment).toBe(true);
+  });
+
+  test("is said once if the configs get it too", async () => {
+    const { headline, notes, comment } = await diff(base, edit(toTalos("v1.11.6"), talenv, "v1.11.5", "v1.11.6"));
+
+    expect(headline).toBe("Talos 1.11.5 → 1.11.6, tuppr upgrades 2 nodes after the merge");
+    expect(notes.filter((note) => note.startsWith("warning"))).toEqual([]);
+    expect(comment.split("1.11.5 → 1.11.6")).toHaveLength(2);
+    expect(comment).not.toContain("<details open>");
+  });
+
+  test("is an upgrade of Kubernetes", async () => {
+    const { headline, notes } = await diff(base, edit(base, kubernetesPath, "v1.34.1", "v1.36.0"));
+
+    expect(headline).toBe("Kubernetes 1.34.1 → 1.36.0, tuppr upgrades Kubernetes after the merge");
+    expect(notes).toContain("warning: From Kubernetes v1.34.1 to v1.36.0 skips a minor version");
+    expect(notes).toContainEqual(expect.stringMatching(/^warning: Talos 1.11.5 supports Kubernetes .* not 1.36.0/));
+  });
+
+  test.each(["v1.13.0", "v1.10.9"])("gets a warning for %s, but no red check", async (version) => {
+    const { notes, conclusion } = await diff(base, toTalos(version));
+
+    expect(notes.filter((note) => note.startsWith("warning") && !note.includes("The configs"))).not.toEqual([]);
+    expect(conclusion).toBe("success");
+  });
+
+  test("has no count of nodes if the layout is unknown, or tuppr selects some", async () => {
+    const selecting = edit(base, talosPath, "spec:\n", "spec:\n  nodeSelector:\n    matchLabels: { bed: north }\n");
+
+    expect((await diff(tuppr, toTalos("v1.11.6", tuppr))).headline).toContain("tuppr upgrades the nodes after");
+    expect((await diff(selecting, toTalos("v1.11.6", selecting))).headline).toContain("the nodes that it selects");
+  });
+
+  test("counts the nodes of the cluster that the object belongs to", async () => {
+    const inFolder = (folder: string) =>
+      Object.entries(base).map(([path, text]) => [`${folder}/${path}`, text.replace("lab", folder)]);
+    const both = Object.fromEntries([...inFolder("east"), ...inFolder("west")]);
+
+    const plans = await diffAll(both, edit(both, `west/${talosPath}`, "v1.11.5", "v1.11.6"));
+
+    expect(plans.map(({ headline }) => headline)).toEqual(["no changes", expect.stringContaining("upgrades 2 nodes")]);
+  });
+
+  test("is found if Flux fills it in from another file", async () => {
+    const settings = "kubernetes/settings.yaml";
+    const variable = { ...toTalos("$\u007bTALOS_VERSION}"), [settings]: "data:\n  TALOS_VERSION: v1.11.5\n" };
+
+    const { headline } = await diff(variable, edit(variable, settings, "v1.11.5", "v1.11.6"));
+
+    expect(headline).toContain("Talos 1.11.5 → 1.11.6");
+  });
+});
+
+test("a new object of tuppr is an upgrade if the configs name another version", async () => {
+  const { headline, notes } = await diff(smallTalhelper(), toTalos("v1.11.6"));
+
+  expect(headline).toContain("tuppr upgrades 2 nodes to v1.11.6 after the merge");
+  expect(notes).toContain("warning: The configs still name Talos 1.11.5");
+});
+
+test("another edit of tuppr's object is shown, and isn't an upgrade", async () => {
+  const { headline, comment } = await diff(base, edit(base, talosPath, "spec:\n", "spec:\n  parallelism: 2\n"));
+
+  expect(headline).toBe("1 file changes");
+  expect(comment).toContain("+parallelism: 2");
+});
