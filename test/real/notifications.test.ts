@@ -60,8 +60,8 @@ describe("Notifier.send() to ntfy", () => {
       expect(await problemsOf(notifierAt(login, topic).send(failed))).toEqual([]);
 
       expect(await read(topic)).toMatchObject({
-        title: "❌ upgrade talos-m02 on main failed",
-        message: `${failed.text}\n${failed.hint}`,
+        title: "❌ upgrade talos-m02 failed in cluster main",
+        message: `${failed.text}\nTo resume, run "/talos continue".`,
         priority: 4,
         click: failed.url,
       });
