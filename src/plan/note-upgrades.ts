@@ -8,8 +8,8 @@ import { atLeast, parseTalosVersion } from "../config/images/talos-version.ts";
 import { templateEnding } from "../config/talos-files.ts";
 import { kubernetesRange } from "../config/validation/kubernetes-matrix.ts";
 import { readVersion } from "../diff/compare-kubernetes.ts";
-import { type FileChange, versionsOf } from "../diff/files/compare-file.ts";
-import type { Product, VersionChange } from "../diff/files/find-version-changes.ts";
+import type { FileChange } from "../diff/files/compare-file.ts";
+import { findNewVersions, type NewVersion, type Product } from "../diff/files/find-version-changes.ts";
 import { talosVersionOf } from "../diff/offline/compare-desired-images.ts";
 import type { Note } from "../shared/errors.ts";
 
@@ -26,7 +26,8 @@ export function noteUpgrades(change: FileChange, built: BuiltCluster): readonly 
 
   // Flux applies only what is rendered from a template.
   const isApplied = kind === "tuppr" && !templateEnding.test(path);
-  return versionsOf(change).flatMap((version) => [
+  const versions = findNewVersions(path, change.base?.text ?? "", text).filter(({ from }) => isApplied || from);
+  return versions.flatMap((version) => [
     ...(isApplied ? [noteTuppr(version, text, built), ...checkSupport(version, built.nodes)] : []),
     ...checkConfigs(version, built.nodes),
   ]);
@@ -40,9 +41,11 @@ export function listVersions(product: Product, nodes: readonly DesiredNode[]): r
   return [...new Set(versions.map((version) => version.replace(/^v/, "")))];
 }
 
-function noteTuppr({ product, location }: VersionChange, text: string, built: BuiltCluster): Note {
+function noteTuppr({ product, from, to, location }: NewVersion, text: string, built: BuiltCluster): Note {
   const target = product === "Talos" ? nameTargets(location.file, text, built) : "Kubernetes";
-  return { code: "tuppr_upgrade", severity: "info", message: `tuppr upgrades ${target} after the merge` };
+  // A new object may name the version that already runs.
+  const action = from === undefined ? `brings ${target} to v${to}` : `upgrades ${target}`;
+  return { code: "tuppr_upgrade", severity: "info", message: `tuppr ${action} after the merge` };
 }
 
 /** Counts the nodes only if all are known, and if the file is for this cluster. */
@@ -56,7 +59,7 @@ function nameTargets(file: string, text: string, { cluster, nodes }: BuiltCluste
 }
 
 /** A pull request that raises Talos in the configs too is checked against that version. */
-function checkSupport({ product, to, location }: VersionChange, nodes: readonly DesiredNode[]): readonly Note[] {
+function checkSupport({ product, to, location }: NewVersion, nodes: readonly DesiredNode[]): readonly Note[] {
   const [talos] = product === "Talos" ? [to] : listVersions("Talos", nodes);
   const [kubernetes] = product === "Talos" ? listVersions("Kubernetes", nodes) : [to];
   const range = kubernetesRange(`v${talos}`);
@@ -68,7 +71,7 @@ function checkSupport({ product, to, location }: VersionChange, nodes: readonly 
   return [{ code: "kubernetes_unsupported", severity: "warning", message, hint, location }];
 }
 
-function checkConfigs({ product, to }: VersionChange, nodes: readonly DesiredNode[]): readonly Note[] {
+function checkConfigs({ product, to }: NewVersion, nodes: readonly DesiredNode[]): readonly Note[] {
   const [other] = listVersions(product, nodes).filter((version) => version !== to);
   if (other === undefined) return [];
 

@@ -103,11 +103,12 @@ describe("a repository in which a program builds the configs", () => {
   });
 });
 
-test("an unknown layout never gets 'no changes'", async () => {
-  const base = { ...app, "hosts/fig.cue": "disk: 1\n" };
-  expect(await diff(base, edit(base, "hosts/fig.cue", "1", "2"))).toMatchObject({
-    conclusion: "neutral",
-    headline: "no Talos file differs",
-    getsComment: false,
-  });
+test.each([
+  ["", "no Talos file differs"],
+  ["# A comment\n", "no value in a Talos file differs"],
+])("an unknown layout never gets 'no changes', also with %j in a patch", async (comment, headline) => {
+  const base = { ...app, "hosts/fig.cue": "disk: 1\n", "talos/all.yaml": "machine: {}\n" };
+  const head = { ...base, "hosts/fig.cue": "disk: 2\n", "talos/all.yaml": `${comment}machine: {}\n` };
+
+  expect(await diff(base, head)).toMatchObject({ conclusion: "neutral", headline });
 });

@@ -77,10 +77,10 @@ describe("a new version in one of tuppr's objects", () => {
   });
 });
 
-test("a new object of tuppr is an upgrade if the configs name another version", async () => {
+test("a new object of tuppr names the version that the nodes will run", async () => {
   const { headline, notes } = await diff(smallTalhelper(), toTalos("v1.11.6"));
 
-  expect(headline).toContain("tuppr upgrades 2 nodes to v1.11.6 after the merge");
+  expect(headline).toContain("tuppr brings 2 nodes to v1.11.6 after the merge");
   expect(notes).toContain("warning: The configs still name Talos 1.11.5");
 });
 

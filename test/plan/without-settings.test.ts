@@ -409,6 +409,7 @@ describe("red means that the pull request breaks something", () => {
       expect(await diff(topf, upgraded(topf))).toMatchObject({
         conclusion: "success",
         nodes: ["fig machine.install.image"],
+        comment: expect.stringContaining("The patches don't fit"),
         notes: expect.arrayContaining([warning]),
       });
     });

@@ -5,11 +5,16 @@ import type { SourceLocation } from "../../shared/errors.ts";
 export type Product = "Talos" | "Kubernetes";
 
 /** Only version numbers leave this file, because the rest of a line may be secret. They have no leading `v`. */
-export interface VersionChange {
+export interface NewVersion {
   readonly product: Product;
-  readonly from: string;
+  /** Undefined if the base's text has no version in its place. */
+  readonly from: string | undefined;
   readonly to: string;
   readonly location: SourceLocation;
+}
+
+export interface VersionChange extends NewVersion {
+  readonly from: string;
 }
 
 interface Mention {
@@ -28,17 +33,22 @@ export function maySetVersion(path: string): boolean {
   return textFile.test(path) && !toolFile.test(path) && !isForOthers(path);
 }
 
-/** Lists the versions that the head's text has in place of others. Kubernetes counts only in a file about Talos. */
+/** Lists the versions that the head's text has in place of others. */
 export function findVersionChanges(file: string, base: string, head: string): readonly VersionChange[] {
-  const isAboutTalos = /talos|talconfig|talenv|topf|siderolabs/i.test(file + head);
+  return findNewVersions(file, base, head).filter((version): version is VersionChange => version.from !== undefined);
+}
+
+/** Lists the versions that only the head's text has. Kubernetes counts only in a file about Talos. */
+export function findNewVersions(file: string, base: string, head: string): readonly NewVersion[] {
+  const isAboutTalos = /talos|talconfig|talenv|topf|tuppr|siderolabs/i.test(file + head);
   if (!isAboutTalos || isForOthers(file)) return [];
 
   const [old, now] = [listMentions(base), listMentions(head)];
   return (["Talos", "Kubernetes"] as const).flatMap((product) => {
     const [removed, added] = [onlyIn(old, now, product), onlyIn(now, old, product)];
-    const changes = added.flatMap(({ version: to, line }, index) => {
+    const changes = added.map(({ version: to, line }, index) => {
       const from = (removed[index] ?? removed.at(-1))?.version;
-      return from === undefined ? [] : { product, from, to, location: { file, line } };
+      return { product, from, to, location: { file, line } };
     });
     return changes.filter(
       (change) => change === changes.find(({ from, to }) => from === change.from && to === change.to),
@@ -109,9 +119,15 @@ function productOf(label: string, comments: readonly (string | undefined)[], par
   // In a line of code, this repository stands for the download of talosctl.
   if (label.includes("siderolabs/talos")) return undefined;
 
-  const word = lastWord(label) ?? [...named, ...parents()].map(lastWord).find(Boolean) ?? "";
+  const word = lastWord(label) ?? [...named, ...withoutPackages(parents())].map(lastWord).find(Boolean) ?? "";
   if (word === "talos" || (word === "installer" && /talos|siderolabs/i.test(label + named.join()))) return "Talos";
   return kubernetesWord.test(word) ? "Kubernetes" : undefined;
+}
+
+/** In Terraform, the `version` of a module, a provider or a chart is that package's, whatever it is named. */
+function withoutPackages(parents: readonly string[]): readonly string[] {
+  const isPackage = /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
+  return isPackage || parents.some((line) => line.includes("required_providers")) ? [] : parents;
 }
 
 function lastWord(text: string): string | undefined {

@@ -52,7 +52,7 @@ function countErrors(nodes: readonly Desired[]): number {
 }
 
 const olderForm: Note = {
-  code: "layout_gap",
+  code: "older_form",
   severity: "warning",
   message: "The patches don't fit the config that Talos 1.14 generates, so this diff keeps the form of Talos 1.13",
   hint: "With a topf that is built for Talos 1.14, convert the patches to the new documents before you apply them.",

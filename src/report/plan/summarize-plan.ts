@@ -112,7 +112,8 @@ function headline(plan: SafePlan, counts: Counts): string {
   ].filter(Boolean);
   if (parts.length > 0) return parts.join(", ");
 
-  if (nodes > 0 || plan.notes.some(({ code }) => code === "same_configs")) return "no changes";
+  if (nodes > 0 || plan.detected?.knowsLayout) return "no changes";
+  if (plan.notes.some(({ code }) => code === "same_configs")) return "no value in a Talos file differs";
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
 
