@@ -37,7 +37,8 @@ type BundleName = (typeof bundles)[number]["name"];
 
 const forbiddenInputs: Readonly<Record<BundleName, RegExp>> = {
   action: /node_modules\/probot\//,
-  bot: /src\/adapters\/talos\//,
+  // The last three call what `onlyNodeLists` leaves out.
+  bot: /src\/(adapters\/talos\/|layouts\/render-node|layouts\/watched-paths|settings\/propose-clusters)/,
   cli: /node_modules\/probot\//,
 };
 
@@ -47,7 +48,7 @@ async function bundle(
   outdir: string,
 ): Promise<BundleSize> {
   const folder = join(outdir, name);
-  const plugins = [...buildOptions.plugins, linkEntries(entries)];
+  const plugins = [...buildOptions.plugins, linkEntries(entries), ...(name === "bot" ? [onlyNodeLists] : [])];
   const { metafile } = await build({ ...buildOptions, plugins, entryPoints: { ...entries }, outdir: folder });
   checkInputs(name, metafile);
   mkdirSync(folder, { recursive: true });
@@ -106,6 +107,17 @@ const omittedPackages: Plugin = {
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^(unzip-stream|supports-color)$/ }, ({ path }) => ({ path, namespace: "omitted" }));
     onLoad({ filter: /.*/, namespace: "omitted" }, () => ({ contents: "export default undefined;" }));
+  },
+};
+
+/** The bot asks a layout only for its nodes. The code that detects and renders layouts would add 0.8 MB. */
+const onlyNodeLists: Plugin = {
+  name: "only-node-lists",
+  setup({ onResolve }) {
+    onResolve({ filter: /\.ts$/ }, ({ path, kind, importer }) => {
+      const isMethod = kind === "dynamic-import" && /layouts[\\/][\w-]+[\\/]definition\.ts$/.test(importer);
+      return isMethod && !path.endsWith("-nodes.ts") ? { path, namespace: "omitted" } : undefined;
+    });
   },
 };
 

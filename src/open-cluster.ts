@@ -16,6 +16,7 @@ import type { SecretStore } from "./config/secrets/secret-store.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { HistoryAccess } from "./inspect/read-history.ts";
 import { identifyNodes } from "./layouts/identify-nodes.ts";
+import { refuseOpenQuestions } from "./layouts/render-node.ts";
 import { layoutOf } from "./layouts/table.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
@@ -197,11 +198,17 @@ export function openSopsStore(planned: RepositoryFiles, environment: ClusterOpti
   };
 }
 
-/** Creates the Talos client from the talosconfig. The caller closes it. */
+/**
+ * Creates the Talos client from the talosconfig. The caller closes it.
+ *
+ * @throws UserError `settings_invalid` if the settings have an open question, because a role or address may be a guess
+ */
 export async function openTalos(
-  { context, maintenanceAddresses }: Cluster,
+  { config, context, maintenanceAddresses }: Cluster,
   { talosconfig, environment }: ClusterOptions,
 ): Promise<TalosConnection> {
+  refuseOpenQuestions(config);
+
   const { connectTalos } = await import("./adapters/talos/connect-talos.ts");
   return connectTalos({ talosconfig, context, maintenanceAddresses, environment, now: () => new Date() });
 }

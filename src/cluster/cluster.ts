@@ -30,6 +30,8 @@ export interface NodeEntry {
   /** Replaces the cluster's patches. */
   readonly patches?: readonly PatchLayer[];
   readonly variables: Readonly<Record<string, string>>;
+  /** The list of nodes has a secret or a variable for the address, so `address` is the node's name. */
+  readonly hasUnreadAddress?: boolean;
 }
 
 export interface Node {

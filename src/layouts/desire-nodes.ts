@@ -77,5 +77,7 @@ export function templateNotes(
   { config, detected }: Cluster,
   { templates }: RenderContext,
 ): RenderContext["templates"]["notes"] {
-  return layoutOf(config).hasNodeList || detected ? [] : templates.notes;
+  const { hasNodeList, isGenerated } = layoutOf(config);
+  const hasNoTemplate = hasNodeList || (isGenerated && config.plainPatches);
+  return hasNoTemplate || detected ? [] : templates.notes;
 }

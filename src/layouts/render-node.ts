@@ -70,7 +70,7 @@ async function buildNode(cluster: Cluster, node: Node, context: RenderContext): 
 }
 
 /** Throws `settings_invalid` if the settings still have a missing value or an open question from `init`. */
-export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSources): void {
+export function refuseUnfinished({ variables, definitions, todo }: NodeSources): void {
   const missing = Object.entries({ variables, definitions }).flatMap(([key, values]) =>
     Object.keys(values).flatMap((name) => (values[name] === null ? [`${key}.${name}`] : [])),
   );
@@ -81,6 +81,11 @@ export function refuseUnfinished({ variables, definitions, todo = [] }: NodeSour
     });
   }
 
+  refuseOpenQuestions({ todo });
+}
+
+/** Throws `settings_invalid` if the settings still have an open question from `init`. */
+export function refuseOpenQuestions({ todo = [] }: Pick<NodeSources, "todo">): void {
   if (todo.length === 0) return;
   throw new UserError(`The settings have an open question: ${todo[0]}`, {
     code: "settings_invalid",

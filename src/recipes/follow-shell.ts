@@ -311,15 +311,19 @@ function fields(word: Word, shell: Shell): readonly string[] {
   const text = parts?.join("") ?? word.value;
 
   if (word.parts?.some(({ type }) => type === "Glob")) {
-    const pattern = shell.trace.path(shell.folder, text);
-    const [start = ""] = pattern.split(/[*?[]/);
-    const found = [...shell.trace.texts.keys()].filter(
-      (path) => path.startsWith(start) && posix.matchesGlob(path, pattern),
-    );
-    if (found.length > 0) return found.map((path) => `${root}/${path}`);
+    const { trace, folder } = shell;
+    const folders = folder === "" ? [folder, ...trace.startFolders] : [folder];
+    const found = folders.map((start) => matchFiles(trace.path(start, text), trace)).find((paths) => paths.length > 0);
+    if (found !== undefined) return found;
   }
 
   return text === "" && /^["']/.test(word.text) ? [""] : text.split(separator).filter(Boolean);
+}
+
+function matchFiles(pattern: string, { texts }: Trace): readonly string[] {
+  const [start = ""] = pattern.split(/[*?[]/);
+  const found = [...texts.keys()].filter((path) => path.startsWith(start) && posix.matchesGlob(path, pattern));
+  return found.map((path) => `${root}/${path}`);
 }
 
 function expand(part: Word | WordPart, shell: Shell): string {

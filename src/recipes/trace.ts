@@ -59,6 +59,8 @@ export class Trace {
   readonly environments: ReadonlyMap<string, string>[] = [];
   /** Decides which missing files may exist outside Git, such as keys (default: none). */
   mayBeUntracked: (path: string) => boolean = () => false;
+  /** Where else you may start the recipe. A glob that finds nothing from the root is tried there. */
+  startFolders: readonly string[] = [];
   /** Set if the recipe takes the cluster as an argument. */
   cluster: string | undefined;
   /** Ends recipes that call themselves. */

@@ -12,6 +12,7 @@ import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts"
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
 import { mayBeTalosFile } from "../config/talos-files.ts";
 import { formatSettings } from "../layouts/proposal.ts";
+import { layoutOf } from "../layouts/table.ts";
 import { UserError } from "../shared/errors.ts";
 import { detectClusters } from "./detect-clusters.ts";
 import { readProposed } from "./propose-clusters.ts";
@@ -173,8 +174,7 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
   const otherPaths = new Set(await other.list("", { signal }));
 
   // One file, such as topf.yaml, describes the whole cluster. Rendering says what is wrong with it.
-  const isOneFile = config.patches.length === 0 && config.generate === undefined;
-  if (isOneFile && otherPaths.has(config.base)) return [cluster, cluster] as const;
+  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, cluster] as const;
 
   const ownPaths = new Set(await own.list("", { signal }));
   const changed = await findChangedFiles(other, own, { includes: mayBeTalosFile, signal });

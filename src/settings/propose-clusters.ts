@@ -52,7 +52,7 @@ export function withSettings(text: string, files: RepositoryFiles): RepositoryFi
   return { ...files, read };
 }
 
-/** Leaves out what the nodes' files already say, so that it can't get out of date. */
+/** Leaves out what the nodes' files already say, so that it can't get out of date. It asks for the other roles. */
 async function shortenNodes(proposal: Proposal, context: RenderContext): Promise<Proposal> {
   const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
   const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
@@ -66,6 +66,13 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     return { ...node, role: undefined, address: isOther ? node.address : undefined };
   });
 
+  // With placeholders, only the role can be missing.
+  const withRole = await identifyNodes(cluster, { ...context, allowsPlaceholders: true });
+  const unread = withRole.flatMap((node) =>
+    "error" in node && node.error.code === "settings_invalid" ? node.name : [],
+  );
+  if (unread.length > 0) return askForRoles({ ...proposal, nodes }, unread);
+
   const discovered = await discoverNodes(cluster.config, context.files, context);
   const isDiscovered =
     discovered.ambiguous.length === 0 &&
@@ -74,4 +81,10 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     ({ role, address, schematic, variables = {} }) => role || address || schematic || Object.keys(variables).length > 0,
   );
   return { ...proposal, nodes: isDiscovered && !hasSettings ? [] : nodes };
+}
+
+/** A role that the other nodes suggest stays, for an offline diff. The question keeps it from reaching the node. */
+function askForRoles(proposal: Proposal, names: readonly string[]): Proposal {
+  const question = `No file tells the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
+  return { ...proposal, config: { ...proposal.config, todo: [question, ...(proposal.config.todo ?? [])] } };
 }

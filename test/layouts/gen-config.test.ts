@@ -20,12 +20,14 @@ const open = (files: Files) => openRenderContext(memoryFiles(files), { signal })
 const propose = async (files: Files) => proposeSettings(await open(files));
 const configOf = async (files: Files) => parse(await propose(files)).clusters.orchard.config;
 
-/** Renders each node's documents, as an offline diff does. */
+/** Renders each node's documents, as an offline diff does. A node without a role has only the type `open`. */
 async function render(files: Files) {
   const context = { ...(await open(files)), allowsPlaceholders: true };
   const clusters = await readProposed(await propose(files), context.files);
   const rendered = clusters.flatMap((cluster) =>
-    cluster.nodes.map(async ({ name, role = "worker" }) => {
+    cluster.nodes.map(async ({ name, role }) => {
+      if (role === undefined) return [name, [{ machine: { type: "open" } }]] as const;
+
       const { config } = await renderNode(cluster, { name, role, address: "192.0.2.1" }, context);
       const documents = parseAllDocuments(encodeMachineConfig(config, { secrets: "reveal" }));
       return [name, documents.map((document) => document.toJS())] as const;
@@ -52,6 +54,15 @@ const fenced = (...lines: string[]) => ["Run this:", "```sh", ...lines, "```", "
 const gen = "talosctl gen config orchard https://192.0.2.10:6443";
 const genAll = `${gen} --config-patch @patches/all.yaml`;
 const twoNodes = patches("all", "nodes/cp1", "nodes/w1");
+const withRoles = {
+  ...patches("all"),
+  "talos/patches/nodes/cp1.yaml": `${patch("cp1")}  type: controlplane\n`,
+  "talos/patches/nodes/w1.yaml": `${patch("w1")}  type: worker\n`,
+};
+const applyEach = [
+  "talosctl apply-config -f controlplane.yaml -p @patches/nodes/cp1.yaml",
+  "talosctl apply-config -f worker.yaml -p @patches/nodes/w1.yaml",
+];
 const twoNodeLayers = { cp1: "controlplane all cp1", w1: "worker all w1" };
 const byRole = { "control-plane": "controlplane all", worker: "worker all" };
 
@@ -64,28 +75,6 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
       { "control-plane": "controlplane all" },
     ],
     [
-      "on a worker whose config a page applies",
-      {
-        ...patches("all"),
-        ...bareScript(genAll),
-        "README.md": "Then run `talosctl apply-config -f worker.yaml`.",
-      },
-      byRole,
-    ],
-    [
-      "on no worker next to nodes whose role is unknown",
-      { ...patches("all", "nodes/elm", "nodes/oak"), ...script(genAll) },
-      { "control-plane": "controlplane all" },
-    ],
-    [
-      "from a folder that the script lists",
-      {
-        ...patches("ntp", "dns", "old/gpu"),
-        ...script("FLAGS=$(ls patches/*.yaml | sed 's/^/--config-patch @/')", `${gen} $FLAGS`),
-      },
-      { "control-plane": "controlplane dns ntp", worker: "worker dns ntp" },
-    ],
-    [
       "shared patches first, whatever the order of the flags",
       {
         ...patches("all", "oidc", "gpu"),
@@ -95,70 +84,6 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
       },
       { "control-plane": "controlplane all oidc", worker: "worker all gpu" },
     ],
-    [
-      "from a list of arguments in PowerShell, with a variable for the node",
-      {
-        ...patches("dns", "oidc", "nodes/cp1", "nodes/w1"),
-        "talos/build.ps1": [
-          "$arguments = @(",
-          '  "gen", "config", $Name, $Url,',
-          '  "--config-patch-control-plane=@$Root/talos/patches/oidc.yaml",',
-          '  "--config-patch", "@$Root/talos/patches/dns.yaml",',
-          '  "--config-patch=@$Root/talos/patches/nodes/$NodeName.yaml"',
-          ")",
-        ].join("\n"),
-      },
-      { cp1: "controlplane dns cp1 oidc", w1: "worker dns w1" },
-    ],
-    [
-      "from a Python script, without a flag that it adds only sometimes",
-      {
-        ...patches("dns", "gpu"),
-        "tools/build.py": [
-          'command = (f"talosctl gen config {name} {url} "',
-          '  f"--config-patch @{root}/talos/patches/dns.yaml")',
-          "if has_gpu:",
-          '  command += " --config-patch @talos/patches/gpu.yaml"',
-        ].join("\n"),
-      },
-      { "control-plane": "controlplane dns" },
-    ],
-    [
-      "from a playbook",
-      {
-        ...patches("gpu"),
-        "ansible/site.yaml": `- command: >\n    ${gen}\n    --config-patch-worker @{{ root }}/talos/patches/gpu.yaml\n`,
-      },
-      { worker: "worker gpu" },
-    ],
-    [
-      "by names such as all-nodes and worker-patches",
-      { ...patches("all-nodes", "worker-patches"), "README.md": fenced(gen) },
-      { "control-plane": "controlplane all-nodes", worker: "worker all-nodes worker-patches" },
-    ],
-    [
-      "on workers, if only the control plane has its role in its names",
-      { ...patches("all", "nodes/cp1", "nodes/cp2", "nodes/cp3", "nodes/elm"), ...script(genAll) },
-      { cp1: "controlplane all cp1", cp2: "controlplane all cp2", cp3: "controlplane all cp3", elm: "worker all elm" },
-    ],
-    [
-      "from a node's folder, with the role of the file that is written for it",
-      {
-        ...patches("servers/m-1-east/disks", "servers/m-1-east/links/lan", "servers/m-1-west/disks"),
-        ...script(
-          `${gen} -t controlplane -o out/m-1-east.yaml $(east)`,
-          `${gen} -t worker -o out/m-1-west.yaml $(west)`,
-        ),
-      },
-      { "m-1-east": "controlplane disks lan", "m-1-west": "worker disks" },
-    ],
-    ...["nodes:\n  w1:\n    patches: [gpu.yaml, gone.yaml]\n", "nodes:\n  - name: w1\n    patches: [gpu]\n"].map(
-      (list): [string, Files, Files] => [
-        `from the list ${JSON.stringify(list)}`,
-        { ...twoNodes, ...patches("gpu"), ...script(genAll), "talos/inventory.yaml": list },
-        { ...twoNodeLayers, w1: "worker all gpu w1" },
-      ],
-    ),
     [
       "only for the types that it writes",
       { ...patches("all"), ...script(`${genAll} -t controlplane,talosconfig`) },
@@ -203,12 +128,12 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
           "talosctl apply-config -f controlplane.yaml -p @patches/nodes/cp1.yaml",
         ),
       },
-      { cp1: "controlplane all dns cp1" },
+      { cp1: "controlplane all dns cp1", worker: "worker all" },
     ],
     [
       "for a node that is an option of the script",
       {
-        ...twoNodes,
+        ...withRoles,
         ...script(
           "while getopts n:t: flag; do case $flag in n) NODE=$OPTARG;; t) TYPE=$OPTARG;; esac; done",
           `${gen} -t $TYPE -o $NODE.yaml --config-patch @patches/nodes/$NODE.yaml --config-patch @patches/all.yaml`,
@@ -220,37 +145,67 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
     [
       "across two recipes of just",
       {
-        ...twoNodes,
+        ...withRoles,
         "talos/justfile": `generate:\n  ${genAll} -o out\napply node role:\n  talosctl apply-config -f out/{{role}}.yaml -p @patches/nodes/{{node}}.yaml\n`,
       },
       twoNodeLayers,
     ],
     [
-      "with the role of the task that names the node",
+      "without a patch that only one of two recipes gives a node",
       {
-        ...patches("all", "nodes/ash", "nodes/elm"),
+        ...withRoles,
+        ...patches("gpu"),
+        "talos/justfile": [
+          `generate:\n  ${genAll}`,
+          "apply node role:\n  talosctl apply-config -f {{role}}.yaml -p @patches/nodes/{{node}}.yaml",
+          "apply-gpu node:\n  talosctl apply-config -f worker.yaml -p @patches/gpu.yaml -p @patches/nodes/{{node}}.yaml",
+        ].join("\n"),
+      },
+      twoNodeLayers,
+    ],
+    [
+      "with no role that only a node's name suggests",
+      { ...twoNodes, ...script(`${genAll} -t $KIND --config-patch @patches/nodes/$1.yaml`) },
+      { cp1: "open", w1: "open" },
+    ],
+    [
+      "with no role from a task that takes any node",
+      {
+        ...twoNodes,
         "talos/Taskfile.yaml": JSON.stringify({
           tasks: {
             generate: { cmd: genAll },
-            a: { desc: "For ash", cmd: "talosctl apply-config -f controlplane.yaml -p @patches/nodes/{{.HOST}}.yaml" },
-            b: { desc: "For elm", cmd: "talosctl apply-config -f worker.yaml -p @patches/nodes/{{.HOST}}.yaml" },
+            a: { desc: "For cp1", cmd: "talosctl apply-config -f controlplane.yaml -p @patches/nodes/{{.HOST}}.yaml" },
+            b: { desc: "For w1", cmd: "talosctl apply-config -f worker.yaml -p @patches/nodes/{{.HOST}}.yaml" },
           },
         }),
       },
-      { ash: "controlplane all ash", elm: "worker all elm" },
+      { cp1: "open", w1: "open" },
+    ],
+    [
+      "on no node, if it can follow the recipe for only one of the roles",
+      {
+        ...twoNodes,
+        "talos/justfile": [
+          `generate:\n  ${genAll}`,
+          "first node:\n  talosctl apply-config -f controlplane.yaml -p @patches/nodes/{{node}}.yaml",
+          "join node:\n  talosctl apply-config -f worker.yaml -p @$(./find-patch {{node}})",
+        ].join("\n"),
+      },
+      byRole,
+    ],
+    [
+      "on control plane nodes, if the recipe knows no other role",
+      {
+        ...patches("all", "nodes/ash"),
+        ...bareScript(`${genAll} -t controlplane --config-patch @patches/nodes/$1.yaml`),
+      },
+      { ash: "controlplane all ash" },
     ],
     [
       "from a Makefile",
       { ...patches("all"), "talos/Makefile": `P := patches\nconfig:\n\t${gen} --config-patch @$(P)/all.yaml\n` },
       { "control-plane": "controlplane all" },
-    ],
-    [
-      "from a README, with the roles of its table",
-      {
-        ...patches("all", "nodes/ash", "nodes/elm"),
-        "README.md": `| ash | control plane |\n| elm | worker |\n${fenced("$ cd talos", `$ ${genAll}`)}${fenced("talosctl apply-config -n <ip> -f <role>.yaml -p @patches/nodes/<node>.yaml")}`,
-      },
-      { ash: "controlplane all ash", elm: "worker all elm" },
     ],
     [
       "by the script, if the README differs",
@@ -272,18 +227,6 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
         ),
       },
       byRole,
-    ],
-    [
-      "without a patch that only one of two recipes gives a node",
-      {
-        ...patches("all", "gpu", "nodes/cp1", "nodes/w1"),
-        "talos/justfile": [
-          `generate:\n  ${genAll}`,
-          "apply node role:\n  talosctl apply-config -f {{role}}.yaml -p @patches/nodes/{{node}}.yaml",
-          "apply-gpu node:\n  talosctl apply-config -f worker.yaml -p @patches/gpu.yaml -p @patches/nodes/{{node}}.yaml",
-        ].join("\n"),
-      },
-      twoNodeLayers,
     ],
     [
       "without a patch that depends on the environment",
@@ -315,11 +258,6 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
       { ...byRole, worker: "worker all data" },
     ],
     [
-      "without a node whose role is unknown",
-      { ...patches("all", "nodes/cp1", "nodes/elm"), ...script(genAll) },
-      { cp1: "controlplane all cp1" },
-    ],
-    [
       "without an encrypted patch",
       {
         ...patches("all"),
@@ -327,11 +265,6 @@ describe("proposeSettings() places the patches of talosctl gen config", () => {
         ...script(`${genAll} --config-patch @patches/vpn.yaml`),
       },
       byRole,
-    ],
-    [
-      "by their names, if there is no command",
-      { ...twoNodes, ...patches("controlplane", "gpu") },
-      { cp1: "controlplane all controlplane cp1", w1: "worker all w1" },
     ],
     [
       "with an inline patch",
@@ -398,15 +331,6 @@ test("proposeSettings() deletes the generated host name if the script does", asy
   expect(cp1?.at(-1)).toEqual({ apiVersion: "v1alpha1", kind: "HostnameConfig", hostname: "cp1" });
 });
 
-test("proposeSettings() assumes no generated host name in a base that no command generates", async () => {
-  const { cp1 } = await render({
-    "talos/patches/cp1.yaml": "apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: cp1\n",
-    ...script("talosctl apply-config -f controlplane.yaml -p @patches/cp1.yaml"),
-  });
-
-  expect(cp1?.at(-1)).toEqual({ apiVersion: "v1alpha1", kind: "HostnameConfig", hostname: "cp1" });
-});
-
 test("proposeSettings() generates a single document for a JSON patch", async () => {
   const { worker } = await render({
     "talos/worker.patch.json": '[{"op": "add", "path": "/machine/install/wipe", "value": true}]',
@@ -416,7 +340,7 @@ test("proposeSettings() generates a single document for a JSON patch", async () 
   expect(worker).toMatchObject([{ machine: { install: { wipe: true } } }]);
 });
 
-test("proposeSettings() says what it guessed and what it left out", async () => {
+test("proposeSettings() says what it left out", async () => {
   const { todo } = await configOf({
     ...twoNodes,
     ...patches("gpu", "nodes/elm"),
@@ -425,8 +349,7 @@ test("proposeSettings() says what it guessed and what it left out", async () => 
 
   expect(todo).toEqual(
     expect.arrayContaining([
-      expect.stringContaining("Guessed from the file names which nodes get talos/patches/nodes/cp1.yaml"),
-      expect.stringContaining("Left out elm"),
+      expect.stringContaining("No recipe tells the role and the patches of cp1, elm, w1"),
       expect.stringContaining("--with-kubespan"),
       expect.stringContaining("No node uses talos/patches/gpu.yaml"),
     ]),
@@ -485,7 +408,8 @@ test.each<[string, Files]>([
 });
 
 test("proposeSettings() guesses no second cluster from patches next to another layout", async () => {
-  const text = await propose({ ...twoNodes, "cluster/talconfig.yaml": "clusterName: meadow\n" });
+  const talconfig = "clusterName: meadow\nnodes: [{hostname: ash, ipAddress: 192.0.2.1}]\n";
+  const text = await propose({ ...twoNodes, "cluster/talconfig.yaml": talconfig });
 
   expect(Object.keys(parse(text).clusters)).toEqual(["meadow"]);
 });
@@ -512,6 +436,29 @@ describe("a diff without settings", () => {
 
   const swappiness = (value: number) => ({
     "talos/patches/all.yaml": `machine:\n  sysctls:\n    vm.swappiness: "${value}"\n`,
+  });
+
+  const ofNode = "talos/patches/nodes/w1.yaml";
+  const nodeFlag = "--config-patch @talos/patches/all.yaml --config-patch @talos/patches/nodes/$NODE.yaml";
+
+  test.each<[string, Files]>([
+    ["there is no command", patches("controlplane")],
+    ["a README has the command and the roles", { "README.md": `| w1 | worker |\n${fenced(`${gen} ${nodeFlag}`)}` }],
+    ["PowerShell has the command", { "talos/build.ps1": `${gen} ${nodeFlag}` }],
+    ["Python has the command", { "tools/build.py": `run(f"${gen} ${nodeFlag}")` }],
+    ["a playbook has the command", { "ansible/site.yaml": `- name: Generate\n  command: ${gen} ${nodeFlag}\n` }],
+    ["a program lists the patches", script(`${gen} $(ls patches/*.yaml | sed 's/^/--config-patch @/')`)],
+    ["a program gives each node its flags", script(`${gen} -t worker -o out/w1.yaml $(flags w1)`)],
+    ["no recipe passes the nodes' patches", script(genAll)],
+    ["only an inventory has them", { ...script(genAll), "talos/inventory.yaml": "nodes: {w1: {patches: [w1]}}\n" }],
+    ["no recipe generates the base", script(...applyEach)],
+    ["the roles are unknown", script(`${gen} -t $KIND ${nodeFlag}`)],
+  ])("compares the patches one by one if %s", async (_, files) => {
+    const result = await diff({ ...twoNodes, ...swappiness(10), ...files }, { ...swappiness(20), [ofNode]: patch("other") });
+
+    expect(result).toMatchObject({ conclusion: "success", nodes: [], files: ["talos/patches/all.yaml", ofNode] });
+    expect(result.comment).toContain('+vm.swappiness: "20"');
+    expect(result.comment).not.toMatch(/no changes/i);
   });
 
   test("shows a changed patch for each role, and asks for no secrets bundle", async () => {
@@ -554,18 +501,8 @@ describe("a diff without settings", () => {
     const files = { ...swappiness(10), ...script(`${genAll} --install-image ghcr.io/siderolabs/installer:v1.10.2`) };
     const { comment } = await diff(files, swappiness(20));
 
-    expect(comment).toContain("2 of 2 nodes change");
+    expect(comment).toContain("all nodes change");
     expect(comment).not.toContain("Already in the base");
-  });
-
-  test("compares the files if the guessed patches make the base invalid", async () => {
-    const etcd = (timeout: number) => ({
-      "talos/patches/all.yaml": `cluster:\n  etcd:\n    extraArgs:\n      election-timeout: "${timeout}"\n`,
-    });
-    const result = await diff({ ...twoNodes, ...etcd(2000) }, etcd(3000));
-
-    expect(result).toMatchObject({ conclusion: "success", nodes: [], files: ["talos/patches/all.yaml"] });
-    expect(result.comment).toContain("guessed patches");
   });
 
   test("doesn't remove a field that moves to a patch that the script writes", async () => {
@@ -577,12 +514,12 @@ describe("a diff without settings", () => {
     expect(result).toMatchObject({ nodes: [], files: ["talos/generate.sh", "talos/patches/all.yaml"] });
   });
 
-  test("shows a version bump in the script, with the script as its source", async () => {
-    const bump = (version: string) => script(`${genAll} --kubernetes-version ${version}`);
-    const { comment } = await diff({ ...twoNodes, ...bump("1.35.1") }, bump("1.35.2"));
+  test("shows a version bump in the script", async () => {
+    const bump = (version: string) => script(`${genAll} --kubernetes-version ${version}`, ...applyEach);
+    const { comment, nodes } = await diff({ ...twoNodes, ...bump("1.35.1") }, bump("1.35.2"));
 
-    expect(comment).toContain("kubelet:v1.35.2");
-    expect(comment).toContain("@@ talos/generate.sh");
+    expect(nodes).toEqual(["cp1 changed", "w1 changed"]);
+    expect(comment).toContain("Kubernetes 1.35.1 → 1.35.2");
   });
 
   test("shows a new Talos version, although only the factory knows the schematic", async () => {
@@ -594,8 +531,8 @@ describe("a diff without settings", () => {
   });
 
   test("shows a patch that the script now passes", async () => {
-    const head = script(`${genAll} --config-patch-worker @patches/gpu.yaml`);
-    const { nodes } = await diff({ ...twoNodes, ...patches("gpu"), ...script(genAll) }, head);
+    const head = script(`${genAll} --config-patch-worker @patches/gpu.yaml`, ...applyEach);
+    const { nodes } = await diff({ ...twoNodes, ...patches("gpu"), ...script(genAll, ...applyEach) }, head);
 
     expect(nodes).toEqual(["cp1 unchanged", "w1 changed"]);
   });
@@ -623,11 +560,11 @@ describe("a diff without settings", () => {
   });
 
   test("doesn't call a node unchanged next to a patch that it can't place", async () => {
-    const files = { ...twoNodes, ...patches("gpu"), ...script(genAll) };
+    const files = { ...twoNodes, ...patches("gpu"), ...script(genAll, ...applyEach) };
     const { comment } = await diff(files, { "talos/patches/gpu.yaml": patch("other") });
 
-    expect(comment).toContain("| `w1` | worker | ⚪ unchanged, unless a changed file applies |");
-    expect(comment).not.toContain("🟢");
+    expect(comment).toContain("+- other");
+    expect(comment).not.toMatch(/🟢|no changes|unchanged/i);
   });
 
   test("compares no guessed patches with those that a script passes", async () => {
@@ -648,12 +585,12 @@ describe("a diff without settings", () => {
   });
 
   test("doesn't add a node just because its role is now known", async () => {
-    const { nodes } = await diff(
-      { ...twoNodes, ...patches("nodes/elm"), ...script(genAll) },
-      { ...patches("gpu"), ...script(`${genAll} --config-patch @patches/gpu.yaml`, "WORKERS=elm") },
+    const result = await diff(
+      { ...twoNodes, ...patches("nodes/elm"), ...script(genAll, ...applyEach) },
+      script(genAll, ...applyEach, "talosctl apply-config -f worker.yaml -p @patches/nodes/elm.yaml"),
     );
 
-    expect(nodes).toEqual(["cp1 changed", "w1 changed"]);
+    expect(result).toMatchObject({ nodes: [], files: ["talos/generate.sh"] });
   });
 
   test("doesn't remove a patch's fields because it is now encrypted", async () => {

@@ -16,6 +16,8 @@ export interface NodeBuild extends Candidate {
   readonly address?: string;
   /** What else the recipe does to the config. */
   readonly unclear?: string;
+  /** The role whose files stand in for the node's own, because nothing tells its role. */
+  readonly assumedRole?: Role;
 }
 
 export interface ClusterBuild {
@@ -63,7 +65,11 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const unread =
     entries.map(titleOf)[0] ??
     [...texts].find(([, text]) => /apply-config|talosctl.*gen.*config|talos_machine_configuration/.test(text))?.[0];
-  const questions = unread ? [`Cannot follow ${unread}. Check that base, patches and values match it.`] : [];
+  const questions = [
+    unread
+      ? `Cannot follow ${unread}. Check that base, patches and values match it.`
+      : "Only the file names suggest which files each node gets. Check base and patches.",
+  ];
 
   const guesses = candidates
     .flatMap((node) => guessNode(new Trace(texts, node)))
@@ -168,7 +174,7 @@ function addLayout(layouts: ClusterBuild[], recipe: string, builds: readonly Nod
 function guessNode(trace: Trace): readonly NodeBuild[] {
   const { node, texts } = trace;
   const folder =
-    /^((?:[^/]+\/)*?)(?:nodes\/(?:control\/)?|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/.exec(
+    /^((?:[^/]+\/)*?)(?:nodes?\/(?:control\/)?|(?:nodes\/)?(?:control-?plane|controller|worker)s?\/)[^/]+$/.exec(
       node.file,
     )?.[1];
   if (folder === undefined || node.name === posix.basename(posix.dirname(node.file))) return [];
@@ -188,5 +194,5 @@ function guessNode(trace: Trace): readonly NodeBuild[] {
 
   const shared = [...new Set([...base.slice(0, 1), ...ofRole.slice(-1)])];
   if (!shared.some((file) => isTalosConfig(texts.get(file)))) return [];
-  return [{ ...node, trace, layers: [...shared, node.file].map((file) => ({ file })) }];
+  return [{ ...node, trace, assumedRole: role, layers: [...shared, node.file].map((file) => ({ file })) }];
 }

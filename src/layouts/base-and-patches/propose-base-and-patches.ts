@@ -155,7 +155,7 @@ function sharedSchematic(nodes: readonly (NodeBuild & { schematic: Layer | undef
 }
 
 /** Replaces the node's name and role in a path by `{node}` and `{role}`. */
-function toPattern(file: string, { name, role, file: nodeFile }: NodeBuild): string {
+function toPattern(file: string, { name, assumedRole, role = assumedRole, file: nodeFile }: NodeBuild): string {
   const last = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
   const isCoincidence = file !== nodeFile && nodeFile.split(name).length > 2;
   const pattern = isCoincidence ? file : file.replace(last, "$1{node}");

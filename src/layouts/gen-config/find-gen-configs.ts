@@ -68,8 +68,12 @@ function followNode(node: NodePatches, evidence: Evidence): GeneratedNode | unde
   if (role !== undefined) return build(role);
 
   const [first, second] = roles.flatMap((one) => build(one) ?? []);
-  if (first === undefined || second === undefined) return first;
-  return isDeepStrictEqual(first.patches, second.patches) ? { ...first, role: undefined } : undefined;
+  if (first === undefined) return undefined;
+
+  // A recipe that takes any node's name doesn't tell the node's role, unless the cluster has no other role.
+  if (second === undefined && first.role === "controlplane" && !namesWorkers(evidence)) return first;
+  const isSame = isDeepStrictEqual([first.patches, first.options], [second?.patches, second?.options]);
+  return isSame ? { ...first, role: undefined } : undefined;
 }
 
 /** Finds the nodes that have no patch of their own, but a numbered file that a recipe writes: `out/worker-1.yaml`. */
@@ -96,9 +100,12 @@ function otherRoles(placed: readonly GeneratedNode[], evidence: Evidence): reado
     [...placed, ...built].flatMap((node) => (node.role === role ? node.patches.flatMap(({ file }) => file || []) : []));
 
   const hasWorkerPatch = filesFor("worker").some((file) => !filesFor("controlplane").includes(file));
-  // `gen config` writes a worker's config unasked, so only a recipe's own words count.
-  const namesWorkers = evidence.builds.some(({ recipe }) => /worker/i.test(recipe.text));
-  return built.filter(({ role }) => role === "controlplane" || hasWorkerPatch || namesWorkers);
+  return built.filter(({ role }) => role === "controlplane" || hasWorkerPatch || namesWorkers(evidence));
+}
+
+/** `gen config` writes a worker's config unasked, so only a recipe's own words count. */
+function namesWorkers({ builds }: Evidence): boolean {
+  return builds.some(({ recipe }) => /worker/i.test(recipe.text));
 }
 
 function commonRole(builds: readonly Build[]): Role | undefined {

@@ -24,7 +24,6 @@ export interface Build {
 interface Call {
   readonly input: string;
   readonly shell: Shell;
-  readonly recipe: Recipe;
   readonly steps: Step[];
 }
 
@@ -63,11 +62,14 @@ export function followBuilds(
 ): readonly Build[] {
   // Scripts stop without their keys and generated files. Only a patch is missing because it isn't needed.
   trace.mayBeUntracked = (path) => !/patch|\b(nodes|hosts)\//.test(path);
+  // A script doesn't say where you start it: in its own folder, or in any folder above it.
+  const parts = recipe.file.split("/");
+  trace.startFolders = parts.map((_, index) => parts.slice(0, -index - 1).join("/"));
 
   const steps: Step[] = [];
   const follow: Shell["program"] = (words, input, shell) =>
-    talosctl(words, { input, shell, recipe, steps }) ??
-    copy(words, { input, shell, recipe, steps }) ??
+    talosctl(words, { input, shell, steps }) ??
+    copy(words, { input, shell, steps }) ??
     followProgram(words, input, shell);
   followRecipe(recipe, recipes, trace, { args, follow });
 
@@ -237,17 +239,12 @@ function fillIn(value: string, trace: Trace): string {
   });
 }
 
-/**
- * Finds the file of the repository that a recipe means.
- *
- * A script doesn't say where you start it. So a path may also start in the recipe's folder, or in any folder above it.
- */
-function findFile(name: string, { shell: { trace, folder }, recipe }: Call): string | undefined {
+/** Finds the file of the repository that a recipe means, wherever you start the recipe. */
+function findFile(name: string, { shell: { trace, folder } }: Call): string | undefined {
   const path = trace.known(name.replace(/^\uE000\d+\uE001\//, (start) => trace.known(start) ?? ""));
   if (!path) return undefined;
 
-  const parts = recipe.file.split("/");
-  const folders = [folder, ...parts.map((_, index) => parts.slice(0, -index - 1).join("/"))];
+  const folders = [folder, ...trace.startFolders];
   const near = folders.map((start) => trace.path(start, path)).find((file) => trace.texts.has(file));
   if (near !== undefined) return near;
 

@@ -78,6 +78,7 @@ function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position:
     fileName,
     role,
     address: isUnknown(address) ? fileName : address,
+    hasUnreadAddress: isUnknown(address) || undefined,
     position,
     variables: {},
   });

@@ -36,11 +36,13 @@ export function readTopfNodes(
 }
 
 function toEntry({ host, role, ip }: z.infer<typeof nodeSchema>): NodeEntry {
+  const isSecret = secret.test(ip ?? "");
   return {
     name: usableName(host),
     fileName: host,
     role: role === "worker" ? "worker" : "controlplane",
-    address: ip && !secret.test(ip) ? ip : host,
+    address: ip && !isSecret ? ip : host,
+    hasUnreadAddress: isSecret || undefined,
     variables: {},
   };
 }

@@ -3,11 +3,13 @@
 import pMap from "p-map";
 import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { RenderContext } from "../../config/open-render-context.ts";
+import { findPrograms } from "../../layouts/programs/find-programs.ts";
 import { formatSettings, type Proposal } from "../../layouts/proposal.ts";
 import { isCandidate, readTexts } from "../../layouts/read-texts.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import { proposeClusters } from "../../settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
+import { askForAddresses } from "./ask-for-addresses.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
 
@@ -19,17 +21,31 @@ import { withSafeguards } from "./propose-safeguards.ts";
 export async function proposeSettings(context: RenderContext): Promise<string> {
   const texts = await readTexts(context, (await context.files.list("", context)).filter(isCandidate));
   const proposals = await proposeClusters(texts, context);
-  if (proposals.length === 0) {
-    throw new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
+  if (proposals.length === 0) throw await explainNoLayout(context);
+
+  const completed = await pMap(proposals, async (proposal) => {
+    const asked = await askForAddresses(proposal, context);
+    return withBootstrap(withSafeguards(asked, textsOf(proposal, proposals, texts)), texts, context);
+  });
+  return formatSettings(completed);
+}
+
+async function explainNoLayout({ files, signal }: RenderContext): Promise<UserError> {
+  const programs = (await findPrograms(files, signal)).flatMap(({ name }) => (name === "a script" ? [] : name));
+  if (programs.length === 0) {
+    return new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
       code: "layout_unknown",
       hint: `Add new files with git add, or write ${defaultSettingsPath} by hand. Start from the example in docs/reference/settings.md, or in docs/guides/topf.md for talosctl gen config.`,
     });
   }
 
-  const completed = await pMap(proposals, (proposal) =>
-    withBootstrap(withSafeguards(proposal, textsOf(proposal, proposals, texts)), texts, context),
+  return new UserError(
+    `Cannot find the nodes: their configs are built with ${programs.join(" and ")}, which talos-chatops doesn't evaluate`,
+    {
+      code: "layout_unknown",
+      hint: "Copy examples/workflows/diff-only.yaml to .github/workflows/. It needs no settings. A pull request then shows which inputs change, and any new Talos or Kubernetes version. Commands that contact a node need each node's config or patches in Git: see docs/reference/settings.md.",
+    },
   );
-  return formatSettings(completed);
 }
 
 /** Selects the files that belong to a cluster: no other cluster is nearer to them. A tie counts for both. */

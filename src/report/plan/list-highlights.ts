@@ -48,9 +48,7 @@ function listUpgrades(plan: SafePlan): readonly Highlight[] {
 
 /** Shortens the id of a schematic that stays the same. */
 function shortImage({ desiredImage, liveSchematic, upgrade }: SafeImage): string | undefined {
-  return upgrade === "version" && liveSchematic
-    ? desiredImage?.replace(liveSchematic, shortId)
-    : desiredImage;
+  return upgrade === "version" && liveSchematic ? desiredImage?.replace(liveSchematic, shortId) : desiredImage;
 }
 
 /** Sidero's release notes say nothing about such an image. */

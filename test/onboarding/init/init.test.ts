@@ -1,6 +1,7 @@
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { runCli } from "../../support/run-cli.ts";
 import { smallTalhelper, talconfig } from "../../support/talhelper-repository.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
@@ -8,6 +9,8 @@ import { temporaryFolder } from "../../support/temporary-folder.ts";
 const path = ".github/talos-chatops.yaml";
 const node = (address: string) =>
   `machine:\n  type: controlplane\n  network: { interfaces: [{ interface: eth0, addresses: [${address}/24], routes: [{ gateway: 192.0.2.254 }] }] }\n`;
+
+const hostname = (name: string) => `machine:\n  network:\n    hostname: ${name}\n`;
 
 const simple = {
   ".minijinja.toml": 'autoescape = "none"\n',
@@ -72,6 +75,49 @@ describe("talos-chatops init", () => {
     expect(await readFile(join(directory, ".github/talos-chatops.yaml"), "utf8")).toContain(
       `config:\n      talhelper: ${talconfig}\n    secrets:\n      environment: [ PROXY_TOKEN ]\n`,
     );
+  });
+
+  test("takes no role from a README or a node's name, and contacts no node until you have answered", async () => {
+    const directory = await temporaryFolder({
+      "README.md": "| Shelf | Control plane | Worker |\n|---|---|---|\n| top | cp1 | media1 |\n",
+      "talos/generate.sh": `talosctl gen config meadow https://192.0.2.9:6443 -t "$KIND" --config-patch "@nodes/$1.yaml"`,
+      "talos/nodes/cp1.yaml": hostname("cp1"),
+      "talos/nodes/media1.yaml": hostname("media1"),
+    });
+
+    const { stderr } = await runCli(["init"], { directory });
+
+    const text = await readFile(join(directory, path), "utf8");
+    expect(parse(text).clusters.meadow.nodes).toEqual({ cp1: {}, media1: {} });
+    expect(stderr).toMatch(/^todo: Nothing tells the role of cp1, media1\..*isn't complete/ms);
+    expect(stderr).not.toContain("autoescape");
+
+    await writeFile(join(directory, path), text.replaceAll("{}", "{ role: controlplane, address: 127.0.0.1 }"));
+    await writeFile(join(directory, "talosconfig"), "");
+    for (const command of [["status"], ["reboot", "cp1", "--yes"]]) {
+      const { stdout } = await runCli([...command, "--talosconfig", "talosconfig", "--json"], { directory });
+      expect(stdout).toContain("The settings have an open question: Nothing tells the role");
+    }
+  });
+
+  test("takes nothing from a README's example, and asks about the files that it guesses", async () => {
+    const directory = await temporaryFolder({
+      "README.md": "```sh\ntalosctl gen config my-cluster https://192.0.2.99:6443 --config-patch @node/ash.yaml\n```\n",
+      "home/controlplane.yaml": "version: v1alpha1\nmachine: { type: controlplane }\ncluster:\n  clusterName: meadow\n",
+      "home/worker.yaml": "version: v1alpha1\nmachine: { type: worker }\ncluster:\n  clusterName: meadow\n",
+      "home/node/ash.yaml": hostname("ash"),
+      "home/node/elm.yaml": hostname("elm"),
+    });
+
+    const { text, complete, questions } = JSON.parse((await runCli(["init", "--json"], { directory })).stdout);
+
+    expect(Object.keys(parse(text).clusters)).toEqual(["meadow"]);
+    expect(parse(text).clusters.meadow).toMatchObject({ config: { base: "home/{role}.yaml" } });
+    expect(parse(text).clusters.meadow.nodes).toEqual({ ash: {}, elm: {} });
+    expect({ complete, questions }).toEqual({
+      complete: false,
+      questions: [expect.stringContaining("role of ash, elm"), expect.stringContaining("Only the file names suggest")],
+    });
   });
 
   test("says what it looked for in a repository of another kind", async () => {

@@ -19,9 +19,9 @@ const propose = async (files: Files) => proposeSettings(await open(files));
 const clusterOf = async (files: Files) => parse(await propose(files)).clusters.main;
 
 /** Each node's config or error. The settings come from `files`, the templates from `changes` over them. */
-async function render(files: Files, changes: Files = {}) {
+async function render(files: Files, changes: Files = {}, edit = (settings: string) => settings) {
   const context = await open({ ...files, ...changes });
-  const clusters = await readProposed(await propose(files), context.files);
+  const clusters = await readProposed(edit(await propose(files)), context.files);
   const built = await Promise.all(
     clusters.map(async (cluster) =>
       desireNodes(cluster, await identifyNodes(cluster, context), context, { concurrency: 1 }),
@@ -38,6 +38,9 @@ async function render(files: Files, changes: Files = {}) {
       ]),
   );
 }
+
+/** The same, after you have removed the open questions. */
+const renderAnswered = (files: Files) => render(files, {}, (text) => text.replace(/^ +todo:\n( +- .*\n)+/gm, ""));
 
 const layer = (name: string) => `machine:\n  certSANs: ["${name}"]\n`;
 const base = (value: string) => ({ "talos/cluster.yaml.j2": `version: v1alpha1\n${layer(value)}` });
@@ -173,7 +176,8 @@ build host:
       "talos/nodes/ash.yaml": layer("own"),
       ...justfile(`cat talos/$(talosctl get machinetypes).yaml | ${apply}`),
     };
-    expect(await render(files)).toEqual({ ash: { type: "controlplane", certSANs: ["ash", "own"] } });
+    expect(await render(files)).toEqual({ ash: expect.stringContaining("No file tells the role of ash") });
+    expect(await renderAnswered(files)).toEqual({ ash: { type: "controlplane", certSANs: ["ash", "own"] } });
     expect(await propose({ ...files, "talos/worker.yaml": layer("worker") })).toContain("Cannot follow");
   });
 
@@ -267,6 +271,7 @@ describe("proposeSettings() guesses from file names", () => {
         schematic: "talos/schematic.yaml",
         variables: { MACHINE_TYPE: "{{ node.role }}" },
         definitions: { schematic: "{{ node.schematic }}" },
+        todo: [expect.stringContaining("Only the file names suggest")],
       },
       secrets: { commands: { op: ["op", "inject"] } },
     });
@@ -277,7 +282,7 @@ describe("proposeSettings() guesses from file names", () => {
       [`${name}/machineconfig.yaml`, `version: v1alpha1\n${layer(name)}  type: controlplane`],
       [`${name}/nodes/192.0.2.${index}.yaml`, "machine: {}"],
     ]);
-    expect(await render(Object.fromEntries(files))).toEqual({
+    expect(await renderAnswered(Object.fromEntries(files))).toEqual({
       "192.0.2.0": { type: "controlplane", certSANs: ["lab"] },
       "192.0.2.1": { type: "controlplane", certSANs: ["prod"] },
     });
@@ -286,5 +291,37 @@ describe("proposeSettings() guesses from file names", () => {
   test("and asks about a recipe that calls itself", async () => {
     const { config } = await clusterOf({ ...base("a"), ...nodes, ...justfile(`just push {{ node }} | ${apply}`) });
     expect(config.todo).toEqual([expect.stringContaining("push in justfile")]);
+  });
+});
+
+test.each<[string, Files]>([
+  [
+    "talhelper",
+    {
+      "talconfig.yaml":
+        "nodes:\n  - { hostname: ash, ipAddress: 192.0.2.1 }\n  - { hostname: elm, ipAddress: $ELM_ADDRESS }\n",
+    },
+  ],
+  [
+    "topf",
+    {
+      "topf.yaml":
+        "nodes:\n  - { host: ash, role: control-plane }\n  - { host: elm, role: worker, ip: ref+sops://ips.yaml#elm }\n",
+    },
+  ],
+])("proposeSettings() asks for an address that %s keeps secret", async (_, files) => {
+  expect((await clusterOf(files)).config.todo).toEqual([expect.stringContaining("the address of elm in")]);
+});
+
+test.each<[string, Files]>([
+  ["Terraform", { "infra/main.tf": 'resource "talos_machine_secrets" "home" {}\n' }],
+  ["Pulumi", { "Pulumi.yaml": "name: home\n", "index.ts": 'import * as talos from "@pulumiverse/talos";\n' }],
+  ["Ansible", { "site.yaml": "- hosts: all\n  tasks:\n    - command: talosctl gen config home {{ url }}\n" }],
+  ["talm", { "Chart.yaml": "name: home\ntemplateOptions: {}\n", "nodes/ash.yaml": layer("ash") }],
+])("proposeSettings() names %s, and the workflow that needs no settings", async (name, files) => {
+  await expect(propose(files)).rejects.toMatchObject({
+    code: "layout_unknown",
+    message: expect.stringContaining(`built with ${name},`),
+    hint: expect.stringContaining("diff-only.yaml"),
   });
 });
