@@ -74,10 +74,10 @@ export async function resolveDesired(
 
 /** Returns the notes about Jinja's settings, if reviewed settings say that the cluster uses Jinja. */
 export function templateNotes(
-  { config, detected }: Cluster,
+  { config, nodes, detected }: Cluster,
   { templates }: RenderContext,
 ): RenderContext["templates"]["notes"] {
-  const { hasNodeList, isGenerated } = layoutOf(config);
-  const hasNoTemplate = hasNodeList || (isGenerated && config.plainPatches);
-  return hasNoTemplate || detected ? [] : templates.notes;
+  const patches = [...config.patches, ...nodes.flatMap((node) => node.patches ?? [])];
+  const usesJinja = !layoutOf(config).isGenerated || patches.some(({ path }) => /\.(j2|jinja2?)$/.test(path));
+  return usesJinja && !detected ? templates.notes : [];
 }

@@ -1,6 +1,6 @@
 /** A repository without settings comes in. What each layout finds in it goes out. */
 import pMap from "p-map";
-import { defaultSettingsPath } from "../cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { usableName } from "../cluster/settings-schema.ts";
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
@@ -66,11 +66,7 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     return { ...node, role: undefined, address: isOther ? node.address : undefined };
   });
 
-  // With placeholders, only the role can be missing.
-  const withRole = await identifyNodes(cluster, { ...context, allowsPlaceholders: true });
-  const unread = withRole.flatMap((node) =>
-    "error" in node && node.error.code === "settings_invalid" ? node.name : [],
-  );
+  const unread = identified.some((node) => "error" in node) ? await findWithoutRole(cluster, context) : [];
   if (unread.length > 0) return askForRoles({ ...proposal, nodes }, unread);
 
   const discovered = await discoverNodes(cluster.config, context.files, context);
@@ -81,6 +77,12 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     ({ role, address, schematic, variables = {} }) => role || address || schematic || Object.keys(variables).length > 0,
   );
   return { ...proposal, nodes: isDiscovered && !hasSettings ? [] : nodes };
+}
+
+/** Names the nodes whose files don't tell their role. With placeholders, no other setting can be missing. */
+async function findWithoutRole(cluster: Cluster, context: RenderContext): Promise<readonly string[]> {
+  const nodes = await identifyNodes(cluster, { ...context, allowsPlaceholders: true });
+  return nodes.flatMap((node) => ("error" in node && node.error.code === "settings_invalid" ? node.name : []));
 }
 
 /** A role that the other nodes suggest stays, for an offline diff. The question keeps it from reaching the node. */

@@ -26,10 +26,9 @@ async function render(files: Files) {
   const clusters = await readProposed(await propose(files), context.files);
   const rendered = clusters.flatMap((cluster) =>
     cluster.nodes.map(async ({ name, role }) => {
-      if (role === undefined) return [name, [{ machine: { type: "open" } }]] as const;
-
-      const { config } = await renderNode(cluster, { name, role, address: "192.0.2.1" }, context);
-      const documents = parseAllDocuments(encodeMachineConfig(config, { secrets: "reveal" }));
+      const desired = role && (await renderNode(cluster, { name, role, address: "192.0.2.1" }, context));
+      const text = desired ? encodeMachineConfig(desired.config, { secrets: "reveal" }) : "machine: {type: open}";
+      const documents = parseAllDocuments(text);
       return [name, documents.map((document) => document.toJS())] as const;
     }),
   );
@@ -454,7 +453,10 @@ describe("a diff without settings", () => {
     ["no recipe generates the base", script(...applyEach)],
     ["the roles are unknown", script(`${gen} -t $KIND ${nodeFlag}`)],
   ])("compares the patches one by one if %s", async (_, files) => {
-    const result = await diff({ ...twoNodes, ...swappiness(10), ...files }, { ...swappiness(20), [ofNode]: patch("other") });
+    const result = await diff(
+      { ...twoNodes, ...swappiness(10), ...files },
+      { ...swappiness(20), [ofNode]: patch("other") },
+    );
 
     expect(result).toMatchObject({ conclusion: "success", nodes: [], files: ["talos/patches/all.yaml", ofNode] });
     expect(result.comment).toContain('+vm.swappiness: "20"');

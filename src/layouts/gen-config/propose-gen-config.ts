@@ -51,8 +51,7 @@ function proposeCluster(cluster: GeneratedCluster, texts: Texts): Proposal {
     name: namePattern.exec(generate.clusterName)?.[0] ?? clusterFolder(folder) ?? "main",
     folder,
     remarks: [describeOrigin(recipes)],
-    // talosctl renders no patch.
-    config: { generate, patches: shared, plainPatches: true, todo },
+    config: { generate, patches: shared, plainPatches: /\{[{%#](?! *op:)/.test(text), todo },
     nodes: nodes.map((node) => ({ ...node, patches: shared ? undefined : node.patches })),
     secrets: proposeSecrets(`${text}\n${texts.get(generate.secretsBundle)}`),
     offline: { config: { todo: [] }, doubts, isGuess: doubts.length > 0, recipeFile: recipes[0]?.file, guessedForms },

@@ -7,6 +7,7 @@ import { type Remarks, refusal } from "../../config/remarks.ts";
 import { scalarsOf } from "../../config/tree/config-node.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import type { Desired } from "../../layouts/desire-nodes.ts";
+import { layoutOf } from "../../layouts/table.ts";
 import { type Conversion, type Expectation, isError, renderAll, withWrites } from "../prove.ts";
 import { moveLines } from "./move-lines.ts";
 import { moveValues, usedFields } from "./move-values.ts";
@@ -31,7 +32,7 @@ export async function convertToDocuments(
   signal: AbortSignal,
 ): Promise<Conversion | undefined> {
   const base = { origin: { file: cluster.config.base } };
-  if (cluster.config.topf || cluster.config.generate)
+  if (layoutOf(cluster.config).isGenerated)
     throw refusal(
       base,
       `Cannot migrate ${cluster.name}: its base is generated`,
