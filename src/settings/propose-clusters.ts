@@ -1,6 +1,6 @@
 /** A repository without settings comes in. What each layout finds in it goes out. */
 import pMap from "p-map";
-import { defaultSettingsPath } from "../cluster/cluster.ts";
+import { type Cluster, defaultSettingsPath } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { usableName } from "../cluster/settings-schema.ts";
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
@@ -52,7 +52,7 @@ export function withSettings(text: string, files: RepositoryFiles): RepositoryFi
   return { ...files, read };
 }
 
-/** Leaves out what the nodes' files already say, so that it can't get out of date. */
+/** Leaves out what the nodes' files already say, so that it can't get out of date. It asks for the other roles. */
 async function shortenNodes(proposal: Proposal, context: RenderContext): Promise<Proposal> {
   const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
   const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
@@ -66,6 +66,9 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     return { ...node, role: undefined, address: isOther ? node.address : undefined };
   });
 
+  const unread = identified.some((node) => "error" in node) ? await findWithoutRole(cluster, context) : [];
+  if (unread.length > 0) return askForRoles({ ...proposal, nodes }, unread);
+
   const discovered = await discoverNodes(cluster.config, context.files, context);
   const isDiscovered =
     discovered.ambiguous.length === 0 &&
@@ -74,4 +77,16 @@ async function shortenNodes(proposal: Proposal, context: RenderContext): Promise
     ({ role, address, schematic, variables = {} }) => role || address || schematic || Object.keys(variables).length > 0,
   );
   return { ...proposal, nodes: isDiscovered && !hasSettings ? [] : nodes };
+}
+
+/** Names the nodes whose files don't tell their role. With placeholders, no other setting can be missing. */
+async function findWithoutRole(cluster: Cluster, context: RenderContext): Promise<readonly string[]> {
+  const nodes = await identifyNodes(cluster, { ...context, allowsPlaceholders: true });
+  return nodes.flatMap((node) => ("error" in node && node.error.code === "settings_invalid" ? node.name : []));
+}
+
+/** A role that the other nodes suggest stays, for an offline diff. The question keeps it from reaching the node. */
+function askForRoles(proposal: Proposal, names: readonly string[]): Proposal {
+  const question = `No file tells the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
+  return { ...proposal, config: { ...proposal.config, todo: [question, ...(proposal.config.todo ?? [])] } };
 }
