@@ -63,7 +63,7 @@ export function differsOnlyInVersions(base: string, head: string): boolean {
     const lines = text
       .split("\n")
       .map((line, index) => (numbered.has(index + 1) ? line.replace(versionNumber, "") : line));
-    return lines.filter((line) => !comment.test(line)).join("\n");
+    return lines.filter((line) => !comment.test(line) && !sopsMetadata.test(line)).join("\n");
   };
   return withoutVersions(base) === withoutVersions(head);
 }
@@ -78,6 +78,8 @@ function onlyIn(mentions: readonly Mention[], others: readonly Mention[], produc
 const versionNumber =
   /(?<![\d.])v?(1\.\d{1,2}\.\d{1,2}(?:-(?:alpha|beta|rc)\.\d+)?)(?!\.?\d)(?:@sha256:[0-9a-f]{64})?/g;
 const comment = /^\s*(#|\/\/)/;
+/** SOPS rewrites these lines for each edit. */
+const sopsMetadata = /^ +(lastmodified: "|mac: ENC\[)/;
 const prose = /^\s*(description|desc|summary|error_message|echo)\b/;
 const maxLineLength = 500;
 

@@ -2,7 +2,8 @@ import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
 import { type FindInputs, filesWith, foldersOf, namedBy } from "./program.ts";
 
-const code = /\.(tf|tofu|hcl)(\.json)?$/;
+/** Packer has the same language. */
+const code = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
 const values = /\.(tfvars(\.json)?|tftpl|tpl|tmpl)$/;
 const usesTalos =
   /\btalos_(machine|image|cluster|version)|siderolabs\/talos|\bsource *= *".*(talos|hcloud-k8s)|talosctl|talhelper|talconfig/;
