@@ -5,7 +5,7 @@ import { posix } from "node:path";
  * - `config`: a machine config, a strategic or JSON patch, or Talos documents
  * - `schematic`: for the Image Factory
  * - `secrets`: a secrets bundle or a talosconfig
- * - `values`: what a tool builds configs from, such as talconfig.yaml, talenv.yaml or topf.yaml
+ * - `values`: what a tool builds configs from or upgrades to, such as talconfig.yaml, or a Plan of system-upgrade-controller
  * - `tuppr`: its TalosUpgrade or KubernetesUpgrade
  * - `program`: an input of a program or a script that isn't evaluated. Its own text doesn't show that.
  */
@@ -40,15 +40,27 @@ export function isScript(path: string): boolean {
   return scriptName.test(path) && !otherFolder.test(path);
 }
 
-/** Matches a command that builds or applies configs, also as a list of arguments, or the use of Talos' Go library. */
+/** Matches a command that builds, applies or upgrades, also as a list of arguments, or the use of Talos' Go library. */
 export const buildsConfigs =
-  /\bgen[ "',]+config|genconfig|apply-config|(machineconfig|mc) patch|patch (machineconfig|mc)\b|talos\/pkg\/machinery\/config/;
+  /\bgen[ "',]+config|genconfig|gencommand|apply-config|\bupgrade(-k8s| .*--image)|(machineconfig|mc) patch|patch (machineconfig|mc)\b|talos\/pkg\/machinery\/config/;
 
 /** Checks whether a script may decide what is in a machine config. */
 export function mayBuildConfigs(path: string, text: string): boolean {
   const isVariables = /\.(tfvars|env|envrc)$/.test(path);
   if (isVariables) return /talos/i.test(path) || /talos_?version/i.test(text);
   return buildsConfigs.test(text);
+}
+
+/** Checks whether two texts of a script differ in a pipeline that builds or applies configs, or in its variables. */
+export function editsCommands(text: string, other: string): boolean {
+  const commandsOf = (script: string) => {
+    const lines = script.replace(/\\\n|(?<=\|)\n/g, " ").split("\n");
+    const commands = lines.map((line) => line.replace(/\s+/g, " ").trim());
+    return commands.filter((command) => !command.startsWith("#") && buildsConfigs.test(command)).join("\n");
+  };
+  const commands = commandsOf(text);
+  const variables = commands.match(/(?<=\$[{(]?|\{\{ ?\.?)\w+/g) ?? [];
+  return commands !== commandsOf(other) || changesVariable(text, other, variables);
 }
 
 const miseName = /(^|\/)\.?mise([./][\w.-]+)?\.toml$/;
@@ -58,7 +70,7 @@ export function maySetVariables(path: string): boolean {
   return isScript(path) || miseName.test(path);
 }
 
-/** Checks whether two texts of a script, a Taskfile or an env file set one of these variables differently. */
+/** Checks whether two texts set one of these variables differently. */
 export function changesVariable(text: string, other: string, names: readonly string[]): boolean {
   const setsOne = (line: string) => names.includes(/^\s*(?:export )?(\w+) *(?::|\??=)/.exec(line)?.[1] ?? "");
   const assignmentsOf = (script: string) => script.split("\n").filter(setsOne).join("\n");
@@ -69,6 +81,7 @@ const toolFile = /^(talconfig|talenv|topf)\b/;
 const secrets = /^trustdinfo:|"trustdinfo":|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
 const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;
 const tupprUpgrade = /^ {0,2}["']?kind["']?: *["']?(Talos|Kubernetes)Upgrade\b/m;
+const controllerPlan = /^apiVersion: *upgrade\.cattle\.io\//m;
 const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
 
 /** Finds out what kind of Talos file this is. Returns undefined for any other file. */
@@ -79,6 +92,7 @@ export function talosFileKind(path: string, text: string): TalosFileKind | undef
   const name = posix.basename(path);
   if (/^(talsecret|talosconfig)\b/.test(name) || secrets.test(text)) return "secrets";
   if (toolFile.test(name) || omniTemplate.test(text)) return "values";
+  if (controllerPlan.test(text) && /talos/i.test(text)) return "values";
   if (isConfig(path, text)) return "config";
   if (schematic.test(text)) return "schematic";
   return isAmongTalosFiles(path, text) ? "values" : undefined;

@@ -28,7 +28,8 @@ const talosHints: ReadonlyMap<string, string> = new Map([
 
 /** Offline, the nodes may run another version than the base, or be upgraded in steps. So nothing is an error. */
 export function asOfflineWarning(note: Note): Note {
-  return { ...note, severity: "warning", hint: talosHints.get(note.code) ?? note.hint };
+  const message = note.message.replace(" the running ", " ");
+  return { ...note, message, severity: "warning", hint: talosHints.get(note.code) ?? note.hint };
 }
 
 /** Warns of a step that Kubernetes doesn't support: https://kubernetes.io/releases/version-skew-policy/ */

@@ -22,11 +22,7 @@ export interface Plan {
   /** In an offline plan, the changed Talos files that `nodes` doesn't account for. There may be no node at all. */
   readonly files?: readonly FileDiff[];
   /** Set if no settings describe the cluster. */
-  readonly detected?: {
-    /** The nodes were built, or a program such as Terraform builds them. Only then can a plan prove "no changes". */
-    readonly knowsLayout: boolean;
-    readonly isOnlyCluster: boolean;
-  };
+  readonly detected?: { readonly isOnlyCluster: boolean };
   readonly digest: PlanDigest;
   readonly notes: readonly Note[];
 }

@@ -25,7 +25,8 @@ export async function noteUnusedFiles(
     if (kind === "tuppr") {
       const old = await defaultBranch?.read(file, { signal }).catch(ignoreUserError);
       const change = { head: { path: file, text, kind }, base: { path: file, text: old ?? "", kind } };
-      return [...versionsOf(change).flatMap(noteVersionChange), ...noteUpgrades(change, { cluster, nodes: built })];
+      const upgrades = await noteUpgrades([change], { cluster, nodes: built, files }, signal);
+      return [...versionsOf(change).flatMap(noteVersionChange), ...upgrades];
     }
 
     const message = "No node reads this changed file, so the plan doesn't show it";

@@ -1,7 +1,9 @@
 /** Says what a new version means if it isn't in the configs: tuppr, or some program, takes it to the nodes. */
+import { posix } from "node:path";
 import type { Cluster } from "../cluster/cluster.ts";
 import { ownerOf } from "../cluster/neighbors.ts";
 import { standsForRole } from "../cluster/node-group.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import { imagePlace } from "../config/images/kubernetes-images.ts";
 import { atLeast, parseTalosVersion } from "../config/images/talos-version.ts";
@@ -10,27 +12,76 @@ import { kubernetesRange } from "../config/validation/kubernetes-matrix.ts";
 import { readVersion } from "../diff/compare-kubernetes.ts";
 import type { FileChange } from "../diff/files/compare-file.ts";
 import { findNewVersions, type NewVersion, type Product } from "../diff/files/find-version-changes.ts";
+import type { NodeDiff } from "../diff/node-diff.ts";
 import { talosVersionOf } from "../diff/offline/compare-desired-images.ts";
-import type { Note } from "../shared/errors.ts";
+import { findPrograms } from "../layouts/programs/find-programs.ts";
+import { codeOf } from "../layouts/programs/program.ts";
+import { findTupprFiles, kustomizationOf } from "../layouts/programs/tuppr.ts";
+import { ignoreUserError, type Note } from "../shared/errors.ts";
 
-/** The nodes that were built from the head. */
+/** The head, and the nodes that were built from it. */
 export interface BuiltCluster {
   readonly cluster: Cluster;
+  readonly files: RepositoryFiles;
   readonly nodes: readonly DesiredNode[];
+  /** How those differ from the base, in an offline plan. */
+  readonly diffs?: readonly NodeDiff[];
 }
 
-/** Notes what tuppr does after the merge, and warns if the configs name another version than the file. */
-export function noteUpgrades(change: FileChange, built: BuiltCluster): readonly Note[] {
-  const { kind, path = "", text = "" } = change.head ?? {};
-  if (kind !== "tuppr" && kind !== "program") return [];
+/** Notes what tuppr does after the merge, and warns if a changed file and the configs name different versions. */
+export async function noteUpgrades(
+  changes: readonly FileChange[],
+  built: BuiltCluster,
+  signal: AbortSignal,
+): Promise<readonly Note[]> {
+  const notes = (await Promise.all(changes.map((change) => noteFile(change, built, signal)))).flat();
+  const isTupprChanged = changes.some(({ head, base }) => (head ?? base)?.kind === "tuppr");
+  return isTupprChanged ? notes : [...notes, ...(await noteUnchangedTuppr(built, signal))];
+}
 
-  // Flux applies only what is rendered from a template.
-  const isApplied = kind === "tuppr" && !templateEnding.test(path);
-  const versions = findNewVersions(path, change.base?.text ?? "", text).filter(({ from }) => isApplied || from);
-  return versions.flatMap((version) => [
-    ...(isApplied ? [noteTuppr(version, text, built), ...checkSupport(version, built.nodes)] : []),
-    ...checkConfigs(version, built.nodes),
-  ]);
+async function noteFile({ head, base }: FileChange, built: BuiltCluster, signal: AbortSignal) {
+  if (head?.kind !== "tuppr" && head?.kind !== "program") return [];
+
+  const { path, text } = head;
+  // A file that is as near to another cluster may be that cluster's.
+  const nodes = ownerOf(built.cluster, path) === "own" ? built.nodes : [];
+  const versions = findNewVersions(path, base?.text ?? "", text);
+  if (head.kind === "program" || !(await isApplied(path, built.files, signal))) {
+    return versions.flatMap((version) => (version.from ? checkConfigs(version, nodes) : []));
+  }
+
+  // A new object most often names the version that already runs.
+  const isNews = ({ product, from, to }: NewVersion) => from || listVersions(product, nodes).some((one) => one !== to);
+  return versions
+    .filter(isNews)
+    .flatMap((version) => [
+      noteTuppr(version, text, built),
+      ...checkSupport(version, nodes),
+      ...checkConfigs(version, nodes),
+    ]);
+}
+
+/** Flux applies no template, and no file that a kustomization leaves out. */
+async function isApplied(path: string, files: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
+  const list = await files.read(kustomizationOf(path), { signal }).catch(ignoreUserError);
+  return !templateEnding.test(path) && (list === undefined || codeOf(list).includes(posix.basename(path)));
+}
+
+/** If only the configs get a new Talos, they may just follow an upgrade that tuppr has made. */
+async function noteUnchangedTuppr({ cluster, files, diffs = [] }: BuiltCluster, signal: AbortSignal) {
+  const images = diffs.flatMap((diff) => ("image" in diff && diff.image?.upgrade === "version" ? diff.image : []));
+  const desired = images[0]?.desiredVersion?.replace(/^v/, "");
+  if (desired === undefined) return [];
+
+  const { texts } = await findPrograms(files, signal);
+  const version = findTupprFiles(texts)
+    .filter((file) => ownerOf(cluster, file) === "own")
+    .flatMap((file) => findNewVersions(file, "", texts.get(file) ?? ""))
+    .find(({ product }) => product === "Talos");
+  if (version?.to !== desired || !(await isApplied(version.location.file, files, signal))) return [];
+
+  const message = "tuppr already has this version for the nodes";
+  return [{ code: "tuppr_upgrade", severity: "info", message } satisfies Note];
 }
 
 /** Lists the versions that the nodes' configs name, without a leading `v`. */
@@ -43,9 +94,10 @@ export function listVersions(product: Product, nodes: readonly DesiredNode[]): r
 
 function noteTuppr({ product, from, to, location }: NewVersion, text: string, built: BuiltCluster): Note {
   const target = product === "Talos" ? nameTargets(location.file, text, built) : "Kubernetes";
-  // A new object may name the version that already runs.
-  const action = from === undefined ? `brings ${target} to v${to}` : `upgrades ${target}`;
-  return { code: "tuppr_upgrade", severity: "info", message: `tuppr ${action} after the merge` };
+  const owner = ownerOf(built.cluster, location.file) === "own" ? "" : " in the cluster that applies this file";
+  const isUpgrade = from !== undefined && atLeast(`v${to}`, `v${from}`);
+  const action = isUpgrade ? `upgrades ${target}` : `brings ${target} to v${to}`;
+  return { code: "tuppr_upgrade", severity: "info", message: `tuppr ${action}${owner} after the merge` };
 }
 
 /** Counts the nodes only if all are known, and if the file is for this cluster. */

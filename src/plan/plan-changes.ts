@@ -52,7 +52,6 @@ export async function planChanges(
   const comparison = await (base === undefined ? compareLive(planning) : compareOffline(planning, base));
 
   const evidence = comparison.compared.map((node) => node.evidence);
-  const knowsLayout = evidence.length > 0 || comparison.hasProgram === true;
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
@@ -60,7 +59,7 @@ export async function planChanges(
     mode: base === undefined ? "live" : "offline",
     nodes: comparison.compared.map(({ diff }) => diff),
     files: comparison.files,
-    detected: cluster.detected && { knowsLayout, isOnlyCluster: !cluster.neighborPaths?.length },
+    detected: cluster.detected && { isOnlyCluster: !cluster.neighborPaths?.length },
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
     notes: [...templateNotes(cluster, head.context), ...comparison.notes],
   };

@@ -183,9 +183,9 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
 
 /** Checks whether the other revision may build the same nodes in a way that isn't understood. */
 async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
-  const programs = await findPrograms(other, signal);
+  const { builders, unknown } = await findPrograms(other, signal);
   const includes = (path: string) =>
-    (mayBeTalosFile(path) && /talos/i.test(path)) || programs.some(({ isInput }) => isInput(path));
+    (mayBeTalosFile(path) && /talos/i.test(path)) || [...builders, unknown].some(({ isInput }) => isInput(path));
 
   const ownPaths = new Set(await own.list("", { signal }));
   return (await findChangedFiles(other, own, { includes, signal })).some((path) => !ownPaths.has(path));

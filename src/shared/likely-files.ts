@@ -3,7 +3,7 @@ const likely = [
   /talos|talconfig|talenv|clusterenv|talsecret|topf|tuppr|system-upgrade/i,
   /machine-?config|control-?plane|schematic|(^|\/)(nodes?|workers?|patches)\//i,
   /just|taskfile|makefile|mise/i,
-  /\.(tf|tofu|hcl)$|pulumi/i,
+  /\.(tf|tofu|hcl)$|pulumi|ansible\/(playbooks?|inventory)|(group|host)_vars/i,
   // Whatever is near the root.
   /^[^/]+(\/[^/]+)?$/,
 ];

@@ -35,6 +35,9 @@ describe("findVersionChanges()", () => {
     ["another product", "a.tf", 'talos_ccm_version = "v@"\n'],
     ["a workstation's tool", "mise.toml", '[tools]\ntalos = "@"\n'],
     ["a download of talosctl", "a.sh", "curl -L github.com/siderolabs/talos/releases/download/v@/talosctl\n"],
+    ["an image of tools", "talos-backup/job.yaml", "image: docker.io/alpine/k8s:@\n"],
+    ["a container", "a.yaml", "talos:\n  image:\n    repository: example.com/tools\n    tag: v@\n"],
+    ["an installer of talosctl", "a.sh", "TALOS_VERSION=v@\ncurl example.com/talos/releases/download/$TALOS_VERSION\n"],
     ["an address", "a.tf", 'talos = "@.7"\n'],
     ["a comment", "a.tf", "# talos_version = v@\n"],
     ["a description", "a.tf", 'variable "talos_version" {\n  description = "Such as Talos v@"\n}\n'],
@@ -42,6 +45,15 @@ describe("findVersionChanges()", () => {
     ["a page", "docs/a.yaml", "talosVersion: v@\n"],
   ])("ignores %s in %s", (_, file, text) => {
     expect(productsOf(file, text)).toEqual([]);
+  });
+
+  test("pairs the versions of two nodes by their places", () => {
+    const nodes = (...minors: number[]) => minors.map((minor) => `talos_version = "v1.${minor}.0"`).join("\n");
+
+    expect(findVersionChanges("a.tf", nodes(12, 11), nodes(13, 12))).toMatchObject([
+      { from: "1.12.0", to: "1.13.0" },
+      { from: "1.11.0", to: "1.12.0" },
+    ]);
   });
 
   test("finds nothing if the lines only move", () => {

@@ -126,7 +126,6 @@ test("diffs only: one copied file is enough in a large repository, and reaches n
   const { jobs, comment } = await changeConfig(scene, { TALOSCONFIG: join(root, "talosconfig") });
   expect(jobs).toEqual(["diff done"]);
   expect(comment).toMatch(shows("mtu", 9000, 1400));
-  expect(comment).toContain("detected layout");
   expect(calls(scene)).toBe(0);
   expect(scene.server.requests.length).toBeLessThan(50);
 

@@ -11,6 +11,9 @@ const terraform: Files = {
   "infra/modules/nodes/main.tf":
     'data "talos_machine_configuration" "node" {\n  config_patches = [file("../../../network/cni.txt")]\n}\n',
   "network/cni.txt": "mtu 1500\n",
+  "infra/.envrc": "export TF_VAR_disk=/dev/sda\n",
+  "infra/modules/nodes/sites.tf": 'locals { site = yamldecode(file("../../../sites/$\u007bvar.site}.yaml")) }\n',
+  "sites/home.yaml": "disk: /dev/sda\n",
   "dns/main.tf": 'provider "dns" {}\nresource "dns_record" "web" {}\n',
 };
 
@@ -27,6 +30,7 @@ const ansible: Files = {
     "- name: Generate\n  ansible.builtin.command: talosctl gen config a {{ url }}\n",
   "ansible/roles/nodes/defaults/main.yml": "disk: /dev/sda\n",
   "ansible/group_vars/all.yml": "talos_version: v1.12.6\ngateway: 192.0.2.1\n",
+  "ansible/site.yml": "- hosts: attic\n  roles: [nodes]\n",
   "ansible/roles/printer/tasks/main.yml": "- name: Print 1\n",
 };
 
@@ -41,6 +45,9 @@ describe("a repository in which a program builds the configs", () => {
     ["Terraform", "infra/garden.auto.tfvars", terraform, "192.0.2.1"],
     ["Terraform", "infra/main.tf", terraform, "var.gateway"],
     ["Terraform", "network/cni.txt", terraform, "1500"],
+    ["Terraform", "infra/.envrc", terraform, "sda"],
+    ["Terraform", "sites/home.yaml", terraform, "sda"],
+    ["Ansible", "ansible/site.yml", ansible, "attic"],
     ["Pulumi", "stack/network.ts", pulumi, "192.0.2.1"],
     ["Pulumi", "stack/Pulumi.home.yaml", pulumi, "192.0.2.1"],
     ["Ansible", "ansible/group_vars/all.yml", ansible, "192.0.2.1"],
@@ -76,7 +83,11 @@ describe("a repository in which a program builds the configs", () => {
     ["README.md", talm, "Garden"],
   ])("has nothing to say about %s", async (path, files, value) => {
     const base = { ...files, ...app };
-    expect(await diff(base, edit(base, path, value, `${value}0`))).toMatchObject({ files: [], getsComment: false });
+    expect(await diff(base, edit(base, path, value, `${value}0`))).toMatchObject({
+      conclusion: "neutral",
+      files: [],
+      getsComment: false,
+    });
   });
 
   test("names the input also if the configs of another layout render the same", async () => {
@@ -111,4 +122,31 @@ test.each([
   const head = { ...base, "hosts/fig.cue": "disk: 2\n", "talos/all.yaml": `${comment}machine: {}\n` };
 
   expect(await diff(base, head)).toMatchObject({ conclusion: "neutral", headline });
+});
+
+describe("next to a known layout", () => {
+  test.each([
+    ["a file that a script sources", "talos/vars.sh", "SAN=@\n", '. ./vars.sh\ntalhelper genconfig --extra "$SAN"\n'],
+    [
+      "a file that a script queries",
+      "site.yaml",
+      "san: @\n",
+      'talhelper genconfig --extra "$(yq .san ../site.yaml)"\n',
+    ],
+    ["a second env file", "talos/env/home.yaml", "disk: @\n", "talhelper genconfig --env-file env/home.yaml\n"],
+    ["the image of an upgrade", "upgrade.sh", "ID=@\ntalosctl upgrade -n $1 --image example.com/$ID:v1.11.5\n", ""],
+    ["a patch on the command line", "apply.sh", 'talhelper gencommand apply --extra-flags "-p @"\n', ""],
+    ["a placeholder's value", "vars/home.yaml", "ZONE: @\n", ""],
+    [
+      "a Plan that upgrades Talos",
+      "apps/os.yaml",
+      "apiVersion: upgrade.cattle.io/v1\nkind: Plan\nimage: talos/@\n",
+      "",
+    ],
+  ])("%s is never 'no changes'", async (_, path, text, script) => {
+    const base = { ...smallTalhelper("worker: { nodeLabels: { zone: $ZONE } }"), "talos/build.sh": script };
+    const [before, after] = [text.replace("@", "one"), text.replace("@", "two")];
+
+    expect(await diff({ ...base, [path]: before }, { ...base, [path]: after })).toMatchObject({ files: [path] });
+  });
 });

@@ -67,14 +67,51 @@ describe("a new version in one of tuppr's objects", () => {
     expect(plans.map(({ headline }) => headline)).toEqual(["no changes", expect.stringContaining("upgrades 2 nodes")]);
   });
 
-  test("is found if Flux fills it in from another file", async () => {
-    const settings = "kubernetes/settings.yaml";
-    const variable = { ...toTalos("$\u007bTALOS_VERSION}"), [settings]: "data:\n  TALOS_VERSION: v1.11.5\n" };
+  test("names no cluster's nodes if the object is as near to two", async () => {
+    const inFolder = (folder: string) =>
+      Object.entries(smallTalhelper()).map(([path, text]) => [`${folder}/${path}`, text.replace("lab", folder)]);
+    const both = { ...Object.fromEntries([...inFolder("east"), ...inFolder("west")]), ...tuppr };
 
-    const { headline } = await diff(variable, edit(variable, settings, "v1.11.5", "v1.11.6"));
+    const [east] = await diffAll(both, toTalos("v1.11.6", both));
 
-    expect(headline).toContain("Talos 1.11.5 → 1.11.6");
+    expect(east?.headline).toContain("the nodes in the cluster that applies this file");
+    expect(east?.notes.join()).not.toContain("The configs");
   });
+
+  test("is no upgrade if it is older", async () => {
+    expect((await diff(base, toTalos("v1.10.9"))).headline).toContain("tuppr brings 2 nodes to v1.10.9");
+  });
+});
+
+describe("what decides whether Flux applies tuppr's object", () => {
+  const list = "kubernetes/apps/upgrades/kustomization.yaml";
+  const disabled = { ...base, [list]: "resources:\n  - api.yaml\n  # - os.yaml\n" };
+
+  test("keeps tuppr from upgrading", async () => {
+    expect((await diff(disabled, toTalos("v1.11.6", disabled))).headline).toBe("Talos 1.11.5 → 1.11.6");
+  });
+
+  test("is an input", async () => {
+    expect((await diff(disabled, edit(disabled, list, "# ", ""))).headline).toBe("1 tuppr file not evaluated");
+  });
+});
+
+test("a version that Flux fills in from another file is never 'no changes'", async () => {
+  const settings = "kubernetes/settings.yaml";
+  const variable = edit({ ...base, [settings]: "data:\n  API: v1.34.1\n" }, kubernetesPath, "v1.34.1", "$\u007bAPI}");
+
+  expect(await diff(variable, edit(variable, settings, "v1.34.1", "v1.34.2"))).toMatchObject({ files: [settings] });
+});
+
+test("no node reboots if the configs only follow tuppr", async () => {
+  const upgraded = toTalos("v1.11.6");
+  const { headline } = await diff(upgraded, edit(upgraded, talenv, "v1.11.5", "v1.11.6"));
+
+  expect(headline).toBe("Talos 1.11.5 → 1.11.6, tuppr already has this version for the nodes");
+});
+
+test("a new object of tuppr with the configs' version is no news", async () => {
+  expect((await diff(smallTalhelper(), base)).headline).toBe("2 files change");
 });
 
 test("a new object of tuppr names the version that the nodes will run", async () => {

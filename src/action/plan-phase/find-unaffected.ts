@@ -5,7 +5,7 @@ import { chooseClusters } from "../../cluster/choose-cluster.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { unknownLayoutName } from "../../cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
-import { mayBuildConfigs } from "../../config/talos-files.ts";
+import { editsCommands, mayBuildConfigs } from "../../config/talos-files.ts";
 import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import { desireNodes } from "../../layouts/desire-nodes.ts";
 import { clusterAt } from "../../layouts/discover-nodes.ts";
@@ -77,7 +77,8 @@ export async function findUnaffected(
 
   try {
     // The files' own texts often decide, and cost no further call.
-    if (await hasTalosFile({ used: new Set(), programOf: () => undefined })) return undefined;
+    if (await hasTalosFile({ used: new Set(), programOf: () => undefined, mayMissScript: editsCommands }))
+      return undefined;
 
     const used: Used = { files: new Set(), folders: new Set(), isCutShort: false };
     const hasSettings = settings !== undefined;
@@ -93,12 +94,13 @@ export async function findUnaffected(
       before.includes(path) !== after.includes(path) && [...used.folders].some((folder) => isBelow(folder, path));
     if (paths.some((path) => used.files.has(path) || (isListed(path) && !path.endsWith(".md")))) return undefined;
 
-    const { programOf, hasProgram } = await findUnevaluated(changes, build, signal);
-    if (await hasTalosFile({ used: used.files, placeholders: build.placeholders, programOf })) return undefined;
+    const unevaluated = await findUnevaluated(changes, build, signal);
+    const variables = [...(build.placeholders ?? []), ...unevaluated.variables];
+    if (await hasTalosFile({ ...unevaluated, used: used.files, variables })) return undefined;
 
     const names = build.clusters.map(({ name }) => name);
     const isKnown = hasSettings || names.length > 0;
-    return { names: isKnown ? names : [unknownLayoutName], isProven: names.length > 0 || hasProgram };
+    return { names: isKnown ? names : [unknownLayoutName], isProven: names.length > 0 };
   } catch (error) {
     if (error instanceof UserError) return undefined;
     throw error;

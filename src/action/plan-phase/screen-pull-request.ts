@@ -93,7 +93,7 @@ async function answerUnrelated(pull: PullRequestCommits, unaffected: Unaffected,
   const title = isProven ? "No changes for Talos" : "No Talos file differs";
   const summary = isProven
     ? `${subject} Talos file, and no file that the configs are built from.`
-    : `${subject} file that looks like a Talos file. It is unknown how this repository builds its configs, so another file may affect them.`;
+    : `${subject} file that looks like a Talos file. talos-chatops doesn't build this repository's configs, so it can't rule out that another file affects them.`;
   publisher.log.info(summary);
 
   const planKeys = findPlanKeys(overview, clusters);

@@ -1,5 +1,5 @@
 /** Finds new versions of Talos and Kubernetes in a file of any language, by the words that come before each number. */
-import { isForOthers } from "../../config/talos-files.ts";
+import { buildsConfigs, isForOthers } from "../../config/talos-files.ts";
 import type { SourceLocation } from "../../shared/errors.ts";
 
 export type Product = "Talos" | "Kubernetes";
@@ -41,13 +41,13 @@ export function findVersionChanges(file: string, base: string, head: string): re
 /** Lists the versions that only the head's text has. Kubernetes counts only in a file about Talos. */
 export function findNewVersions(file: string, base: string, head: string): readonly NewVersion[] {
   const isAboutTalos = /talos|talconfig|talenv|topf|tuppr|siderolabs/i.test(file + head);
-  if (!isAboutTalos || isForOthers(file)) return [];
+  const installsTool = head.includes("talos/releases/download") && !buildsConfigs.test(head);
+  if (!isAboutTalos || installsTool || isForOthers(file)) return [];
 
   const [old, now] = [listMentions(base), listMentions(head)];
   return (["Talos", "Kubernetes"] as const).flatMap((product) => {
-    const [removed, added] = [onlyIn(old, now, product), onlyIn(now, old, product)];
-    const changes = added.map(({ version: to, line }, index) => {
-      const from = (removed[index] ?? removed.at(-1))?.version;
+    const [before = [], after = []] = [old, now].map((all) => all.filter((one) => one.product === product));
+    const changes = pairMentions(before, after).map(([from, { version: to, line }]) => {
       return { product, from, to, location: { file, line } };
     });
     return changes.filter(
@@ -68,10 +68,21 @@ export function differsOnlyInVersions(base: string, head: string): boolean {
   return withoutVersions(base) === withoutVersions(head);
 }
 
+/** Pairs each new mention with the version that it replaces: by their places, or because only one version is gone. */
+function pairMentions(old: readonly Mention[], now: readonly Mention[]) {
+  const added = onlyIn(now, old);
+  if (added.length > 0 && old.length === now.length) {
+    return now.flatMap((one, at) => (one.version === old[at]?.version ? [] : [[old[at]?.version, one] as const]));
+  }
+
+  const [removed, another] = new Set(onlyIn(old, now).map(({ version }) => version));
+  return added.map((one) => [another === undefined ? removed : undefined, one] as const);
+}
+
 /** Lists the mentions that `others` lacks. Each of those cancels one equal mention. */
-function onlyIn(mentions: readonly Mention[], others: readonly Mention[], product: Product): readonly Mention[] {
-  const left = Map.groupBy(others, (other) => `${other.product} ${other.version}`);
-  return mentions.filter((one) => one.product === product && !left.get(`${product} ${one.version}`)?.pop());
+function onlyIn(mentions: readonly Mention[], others: readonly Mention[]): readonly Mention[] {
+  const left = Map.groupBy(others, ({ version }) => version);
+  return mentions.filter(({ version }) => !left.get(version)?.pop());
 }
 
 /** An IP address has a fourth number. */
@@ -107,6 +118,8 @@ function listMentions(text: string): readonly Mention[] {
 /** Words that can stand between a product's name and its version. */
 const filler =
   /^(v|ver|version|release|tag|default|value|image|name|linux|os|target|desired|initial|update|upgrade|to|string|var|variable|const|local|export|env|readonly|secureboot|metal|nocloud|schematic|id|factory|dev|[0-9a-f]{64})$/;
+/** A download of talosctl, or an image of tools such as `alpine/k8s`. The nodes' images have other names. */
+const otherImage = /siderolabs\/talos|\/(talos|kubernetes|k8s|kube):$/;
 const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
 
 /**
@@ -118,17 +131,16 @@ function productOf(label: string, comments: readonly (string | undefined)[], par
   const named = comments.flatMap(
     (text = "") => /renovate:.*?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
   );
-  // In a line of code, this repository stands for the download of talosctl.
-  if (label.includes("siderolabs/talos")) return undefined;
+  if (otherImage.test(label)) return undefined;
 
-  const word = lastWord(label) ?? [...named, ...withoutPackages(parents())].map(lastWord).find(Boolean) ?? "";
+  const word = lastWord(label) ?? [...named, ...withoutPackages(label, parents())].map(lastWord).find(Boolean) ?? "";
   if (word === "talos" || (word === "installer" && /talos|siderolabs/i.test(label + named.join()))) return "Talos";
   return kubernetesWord.test(word) ? "Kubernetes" : undefined;
 }
 
-/** In Terraform, the `version` of a module, a provider or a chart is that package's, whatever it is named. */
-function withoutPackages(parents: readonly string[]): readonly string[] {
-  const isPackage = /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
+/** The `tag` of a container, and the `version` of a module, provider or chart, are that package's, whatever its name. */
+function withoutPackages(label: string, parents: readonly string[]): readonly string[] {
+  const isPackage = /^\s*tag:/.test(label) || /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
   return isPackage || parents.some((line) => line.includes("required_providers")) ? [] : parents;
 }
 

@@ -23,8 +23,8 @@ export interface FileChanges {
 export interface OtherInputs {
   /** The files that configs are built from. */
   readonly used: ReadonlySet<string>;
-  /** The variables that placeholders stand for. */
-  readonly placeholders?: readonly string[];
+  /** The variables that reach the nodes, and whose values weren't read. */
+  readonly variables?: readonly string[];
   /** Names the program that reads a file, if there is one that isn't evaluated. */
   readonly programOf: (path: string) => string | undefined;
   /** Whether the change of a script can be missing from the configs. `other` is its text in the other revision. */
@@ -80,13 +80,14 @@ export async function readFileChanges(
 }
 
 function kindOf(path: string, [text, other]: readonly [string, string], inputs: OtherInputs): FileVersion["kind"] {
-  const { used, placeholders = [], programOf, mayMissScript } = inputs;
+  const { used, variables = [], programOf, mayMissScript } = inputs;
   const kind = talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined);
   if (kind !== undefined) return kind;
 
   const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
-  const changesPlaceholder = maySetVariables(path) && changesVariable(text, other, placeholders);
-  return isMissed || changesPlaceholder || programOf(path) ? "program" : undefined;
+  // A name such as `version` is in every other manifest.
+  const names = maySetVariables(path) ? variables : variables.filter((name) => name === name.toUpperCase());
+  return isMissed || changesVariable(text, other, names) || programOf(path) ? "program" : undefined;
 }
 
 const stemOf = ({ path }: FileVersion) => posix.basename(path).replace(/(\.[a-z]\w*)+$/, "");

@@ -1,3 +1,4 @@
+import { posix } from "node:path";
 import { type FindInputs, filesWith, namedBy } from "./program.ts";
 
 const yaml = /\.ya?ml$/;
@@ -5,7 +6,7 @@ const task = /^ *- +(name|hosts|ansible\.builtin\.\w+):/m;
 const ansibleFile = /(^|\/)(ansible|playbooks?|roles|tasks)\/|(^|\/)(site|playbook)[^/]*$/;
 const variables = /(^|\/)((group|host)_vars|inventor(y|ies))(\/|\.)|(^|\/)hosts\.(ini|ya?ml)$/;
 
-/** The inputs are the roles and playbooks that call Talos' tools, the files that they name, and the inventory. */
+/** The inputs are the roles that call Talos' tools, their playbooks, the files that they name, and the inventory. */
 export const findAnsibleInputs: FindInputs = (texts) => {
   const isPlay = (file: string, text = "") =>
     task.test(text) && (ansibleFile.test(file) || /^[ -]+hosts:|ansible\./m.test(text));
@@ -15,7 +16,15 @@ export const findAnsibleInputs: FindInputs = (texts) => {
   if (files.length === 0) return undefined;
 
   const roles = files.flatMap((file) => /^(.*\/)?roles\/[^/]+\//.exec(file)?.[0] ?? []);
-  const isNamed = namedBy(files, texts);
+  const names = roles.map((role) => posix.basename(role));
+  const usesRole = (file: string) =>
+    texts
+      .get(file)
+      ?.match(/[\w.-]+/g)
+      ?.some((word) => names.includes(word));
+  const plays = [...files, ...filesWith(texts, yaml, /^[ -]+hosts:/m).filter(usesRole)];
+
+  const isNamed = namedBy(plays, texts);
   return (path) =>
-    files.includes(path) || roles.some((role) => path.startsWith(role)) || variables.test(path) || isNamed(path);
+    plays.includes(path) || roles.some((role) => path.startsWith(role)) || variables.test(path) || isNamed(path);
 };

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
 
-export type ProgramName = "Terraform" | "Pulumi" | "Ansible" | "talm" | "a script";
+export type ProgramName = "Terraform" | "Pulumi" | "Ansible" | "talm" | "tuppr" | "a script";
 
 /** Checks by its path whether a file can affect what a program builds. */
 export type IsInput = (path: string) => boolean;
@@ -15,34 +15,43 @@ export function filesWith(texts: Texts, path: RegExp, text: RegExp): readonly st
   return [...texts].flatMap(([file, source]) => (path.test(file) && text.test(codeOf(source)) ? file : []));
 }
 
-const codeOf = (source = "") => source.replace(/^[ \t]*(#|\/\/).*/gm, "");
+/** Drops the lines that are comments. */
+export const codeOf = (source = "") => source.replace(/^[ \t]*(#|\/\/).*/gm, "");
 
 /** Such a line installs apps after the nodes have their configs. */
 const deploysApps = /\b(helm|helmfile|kubectl|kustomize|flux|argocd) /;
-const variable = /\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|\$\([^)\n]*\)|\$\w+|\*+/g;
+const variable = /\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|\$\([^)\n]*\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
 const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
 
 /**
- * Finds the paths that some files name, such as `file("${path.module}/../cilium/values.yaml")`.
+ * Finds the paths that some files name, such as `file("${path.module}/../sites/${var.site}.yaml")`.
  *
  * A path starts at its file, or at the root. A whole folder counts only if its name suggests configs.
  */
 export function namedBy(files: readonly string[], texts: Texts): IsInput {
-  const named = new Set(
-    files.flatMap((file) => {
-      const lines = codeOf(texts.get(file)).split("\n");
-      const code = lines.filter((line) => !deploysApps.test(line)).join("\n");
-      const words = code.replace(variable, "*").match(/[\w.*/-]+/g) ?? [];
-      const paths = words
-        .map((word) => word.replace(/^\*\//, "").replace(/[^/]*\*.*/, ""))
-        .filter((path) => /[./]/.test(path));
-      return paths.flatMap((path) => [posix.join(posix.dirname(file), path), posix.join(".", path)]);
-    }),
+  const words = files.flatMap((file) =>
+    listPaths(texts.get(file)).flatMap((path) => [posix.join(posix.dirname(file), path), posix.join(".", path)]),
   );
+  const named = new Set(words.map((path) => path.replace(/[^/]*\*.*/, "")));
+  const patterns = [...new Set(words.filter((path) => /^[^*]+\/[^/*]*\*[^/*]*\.\w+$/.test(path)))];
 
   const isNamedFolder = (folder: string) =>
     configFolder.test(posix.basename(folder)) && (named.has(folder) || named.has(`${folder}/`));
-  return (path) => named.has(path) || foldersOf(path).some(isNamedFolder);
+  return (path) =>
+    named.has(path) || foldersOf(path).some(isNamedFolder) || patterns.some((glob) => posix.matchesGlob(path, glob));
+}
+
+/** Lists the words that may be paths. A variable becomes `*`, unless it is the folder that the path starts in. */
+function listPaths(source: string | undefined): readonly string[] {
+  const lines = codeOf(source).split("\n");
+  const code = lines.filter((line) => !deploysApps.test(line)).join("\n");
+  const words = code.replace(variable, "*").match(/[\w.*/-]+/g) ?? [];
+  return words.map((word) => word.replace(/^\*\//, "")).filter((path) => /^[^*]*[./]/.test(path));
+}
+
+/** Checks whether a file is in one of these folders, at any depth. Of the root, which has all apps too, only its own files count. */
+export function isInProject(folders: ReadonlySet<string | undefined>, path: string): boolean {
+  return foldersOf(path).some((folder, depth) => folders.has(folder) && (folder !== "." || depth === 0));
 }
 
 /** Lists the folders around a path, nearest first. The root is `.`. */

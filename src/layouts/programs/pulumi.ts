@@ -1,11 +1,11 @@
 import { posix } from "node:path";
-import { type FindInputs, filesWith, foldersOf, namedBy } from "./program.ts";
+import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
 
 const source =
   /\.(ts|mts|js|mjs|py|go|cs|fs|java)$|(^|\/)(Pulumi(\.[\w-]+)?\.ya?ml|package\.json|go\.mod|requirements\.txt|pyproject\.toml)$/;
 const usesTalos = /pulumiverse[/_.-]talos|pulumi[_-]talos|\btalos:machine|talosctl/i;
 
-/** The inputs of a Pulumi project are its sources and stack settings, and the files that its Talos code names. */
+/** The inputs of a Pulumi project are the files in its folder, and the files that its Talos code names. */
 export const findPulumiInputs: FindInputs = (texts) => {
   const projects = filesWith(texts, /(^|\/)Pulumi\.ya?ml$/, /^/).map((file) => posix.dirname(file));
   const projectOf = (path: string) => foldersOf(path).find((folder) => projects.includes(folder));
@@ -14,5 +14,5 @@ export const findPulumiInputs: FindInputs = (texts) => {
 
   const own = new Set(files.map(projectOf));
   const isNamed = namedBy(files, texts);
-  return (path) => isNamed(path) || (source.test(path) && own.has(projectOf(path)));
+  return (path) => isNamed(path) || isInProject(own, path) || (source.test(path) && own.has(projectOf(path)));
 };

@@ -5,13 +5,19 @@ import { filesWith, type IsInput, namedBy } from "./program.ts";
 const code = /\.(py|go|ts|js|mjs|nix|ps1|nu|rb|cue|jsonnet|k)$/;
 const talosFolder = /(^|\/)\.?talos([-_]?(linux|os|configs?|clusters?))?\//i;
 
-/**
- * If the layout isn't understood, much can be an input: each script that builds configs, in any language,
- * the files that it names, and whatever is in a folder that is named after Talos.
- */
+/** The files that a script names can hold values for its commands, although no layout reads them. */
 export function findScriptInputs(texts: Texts): IsInput {
-  const scripts = filesWith(texts, /^/, buildsConfigs).filter((file) => isScript(file) || code.test(file));
+  const scripts = findScripts(texts);
   const isNamed = namedBy(scripts, texts);
-  const isInTalosFolder = (path: string) => talosFolder.test(path) && !/(^|\/)apps\/|\/\.[^/]+$/.test(path);
-  return (path) => scripts.includes(path) || isNamed(path) || isInTalosFolder(path);
+  return (path) => !scripts.includes(path) && isNamed(path);
+}
+
+/** If the layout isn't understood, the scripts are inputs too, and so is all in a folder that is named after Talos. */
+export function findUnknownInputs(texts: Texts): IsInput {
+  const scripts = findScripts(texts);
+  return (path) => scripts.includes(path) || (talosFolder.test(path) && !/(^|\/)apps\/|\/\.[^/]+$/.test(path));
+}
+
+function findScripts(texts: Texts): readonly string[] {
+  return filesWith(texts, /^/, buildsConfigs).filter((file) => isScript(file) || code.test(file));
 }

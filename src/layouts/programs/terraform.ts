@@ -1,15 +1,15 @@
 import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
-import { type FindInputs, filesWith, foldersOf, namedBy } from "./program.ts";
+import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./program.ts";
 
 /** Packer has the same language. */
 const code = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
-const values = /\.(tfvars(\.json)?|tftpl|tpl|tmpl)$/;
+const values = /\.(tfvars(\.json)?|tftpl)$/;
 const usesTalos =
   /\btalos_(machine|image|cluster|version)|siderolabs\/talos|\bsource *= *".*(talos|hcloud-k8s)|talosctl|talhelper|talconfig/;
 
 /**
- * Terraform, OpenTofu and Terragrunt. The inputs are all of their files, and the files that those name.
+ * Terraform, OpenTofu and Terragrunt. The inputs are their files, whatever is next to those, and the files that they name.
  *
  * Only a module with providers of its own and no link to Talos is left out, such as one for DNS.
  */
@@ -29,7 +29,7 @@ export const findTerraformInputs: FindInputs = (texts) => {
   return (path) => {
     const module = foldersOf(path).find((folder) => modules.has(folder) || others.includes(folder));
     if (module !== undefined && others.includes(module)) return isNamed(path);
-    return code.test(path) || isNamed(path) || (module !== undefined && values.test(path)) || path.endsWith(".tfvars");
+    return code.test(path) || values.test(path) || isNamed(path) || isInProject(modules, path);
   };
 };
 

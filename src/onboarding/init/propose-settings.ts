@@ -31,7 +31,7 @@ export async function proposeSettings(context: RenderContext): Promise<string> {
 }
 
 async function explainNoLayout({ files, signal }: RenderContext): Promise<UserError> {
-  const programs = (await findPrograms(files, signal)).flatMap(({ name }) => (name === "a script" ? [] : name));
+  const programs = (await findPrograms(files, signal)).builders.map(({ name }) => name);
   if (programs.length === 0) {
     return new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
       code: "layout_unknown",

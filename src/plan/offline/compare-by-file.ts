@@ -4,7 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { findChangedFiles } from "../../cluster/find-changed-files.ts";
 import { belongsToNeighbor } from "../../cluster/neighbors.ts";
 import type { DesiredNode } from "../../config/desired-node.ts";
-import { mayBuildConfigs } from "../../config/talos-files.ts";
+import { editsCommands } from "../../config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange, versionsOf } from "../../diff/files/compare-file.ts";
 import { noteEncryption } from "../../diff/files/note-encryption.ts";
@@ -34,8 +34,6 @@ export interface Coverage {
 export interface FileComparison {
   readonly files?: readonly FileDiff[];
   readonly notes: readonly Note[];
-  /** A program such as Terraform builds configs. */
-  readonly hasProgram?: boolean;
 }
 
 /**
@@ -51,14 +49,14 @@ export async function compareByFile(
   const { cluster, baseCluster = cluster, files, committed: head = files, base, selectors } = request;
   if (base === undefined || base === head || !selectsAll(cluster, selectors)) return { notes: [] };
 
-  const { nodes, built, read: used, placeholders, isPartial } = coverage;
+  const { nodes, built, read: used, placeholders = [], isPartial } = coverage;
   const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
   const build = { clusters: [cluster], isComplete };
-  const { programOf, hasProgram } = await findUnevaluated({ head, base }, build, signal);
+  const { programOf, variables } = await findUnevaluated({ head, base }, build, signal);
 
   const inputs: OtherInputs = {
     used,
-    placeholders,
+    variables: [...placeholders, ...variables],
     programOf,
     mayMissScript: (...texts) => mayMissScript(texts, [cluster, baseCluster], coverage),
   };
@@ -89,12 +87,9 @@ export async function compareByFile(
     own.every((change) => noteEncryption(change).length === 0) &&
     !isPartial &&
     nodes.every(({ kind }) => kind === "unchanged");
-  const notes = own.flatMap((change) => [
-    noteEncryption(change),
-    noteUpgrades(change, { cluster, nodes: built }),
-    isUnchanged ? noteSame(change, covered) : [],
-  ]);
-  return { files: shown, notes: notes.flat(), hasProgram };
+  const notes = own.flatMap((change) => [noteEncryption(change), isUnchanged ? noteSame(change, covered) : []]);
+  const upgrades = await noteUpgrades(own, { cluster, nodes: built, diffs: nodes, files: head }, signal);
+  return { files: shown, notes: [...notes.flat(), ...upgrades] };
 }
 
 const pathsOf = ({ head, base }: FileChange) => [head, base].flatMap((version) => version?.path ?? []);
@@ -126,7 +121,6 @@ function mayMissScript(
   [cluster, baseCluster]: readonly [Cluster, Cluster],
   { nodes, isPartial = false }: Coverage,
 ): boolean {
-  if (cluster.detected === undefined) return false;
   if (nodes.length === 0 || isPartial) return true;
 
   const changesNoNode = nodes.every(({ kind }) => kind === "unchanged");
@@ -134,14 +128,7 @@ function mayMissScript(
 
   const [doubts = [], oldDoubts = []] = [cluster, baseCluster].map(({ detected }) => detected?.doubts);
   if (String(doubts) !== String(oldDoubts)) return true;
-  return (changesNoNode || doubts.length > 0) && buildCommands(text) !== buildCommands(other);
-}
-
-/** Returns the pipelines of a script that build or apply configs, without their spacing. */
-function buildCommands(script: string): string {
-  const lines = script.replace(/\\\n|(?<=\|)\n/g, " ").split("\n");
-  const commands = lines.map((line) => line.replace(/\s+/g, " ").trim());
-  return commands.filter((command) => !command.startsWith("#") && mayBuildConfigs("", command)).join("\n");
+  return (changesNoNode || doubts.length > 0) && editsCommands(text, other);
 }
 
 /** Lists the files that a node's change or a note on its secrets points to. */

@@ -1,14 +1,16 @@
 /** Finds the files that can affect the nodes although no rendered config shows it. */
+
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Revisions } from "../../cluster/repository-files.ts";
 import { isForOthers } from "../../config/talos-files.ts";
 import { findPrograms } from "../../layouts/programs/find-programs.ts";
+import { listTupprVariables } from "../../layouts/programs/tuppr.ts";
 import { watchedPaths } from "../../layouts/watched-paths.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 
 export interface Unevaluated {
-  /** A program that is known by its name builds configs, so all other files are unrelated. */
-  readonly hasProgram: boolean;
+  /** The variables whose values reach the nodes by way of tuppr. */
+  readonly variables: readonly string[];
   /** Names the program that reads a file. */
   programOf(path: string): string | undefined;
 }
@@ -25,16 +27,18 @@ export async function findUnevaluated(
   { clusters, isComplete }: Build,
   signal: AbortSignal,
 ): Promise<Unevaluated> {
-  const found = (await Promise.all([findPrograms(head, signal), findPrograms(base, signal)])).flat();
-  const { named = [], scripts = [] } = Object.groupBy(found, ({ name }) => (name === "a script" ? "scripts" : "named"));
-  const programs = isComplete ? named : [...named, ...scripts];
+  const found = await Promise.all([findPrograms(head, signal), findPrograms(base, signal)]);
+  const programs = [
+    ...found.flatMap(({ builders }) => builders),
+    ...found.flatMap(({ others, unknown }) => (isComplete ? others : [...others, unknown])),
+  ];
 
   const unbuilt = isComplete ? [] : clusters.filter(({ nodes }) => nodes.length > 0);
   const lists = await Promise.all(unbuilt.map((cluster) => watchedPaths(cluster, head, "").catch(ignoreUserError)));
   const isWatched = (path: string) => lists.flat().some((input) => path === input || path.startsWith(`${input}/`));
 
   return {
-    hasProgram: named.length > 0,
+    variables: found.flatMap(({ texts }) => listTupprVariables(texts)),
     programOf(path) {
       const program = programs.find(({ isInput }) => isInput(path))?.name;
       return program ?? (isWatched(path) && !isForOthers(path) ? "a node that can't be built" : undefined);

@@ -53,9 +53,9 @@ function conclude(plan: SafePlan): CheckRunOutput["conclusion"] {
   const { invalid, unreachable, withheld } = summarizePlan(plan);
   if (invalid > 0 || collectNotes(plan).some(({ note }) => note.severity === "error")) return "failure";
 
-  const { files = [], detected } = plan;
+  const { files = [], nodes, detected } = plan;
   const hasUnread = files.some(({ content }) => ["unevaluated", "lines", "unreadable"].includes(content));
-  const isUnproven = files.length === 0 && detected?.knowsLayout === false;
+  const isUnproven = files.length + nodes.length === 0 && detected !== undefined;
   return unreachable + withheld > 0 || hasUnread || isUnproven ? "neutral" : "success";
 }
 

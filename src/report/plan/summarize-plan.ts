@@ -112,7 +112,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   ].filter(Boolean);
   if (parts.length > 0) return parts.join(", ");
 
-  if (nodes > 0 || plan.detected?.knowsLayout) return "no changes";
+  if (nodes > 0) return "no changes";
   if (plan.notes.some(({ code }) => code === "same_configs")) return "no value in a Talos file differs";
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
@@ -157,6 +157,8 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   );
   const hasRoles = plan.nodes.some((node) => "address" in node && standsForRole(node));
   const edits = hasRoles ? nodesDo("change", edited, plan) : changesText(edited.length, nodes);
+  const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
+  if (edited.length === 0 && moved > 0) presences.push(`${plural(moved, "node")} with a new address`);
   return [...presences, ...(edited.length === 0 ? [] : [edits]), ...rebootParts(changed, plan)];
 }
 
