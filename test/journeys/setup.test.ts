@@ -30,13 +30,20 @@ async function changeConfig(scene: Scene, environment = {}) {
   return { issue, jobs, comment: issue.comments[0]?.body };
 }
 
-/** Only the settings know the value of IS_NVIDIA, so that goes too. */
+const justfile = `apply node:
+    #!/bin/sh
+    export IS_CONTROLLER=true
+    export SCHEMATIC_ID=$(minijinja-cli talos/schematic.yaml.j2 | curl --data-binary @- https://factory.talos.dev/schematics | jq -r .id)
+    minijinja-cli talos/machineconfig.yaml.j2 | talosctl apply-config -n {{ node }} -f /dev/stdin -p @<(minijinja-cli talos/nodes/{{ node }}.yaml.j2)
+`;
+
+/** Replaces the settings by a recipe. Only they know the value of IS_NVIDIA, so that goes too. */
 function removeSettings({ world, repository }: Scene): void {
   const texts = Object.entries(textsOf(repository)).map(([path, text]) => [
     path,
     text.replace("ENV.IS_NVIDIA", "false"),
   ]);
-  world.push(repository, "main", { ...Object.fromEntries(texts), [settings]: null });
+  world.push(repository, "main", { ...Object.fromEntries(texts), justfile, [settings]: null });
 }
 
 test("with approval: a command that waits for its reviewer; then alone", async () => {
