@@ -33,7 +33,8 @@ export function isForOthers(path: string): boolean {
   return forPeople.test(path) || otherFolder.test(path);
 }
 
-const scriptName = /\.(sh|bash|just|mk|tfvars|env)$|(^|\/)(\.?justfile|makefile|taskfile\.ya?ml|\.envrc)$/i;
+const scriptName =
+  /\.(sh(\.\w+)?|bash|just|mk|tfvars|env)$|(^|\/)\.taskfiles\/.*\.ya?ml$|(^|\/)(\.?justfile|makefile|taskfile\.ya?ml|\.envrc)$/i;
 
 /** Checks by its path whether a file is a script, or has variables for one. */
 export function isScript(path: string): boolean {
@@ -86,7 +87,7 @@ const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;
 
 /** Finds out what kind of Talos file this is. Returns undefined for any other file. */
 export function talosFileKind(path: string, text: string): TalosFileKind | undefined {
-  if (!mayBeTalosFile(path)) return undefined;
+  if (!mayBeTalosFile(path) || /^tasks:/m.test(text)) return undefined;
   if (tupprUpgrade.test(text)) return "tuppr";
 
   const name = posix.basename(path);
@@ -129,7 +130,7 @@ function isHelmValues(path: string): boolean {
 /** Recognises variables, node lists and parts of templates by their folder. */
 function isAmongTalosFiles(path: string, text: string): boolean {
   const isInFolder = /(^|\/)talos([-_][\w-]+)?\/((nodes?|patches|vars|inventory)\/(.+\/)?)?[^/]+$/i.test(path);
-  const isForOtherTool = /^(apiVersion|tasks|releases|repositories):|^- +(name|hosts):/m.test(text);
+  const isForOtherTool = /^(apiVersion|releases|repositories):|^- +(name|hosts):/m.test(text);
   const isYaml = /\.ya?ml(\.|$)/.test(path) && /^ *[\w"'-].*:/m.test(text);
   const isAppFolder = /(^|\/)(apps|charts?|\.taskfiles)\//.test(path);
   const isOwnValues = /^values\./.test(posix.basename(path));

@@ -17,8 +17,10 @@ export interface Plan {
   readonly command: string;
   /** `offline` compares two revisions and reads no node or secret. */
   readonly mode: "live" | "offline";
-  /** In the settings' order; every selected node is here. */
+  /** In the settings' order; every selected node is here, or counts as `uncompared`. */
   readonly nodes: readonly NodeDiff[];
+  /** In an offline plan, how many nodes are missing from `nodes` because a revision can't be built for them. */
+  readonly uncompared?: number;
   /** In an offline plan, the changed Talos files that `nodes` doesn't account for. There may be no node at all. */
   readonly files?: readonly FileDiff[];
   /** Set if no settings describe the cluster. */

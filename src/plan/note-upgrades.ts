@@ -67,21 +67,37 @@ async function isApplied(path: string, files: RepositoryFiles, signal: AbortSign
   return !templateEnding.test(path) && (list === undefined || codeOf(list).includes(posix.basename(path)));
 }
 
-/** If only the configs get a new Talos, they may just follow an upgrade that tuppr has made. */
-async function noteUnchangedTuppr({ cluster, files, diffs = [] }: BuiltCluster, signal: AbortSignal) {
-  const images = diffs.flatMap((diff) => ("image" in diff && diff.image?.upgrade === "version" ? diff.image : []));
-  const desired = images[0]?.desiredVersion?.replace(/^v/, "");
-  if (desired === undefined) return [];
+/** Compares the configs' new versions with tuppr's. They may follow an upgrade that it has made, or be ahead of it. */
+async function noteUnchangedTuppr({ cluster, files, nodes, diffs = [] }: BuiltCluster, signal: AbortSignal) {
+  const isRaised = (product: Product) =>
+    diffs.some((diff) =>
+      product === "Talos"
+        ? "image" in diff && diff.image?.upgrade.startsWith("version")
+        : "notes" in diff && diff.notes.some(({ code }) => code === "kubernetes_change"),
+    );
+  if (!isRaised("Talos") && !isRaised("Kubernetes")) return [];
 
   const { texts } = await findPrograms(files, signal);
-  const version = findTupprFiles(texts)
+  const versions = findTupprFiles(texts)
     .filter((file) => ownerOf(cluster, file) === "own")
     .flatMap((file) => findNewVersions(file, "", texts.get(file) ?? ""))
-    .find(({ product }) => product === "Talos");
-  if (version?.to !== desired || !(await isApplied(version.location.file, files, signal))) return [];
+    .filter(({ product }) => isRaised(product));
+  const notes = versions.map(async (version) =>
+    (await isApplied(version.location.file, files, signal)) ? compareWithTuppr(version, nodes) : [],
+  );
+  return (await Promise.all(notes)).flat();
+}
 
-  const message = "tuppr already has this version for the nodes";
-  return [{ code: "tuppr_upgrade", severity: "info", message } satisfies Note];
+function compareWithTuppr({ product, to, location }: NewVersion, nodes: readonly DesiredNode[]): readonly Note[] {
+  const [desired] = listVersions(product, nodes);
+  if (desired === to) {
+    const message = `tuppr already has this version for ${product === "Talos" ? "the nodes" : product}`;
+    return [{ code: "tuppr_upgrade", severity: "info", message }];
+  }
+
+  const message = `tuppr's object has ${product} ${to}, and the configs have ${desired}`;
+  const hint = "tuppr installs the version in its object, so set the same version in both.";
+  return desired === undefined ? [] : [{ code: "version_differs", severity: "warning", message, hint, location }];
 }
 
 /** Lists the versions that the nodes' configs name, without a leading `v`. */

@@ -58,6 +58,7 @@ export async function planChanges(
     command,
     mode: base === undefined ? "live" : "offline",
     nodes: comparison.compared.map(({ diff }) => diff),
+    uncompared: comparison.uncompared,
     files: comparison.files,
     detected: cluster.detected && { isOnlyCluster: !cluster.neighborPaths?.length },
     digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
@@ -83,6 +84,7 @@ interface Planning {
 
 interface Comparison extends FileComparison {
   readonly compared: readonly Compared[];
+  readonly uncompared?: number;
 }
 
 async function compareLive({ request, head, ports, redactor, reads }: Planning): Promise<Comparison> {
@@ -112,8 +114,14 @@ function readOptionalWorkers({ cluster }: PlanRequest, { nodes }: Revision) {
 
 async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {
   const { request, head, ports, redactor, reads } = planning;
-  const { compared, notes, ...gaps } = await compareWithBase({ ...request, base }, head, ports, redactor);
+  const { compared, notes, uncompared, placeholders } = await compareWithBase(
+    { ...request, base },
+    head,
+    ports,
+    redactor,
+  );
 
-  const byFile = await compareByFile(request, { ...coverageOf(compared, reads), ...gaps }, head.context);
-  return { ...byFile, compared, notes: [...notes, ...byFile.notes] };
+  const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
+  const byFile = await compareByFile(request, coverage, head.context);
+  return { ...byFile, compared, uncompared, notes: [...notes, ...byFile.notes] };
 }

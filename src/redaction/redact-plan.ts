@@ -41,6 +41,7 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
     command: text(plan.command),
     mode: plan.mode,
     detected: plan.detected,
+    uncompared: plan.uncompared,
     nodes: plan.nodes.map(redact),
     files: plan.files?.map((file) => redactFile(file, secrets)),
     digest: plan.digest.value,

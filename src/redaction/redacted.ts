@@ -90,7 +90,7 @@ export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "progr
   readonly notes: readonly SafeNote[];
 }
 
-export interface SafePlan extends Pick<Plan, "detected"> {
+export interface SafePlan extends Pick<Plan, "detected" | "uncompared"> {
   readonly cluster: SafeText;
   readonly revision: SafeText;
   readonly command: SafeText;

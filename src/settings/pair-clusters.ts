@@ -10,7 +10,7 @@ import { standsForRole } from "../cluster/node-group.ts";
 import { layerPath } from "../cluster/node-sources.ts";
 import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts";
 import { isIpAddress } from "../config/fields/parse-scalar.ts";
-import { mayBeTalosFile } from "../config/talos-files.ts";
+import { isForOthers, mayBeTalosFile } from "../config/talos-files.ts";
 import { findPrograms } from "../layouts/programs/find-programs.ts";
 import { formatSettings } from "../layouts/proposal.ts";
 import { layoutOf } from "../layouts/table.ts";
@@ -183,9 +183,10 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
 
 /** Checks whether the other revision may build the same nodes in a way that isn't understood. */
 async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
-  const { builders, unknown } = await findPrograms(other, signal);
+  const { builders, mayBeInput } = await findPrograms(other, signal);
   const includes = (path: string) =>
-    (mayBeTalosFile(path) && /talos/i.test(path)) || [...builders, unknown].some(({ isInput }) => isInput(path));
+    (mayBeTalosFile(path) && /talos/i.test(path)) ||
+    (!isForOthers(path) && (mayBeInput(path) || builders.some(({ isInput }) => isInput(path))));
 
   const ownPaths = new Set(await own.list("", { signal }));
   return (await findChangedFiles(other, own, { includes, signal })).some((path) => !ownPaths.has(path));

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment, renderSummary } from "../../src/report/plan/render-comment.ts";
@@ -7,6 +8,7 @@ import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
 import { pairClusters } from "../../src/settings/pair-clusters.ts";
 import { readSettings } from "../../src/settings/read-settings.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Texts = Readonly<Record<string, string>>;
@@ -27,8 +29,18 @@ const repository: Texts = {
   "garden/all/disk.yaml": "machine:\n  install:\n    disk: /dev/vda\n",
 };
 
+/** As on GitHub, a file over 1 MiB can't be read. */
+function filesWith(texts: Texts): RepositoryFiles {
+  const files = memoryFiles({ ...repository, ...texts });
+  const tooLarge = new UserError("The file is too large", { code: "file_too_large" });
+  return {
+    ...files,
+    read: (path) => ((texts[path]?.length ?? 0) > 2 ** 20 ? Promise.reject(tooLarge) : files.read(path)),
+  };
+}
+
 async function diff(before: Texts, after: Texts) {
-  const [base, files] = [memoryFiles({ ...repository, ...before }), memoryFiles({ ...repository, ...after })];
+  const [base, files] = [filesWith(before), filesWith(after)];
   const [cluster] = (await readSettings(files, { path: "talos-chatops.yaml", signal })).clusters;
   if (cluster === undefined) throw new Error("no cluster");
 
@@ -108,7 +120,7 @@ describe("an offline plan", () => {
     expect(check.conclusion).toBe("failure");
     expect(json.files).toMatchObject([
       { path: "garden/all/a.yaml", content: "fields" },
-      { path: "garden/all/b.yaml", content: "unevaluated", notes: [] },
+      { path: "garden/all/b.yaml", content: "lines", notes: [] },
     ]);
   });
 
@@ -122,7 +134,11 @@ describe("an offline plan", () => {
 
   test("tells added, removed and renamed files apart", async () => {
     const before = { "x/gone.yaml": sysctl("1"), "x/old.yaml": sysctl("2"), "x/edited.yaml": sysctl("3") };
-    const after = { "x/fresh.yaml": sysctl("4"), "x/new.yaml": sysctl("2"), "y/edited.yaml.j2": sysctl("5") };
+    const after = {
+      "x/fresh.yaml": "cluster:\n  proxy: {}\n",
+      "x/new.yaml": sysctl("2"),
+      "y/edited.yaml.j2": sysctl("5"),
+    };
     const { terminal } = await diff(before, after);
 
     expect(terminal.match(/^[xy]\/.*/gm)?.sort()).toEqual([
@@ -131,6 +147,16 @@ describe("an offline plan", () => {
       "x/new.yaml · renamed from x/old.yaml",
       "y/edited.yaml.j2 · renamed from x/edited.yaml, 1 change",
     ]);
+  });
+
+  test("names a patch that is too large to read", async () => {
+    const { check } = await edit(
+      "infra/patches/apps.yaml",
+      sysctl("1"),
+      `${sysctl("1")}# ${"a".repeat(1024 * 1024)}\n`,
+    );
+
+    expect(check.title).toBe("1 file changes");
   });
 
   test("keeps a huge file within the size of comments", async () => {

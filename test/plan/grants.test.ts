@@ -312,7 +312,7 @@ describe("a live plan", () => {
 });
 
 test.each([
-  { line: "A new host for images", text: kubelet("{{ registry }}/kubelet:v1.35.2") },
+  { line: "A new host for images", text: kubelet("a.example/{{ name }}:v1.35.2") },
   { line: "A new or changed static pod", text: "[{op: add, path: /machine/pods/-, value: {metadata: {name: a}}}]" },
   { line: "`talos.config=a.example`", text: "customization:\n  extraKernelArgs: [talos.config=https://a.example/a]" },
   { line: "A config in the image", text: "customization:\n  extraKernelArgs: []\n  embeddedMachineConfiguration: a" },

@@ -73,3 +73,33 @@ test("the diff of a file shows folders and labels, which the pull request shows 
   expect(comment).toContain("+patchesDir: ./metal");
   expect(comment).toContain("+example.org/bed: south");
 });
+
+describe("the diff of a file warns only of what it has read", () => {
+  const manifests = "cluster:\n  extraManifests:\n    - https://example.com/a.yaml\n  proxy: {}\n  coreDNS: {}\n";
+
+  test.each([
+    ["a rename with an edit", { "talos/a.yaml": `${manifests}  etcd: {}\n` }, { "talos/b.yaml": manifests }],
+    ["an image that a template fills in", {}, { "talos/a.tftpl": "machine:\n  install:\n    image: $\u007bimage}\n" }],
+    ["a new whole config", {}, { "talos/fig.yaml": "version: v1alpha1\nmachine:\n  ca: { crt: QUJD }\n" }],
+  ])("so not of %s", async (_, base, head) => {
+    expect(await diff(base, head)).toMatchObject({ headline: "1 file changes", notes: [] });
+  });
+
+  test("such as a bundle that is no longer encrypted", async () => {
+    const bundle = (token: string) => ({ "talos/bundle.yaml": `trustdinfo:\n  token: ${token}\n` });
+    const result = await diff(bundle("ENC[AES256_GCM,data:QQ==,iv:aXY=,tag:dGFn,type:str]"), bundle("medlar"));
+
+    expect(result.notes).toEqual(["warning: This file was encrypted, and now it isn't"]);
+    expect(result.comment).not.toContain("medlar");
+  });
+});
+
+test("a node that can't be built is still one of the cluster's nodes", async () => {
+  const base = smallTalhelper(
+    "  - { hostname: w2, ipAddress: 10.0.0.3, installDisk: /dev/sdb, patches: ['@./gone.yaml'] }\n",
+  );
+  const { headline, comment } = await diff(base, edit(base, talconfig, "10.0.0.1:6443", "10.0.0.9:6443"));
+
+  expect(headline).toMatch(/^2 of 3 nodes change, 1 node not compared/);
+  expect(comment).not.toContain("All 2 nodes");
+});

@@ -177,7 +177,7 @@ describe("an upgrade of Talos", () => {
 
     const { comment } = await diff({ ...after }, before);
 
-    expect(comment).toContain("The schematic changes from aaaaaaaa to bbbbbbbb. Only the ids are known");
+    expect(comment).toContain("The schematic changes from aaaaaaaa to bbbbbbbb. Git has only the id");
   });
 
   test("names the nodes, if only some get it", async () => {
@@ -401,7 +401,7 @@ describe("the notes of an offline diff", () => {
 
     const { comment } = await diff({}, {}, { config, nodes: withoutRoles });
 
-    expect(count(comment, "Not compared per node")).toBe(1);
+    expect(count(comment, "this diff has no config for")).toBe(1);
     expect(comment).toContain("fig-1, fig-2");
   });
 

@@ -133,6 +133,7 @@ describe("next to a known layout", () => {
       "san: @\n",
       'talhelper genconfig --extra "$(yq .san ../site.yaml)"\n',
     ],
+    ["a file in a folder that is a variable", "sites/a/hosts.csv", "fig,@\n", "talhelper genconfig <$SITE/hosts.csv\n"],
     ["a second env file", "talos/env/home.yaml", "disk: @\n", "talhelper genconfig --env-file env/home.yaml\n"],
     ["the image of an upgrade", "upgrade.sh", "ID=@\ntalosctl upgrade -n $1 --image example.com/$ID:v1.11.5\n", ""],
     ["a patch on the command line", "apply.sh", 'talhelper gencommand apply --extra-flags "-p @"\n', ""],

@@ -140,7 +140,7 @@ describe("an offline diff of a talhelper repository", () => {
     const { errors, text } = await diff(small, head);
 
     expect(errors).toEqual([]);
-    expect(text).toMatch(/Not compared per node.* A patch uses Kube\w+ of Talos 1\.14/);
+    expect(text).toMatch(/this diff has no config for.* A patch uses Kube\w+ of Talos 1\.14/);
   });
 
   test("shows an unknown value by its name", async () => {

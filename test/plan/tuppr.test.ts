@@ -127,3 +127,9 @@ test("another edit of tuppr's object is shown, and isn't an upgrade", async () =
   expect(headline).toBe("1 file changes");
   expect(comment).toContain("+parallelism: 2");
 });
+
+test("warns if only the configs get a new version", async () => {
+  const { notes } = await diff(base, edit(base, talenv, "v1.34.1", "v1.34.2"));
+
+  expect(notes).toContain("warning: tuppr's object has Kubernetes 1.34.1, and the configs have 1.34.2");
+});

@@ -77,8 +77,7 @@ export async function findUnaffected(
 
   try {
     // The files' own texts often decide, and cost no further call.
-    if (await hasTalosFile({ used: new Set(), programOf: () => undefined, mayMissScript: editsCommands }))
-      return undefined;
+    if (await hasTalosFile({ used: new Set(), mayMissScript: editsCommands })) return undefined;
 
     const used: Used = { files: new Set(), folders: new Set(), isCutShort: false };
     const hasSettings = settings !== undefined;

@@ -259,7 +259,9 @@ function rbacTurnedOff(config: MachineConfig): readonly WatchedValue[] {
   const values = valuesAt(config, place);
   if (values.length > 0) return values.filter(({ text }) => text === "false");
 
-  const isOld = valuesAt(config, ...installerPlaces).some(({ node }) => /:v1\.(\d|10|11)\./.test(maskedText(node)));
+  const isOld = valuesAt(config, ...installerPlaces).some(({ node }) =>
+    /:v(0\.\d+|1\.(\d|10|11))\./.test(maskedText(node)),
+  );
   return isOld && valuesAt(config, "machine.token").length > 0 ? [{ text: "false", place }] : [];
 }
 

@@ -24,7 +24,7 @@ interface Mention {
 }
 
 const textFile =
-  /\.(ya?ml|json5?|toml|env|envrc|tf|tofu|hcl|tfvars|sh|just|mk|py|go|ts|js|nix|ps1|cue|j2|tpl|tftpl|tmpl)$|(justfile|makefile)$/i;
+  /\.(ya?ml|json5?|toml|env|envrc|tf|tofu|hcl|tfvars|sh|bash|inc|conf|cfg|ini|just|mk|py|go|ts|js|nix|ps1|cue|j2|tpl|tftpl|tmpl)$|(justfile|makefile)$/i;
 /** These name the versions of a workstation's tools, or are generated. */
 const toolFile = /(^|\/)(aqua|devbox|flake|package|renovate|\.pre-commit)[^/]*$|[._-](test|lock)\.\w+$/;
 

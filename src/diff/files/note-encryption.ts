@@ -4,9 +4,9 @@ import { type ConfigNode, scalarAt } from "../../config/tree/config-node.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 
-/** Warns if a SOPS file is encrypted again, or if other keys can decrypt it than before. No config shows that. */
+/** Warns if a SOPS file is encrypted again or no longer, or if other keys can decrypt it than before. No config shows that. */
 export function noteEncryption(change: FileChange): readonly Note[] {
-  return [noteReencrypted(change) ?? [], noteRecipients(change) ?? []].flat();
+  return [noteReencrypted(change) ?? [], noteDecrypted(change) ?? [], noteRecipients(change) ?? []].flat();
 }
 
 function noteReencrypted({ head, base }: FileChange): Note | undefined {
@@ -16,6 +16,17 @@ function noteReencrypted({ head, base }: FileChange): Note | undefined {
     severity: "warning",
     message: "Secrets were re-encrypted",
     hint: "Without the key, this diff can't tell whether their values changed too.",
+    location: { file: head.path },
+  };
+}
+
+function noteDecrypted({ head, base }: FileChange): Note | undefined {
+  if (head?.kind !== "secrets" || head.text.includes("ENC[") || !base?.text.includes("ENC[")) return undefined;
+  return {
+    code: "secrets_decrypted",
+    severity: "warning",
+    message: "This file was encrypted, and now it isn't",
+    hint: "Anyone who can read the commit has its secrets, so replace them.",
     location: { file: head.path },
   };
 }

@@ -6,7 +6,9 @@ import {
   childrenOf,
   type MapNode,
   mapScalars,
+  nodeAt,
   type ScalarNode,
+  scalarsOf,
   withText,
 } from "../../config/tree/config-node.ts";
 import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
@@ -14,9 +16,18 @@ import type { Note } from "../../shared/errors.ts";
 import { explainGrant, findGrants } from "../dangers/find-grants.ts";
 import type { WrittenFile } from "./read-talos-file.ts";
 
-/** Notes what the head's documents grant that the base's don't. */
+/** Notes what the head's documents grant that the base's don't. A value that a template fills in is unknown. */
 export function noteGrants(head: WrittenFile, base: WrittenFile): readonly Note[] {
-  return findGrants({ live: toConfig(base), desired: toConfig(head), hostname: "" }).map(explainGrant);
+  const [desired, live] = [toConfig(head), toConfig(base)];
+  // A new file with a whole config has the keys and hosts of its cluster, and nothing tells which those are.
+  if (live.documents.length === 0 && desired.documents.some(({ root }) => nodeAt(root, "machine.ca"))) return [];
+
+  const scalars = head.isTemplate ? desired.documents.flatMap(({ root }) => scalarsOf(root)) : [];
+  const unknown = new Set(
+    scalars.flatMap(({ text, origin }) => (/^([$#]\{|\{\{)/.test(text) ? (origin?.line ?? []) : [])),
+  );
+  const notes = findGrants({ live, desired, hostname: "" }).map(explainGrant);
+  return notes.filter(({ location }) => !unknown.has(location?.line ?? 0));
 }
 
 function toConfig({ documents = [] }: WrittenFile): MachineConfig {

@@ -1,4 +1,3 @@
-import { posix } from "node:path";
 import pMap from "p-map";
 import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
 import {
@@ -12,6 +11,7 @@ import {
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 import { findVersionChanges, maySetVersion } from "./find-version-changes.ts";
+import { pairRenames } from "./pair-renames.ts";
 
 export interface FileChanges {
   readonly changes: readonly FileChange[];
@@ -25,16 +25,19 @@ export interface OtherInputs {
   readonly used: ReadonlySet<string>;
   /** The variables that reach the nodes, and whose values weren't read. */
   readonly variables?: readonly string[];
-  /** Names the program that reads a file, if there is one that isn't evaluated. */
-  readonly programOf: (path: string) => string | undefined;
+  /** Whether a file can affect the nodes in a way that isn't evaluated. */
+  readonly isInput?: (path: string) => boolean;
+  /** Names the program that reads such a file, if that is known. */
+  readonly programOf?: (path: string) => string | undefined;
   /** Whether the change of a script can be missing from the configs. `other` is its text in the other revision. */
   readonly mayMissScript?: (text: string, other: string) => boolean;
 }
 
+const suggestsTalos = /talos|patch|machine|control-?plane|worker/i;
+
 /** Checks by its path whether a changed file can matter to Talos. Nobody needs to read any other. */
-export function mayMatter(path: string, { used, programOf }: OtherInputs): boolean {
-  const isInput = used.has(path) || programOf(path) !== undefined;
-  return isInput || mayBeTalosFile(path) || maySetVariables(path) || maySetVersion(path);
+export function mayMatter(path: string, { used, isInput }: OtherInputs): boolean {
+  return used.has(path) || isInput?.(path) || mayBeTalosFile(path) || maySetVariables(path) || maySetVersion(path);
 }
 
 /** Reads both revisions of the changed files, and keeps those that matter to Talos. */
@@ -56,10 +59,10 @@ export async function readFileChanges(
         text === undefined
           ? undefined
           : { path, text, kind: kindOf(path, [text, other], inputs) ?? (isBump ? "program" : undefined) };
-      return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf(path) };
+      return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
     } catch (error) {
       if (!isAboutFiles(error)) throw error;
-      if (/talos/i.test(path) || inputs.programOf(path) || talosFileKind(path, "")) unreadable.push(path);
+      if (suggestsTalos.test(path) || inputs.isInput?.(path) || talosFileKind(path, "")) unreadable.push(path);
       return {};
     }
   };
@@ -70,38 +73,16 @@ export async function readFileChanges(
     { concurrency: 64, signal },
   );
   const changes = all.filter(({ head, base }) => (head?.kind ?? base?.kind) && head?.text !== base?.text);
-  return {
-    changes: pairRenames(
-      pairRenames(changes, ({ text }) => text),
-      stemOf,
-    ),
-    unreadable: unreadable.sort(),
-  };
+  return { changes: pairRenames(changes), unreadable: unreadable.sort() };
 }
 
 function kindOf(path: string, [text, other]: readonly [string, string], inputs: OtherInputs): FileVersion["kind"] {
-  const { used, variables = [], programOf, mayMissScript } = inputs;
+  const { used, variables = [], isInput, mayMissScript } = inputs;
   const kind = talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined);
   if (kind !== undefined) return kind;
 
   const isMissed = isScript(path) && mayBuildConfigs(path, text) && mayMissScript?.(text, other);
   // A name such as `version` is in every other manifest.
   const names = maySetVariables(path) ? variables : variables.filter((name) => name === name.toUpperCase());
-  return isMissed || changesVariable(text, other, names) || programOf(path) ? "program" : undefined;
-}
-
-const stemOf = ({ path }: FileVersion) => posix.basename(path).replace(/(\.[a-z]\w*)+$/, "");
-
-/** Joins a removed and an added file if they, and no others, have the same key. */
-function pairRenames(changes: readonly FileChange[], keyOf: (version: FileVersion) => string): readonly FileChange[] {
-  const groups = Map.groupBy(changes, (change) => {
-    const version = change.head ?? change.base;
-    return version && !(change.head && change.base) ? keyOf(version) : change;
-  });
-
-  return [...groups.values()].flatMap((group) => {
-    const head = group.find((change) => change.head)?.head;
-    const base = group.find((change) => change.base)?.base;
-    return group.length === 2 && head && base ? [{ ...group[0], head, base }] : group;
-  });
+  return isMissed || changesVariable(text, other, names) || isInput?.(path) ? "program" : undefined;
 }

@@ -1,7 +1,6 @@
 /** One revision comes in. The programs that can change its nodes go out, with their inputs. */
 
 import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { isForOthers } from "../../config/talos-files.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import { once } from "../../shared/memoize.ts";
 import { readLikelyTexts } from "../read-likely-texts.ts";
@@ -21,10 +20,12 @@ export interface Program {
 export interface Programs {
   /** Those that build configs. */
   readonly builders: readonly Program[];
-  /** Scripts and tuppr, which can change the nodes whatever builds their configs. */
-  readonly others: readonly Program[];
-  /** Stands for any way to build configs that isn't known. */
-  readonly unknown: Program;
+  /** Empty unless the repository has one of tuppr's objects. */
+  readonly tuppr: readonly Program[];
+  /** A script that builds or applies configs names the file. */
+  readonly isNamedByScript: IsInput;
+  /** The file may count if the layout isn't understood. */
+  readonly mayBeInput: IsInput;
   /** The files that were read to find them. */
   readonly texts: Texts;
 }
@@ -38,11 +39,6 @@ const builders: Finders = [
   ["talm", findTalmInputs],
 ];
 
-const others: Finders = [
-  ["tuppr", findTupprInputs],
-  ["a script", findScriptInputs],
-];
-
 /** Each cluster of a repository asks. */
 const known = new WeakMap<RepositoryFiles, Promise<Programs>>();
 
@@ -51,16 +47,17 @@ export function findPrograms(files: RepositoryFiles, signal: AbortSignal): Promi
   return once(known, files, async () => {
     const texts = await readLikelyTexts({ files, signal });
     const find = (finders: Finders) =>
-      finders.flatMap(([name, findInputs]) => toProgram(name, findInputs(texts)) ?? []);
-    const unknown = { name: "a script", isInput: withoutDocs(findUnknownInputs(texts)) } as const;
-    return { builders: find(builders), others: find(others), unknown, texts };
+      finders.flatMap(([name, findInputs]) => {
+        const isInput = findInputs(texts);
+        return isInput ? { name, isInput } : [];
+      });
+
+    return {
+      builders: find(builders),
+      tuppr: find([["tuppr", findTupprInputs]]),
+      isNamedByScript: findScriptInputs(texts),
+      mayBeInput: findUnknownInputs(texts),
+      texts,
+    };
   });
-}
-
-function toProgram(name: ProgramName, isInput: IsInput | undefined): Program | undefined {
-  return isInput && { name, isInput: withoutDocs(isInput) };
-}
-
-function withoutDocs(isInput: IsInput): IsInput {
-  return (path) => !isForOthers(path) && isInput(path);
 }

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { Texts } from "../../recipes/trace.ts";
 
-export type ProgramName = "Terraform" | "Pulumi" | "Ansible" | "talm" | "tuppr" | "a script";
+export type ProgramName = "Terraform" | "Pulumi" | "Ansible" | "talm" | "tuppr";
 
 /** Checks by its path whether a file can affect what a program builds. */
 export type IsInput = (path: string) => boolean;
@@ -21,6 +21,7 @@ export const codeOf = (source = "") => source.replace(/^[ \t]*(#|\/\/).*/gm, "")
 /** Such a line installs apps after the nodes have their configs. */
 const deploysApps = /\b(helm|helmfile|kubectl|kustomize|flux|argocd) /;
 const variable = /\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|\$\([^)\n]*\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
+const commonName = /^\*\/(values|kustomization|helmrelease|ks|namespace|secrets?|config)\./;
 const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
 
 /**
@@ -29,24 +30,35 @@ const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
  * A path starts at its file, or at the root. A whole folder counts only if its name suggests configs.
  */
 export function namedBy(files: readonly string[], texts: Texts): IsInput {
-  const words = files.flatMap((file) =>
-    listPaths(texts.get(file)).flatMap((path) => [posix.join(posix.dirname(file), path), posix.join(".", path)]),
-  );
-  const named = new Set(words.map((path) => path.replace(/[^/]*\*.*/, "")));
-  const patterns = [...new Set(words.filter((path) => /^[^*]+\/[^/*]*\*[^/*]*\.\w+$/.test(path)))];
+  const words = files.flatMap((file) => listPaths(texts.get(file)).map((word) => ({ file, word })));
+  const paths = words.flatMap(({ file, word }) => {
+    const path = word.replace(/^\*\//, "");
+    return [posix.join(posix.dirname(file), path), posix.join(".", path)];
+  });
+  const named = new Set(paths.map((path) => path.replace(/[^/]*\*.*/, "")));
+  const patterns = new Set([
+    ...paths.filter((path) => /^[^*]+\/[^/*]*\*[^/*]*\.\w+$/.test(path)),
+    // The folder is a variable, so a file with this name can be anywhere.
+    ...words.flatMap(({ word }) => (/^\*\/[^*]+\.\w+$/.test(word) && !commonName.test(word) ? `*${word}` : [])),
+  ]);
 
-  const isNamedFolder = (folder: string) =>
-    configFolder.test(posix.basename(folder)) && (named.has(folder) || named.has(`${folder}/`));
+  const isNamedFolder = (folder: string) => configFolder.test(folder) && (named.has(folder) || named.has(`${folder}/`));
   return (path) =>
-    named.has(path) || foldersOf(path).some(isNamedFolder) || patterns.some((glob) => posix.matchesGlob(path, glob));
+    named.has(path) ||
+    foldersOf(path).some(isNamedFolder) ||
+    [...patterns].some((pattern) => posix.matchesGlob(path, pattern));
 }
 
-/** Lists the words that may be paths. A variable becomes `*`, unless it is the folder that the path starts in. */
+/** Lists the words that may be paths. A variable becomes `*`. */
 function listPaths(source: string | undefined): readonly string[] {
   const lines = codeOf(source).split("\n");
   const code = lines.filter((line) => !deploysApps.test(line)).join("\n");
-  const words = code.replace(variable, "*").match(/[\w.*/-]+/g) ?? [];
-  return words.map((word) => word.replace(/^\*\//, "")).filter((path) => /^[^*]*[./]/.test(path));
+  const words =
+    code
+      .replace(/\$\{path\.\w+\}/g, ".")
+      .replace(variable, "*")
+      .match(/[\w.*/-]+/g) ?? [];
+  return words.filter((word) => /^(\*\/)?[^*]*[./]|^\*\/\w/.test(word));
 }
 
 /** Checks whether a file is in one of these folders, at any depth. Of the root, which has all apps too, only its own files count. */

@@ -3,6 +3,7 @@ import type { Texts } from "../../recipes/trace.ts";
 import { filesWith, type IsInput, namedBy } from "./program.ts";
 
 const code = /\.(py|go|ts|js|mjs|nix|ps1|nu|rb|cue|jsonnet|k)$/;
+const generatedName = /(^|\/)(controlplane\.ya?ml|worker\.ya?ml|talosconfig)\.\w+$/;
 const talosFolder = /(^|\/)\.?talos([-_]?(linux|os|configs?|clusters?))?\//i;
 
 /** The files that a script names can hold values for its commands, although no layout reads them. */
@@ -12,10 +13,13 @@ export function findScriptInputs(texts: Texts): IsInput {
   return (path) => !scripts.includes(path) && isNamed(path);
 }
 
-/** If the layout isn't understood, the scripts are inputs too, and so is all in a folder that is named after Talos. */
+/** If the layout isn't understood, the scripts are inputs too, and so is all that is named after Talos or its files. */
 export function findUnknownInputs(texts: Texts): IsInput {
   const scripts = findScripts(texts);
-  return (path) => scripts.includes(path) || (talosFolder.test(path) && !/(^|\/)apps\/|\/\.[^/]+$/.test(path));
+  return (path) =>
+    scripts.includes(path) ||
+    generatedName.test(path) ||
+    (talosFolder.test(path) && !/(^|\/)apps\/|\/\.[^/]+$/.test(path));
 }
 
 function findScripts(texts: Texts): readonly string[] {

@@ -52,12 +52,12 @@ export async function compareByFile(
   const { nodes, built, read: used, placeholders = [], isPartial } = coverage;
   const isComplete = nodes.length > 0 && !isPartial && nodes.every(({ kind }) => kind !== "invalid");
   const build = { clusters: [cluster], isComplete };
-  const { programOf, variables } = await findUnevaluated({ head, base }, build, signal);
+  const unevaluated = await findUnevaluated({ head, base }, build, signal);
 
   const inputs: OtherInputs = {
+    ...unevaluated,
     used,
-    variables: [...placeholders, ...variables],
-    programOf,
+    variables: [...placeholders, ...unevaluated.variables],
     mayMissScript: (...texts) => mayMissScript(texts, [cluster, baseCluster], coverage),
   };
   const paths = await findChangedFiles(base, head, { includes: (path) => mayMatter(path, inputs), signal });

@@ -22,8 +22,8 @@ import { pairNodes } from "./pair-nodes.ts";
 export interface BaseComparison {
   readonly compared: readonly Compared[];
   readonly notes: readonly Note[];
-  /** A node is left out, because one of its sides can't be built and the head isn't to blame. */
-  readonly isPartial: boolean;
+  /** How many nodes are left out, because one of their sides can't be built and the head isn't to blame. */
+  readonly uncompared: number;
   /** The names of the placeholders in the head's configs. */
   readonly placeholders: readonly string[];
 }
@@ -42,7 +42,7 @@ export async function compareWithBase(
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
   const known = [...head.nodes, ...base.nodes.filter(({ name }) => !headNames.has(name))];
-  if (known.length === 0) return { compared: [], notes: noteGaps(head.cluster), isPartial: false, placeholders: [] };
+  if (known.length === 0) return { compared: [], notes: noteGaps(head.cluster), uncompared: 0, placeholders: [] };
 
   const options = desireOptions(ports, selectNodes(request.cluster.name, known, request.selectors).length);
   const render = (revision: Revision) => {
@@ -78,7 +78,7 @@ export async function compareWithBase(
   return {
     compared: results.filter((result) => "diff" in result),
     notes: [...notes, ...noteUncompared(uncompared), ...noteGaps(head.cluster)],
-    isPartial: uncompared.length > 0,
+    uncompared: uncompared.length,
     placeholders: listPlaceholders(now),
   };
 }

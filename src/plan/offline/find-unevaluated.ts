@@ -11,7 +11,8 @@ import { ignoreUserError } from "../../shared/errors.ts";
 export interface Unevaluated {
   /** The variables whose values reach the nodes by way of tuppr. */
   readonly variables: readonly string[];
-  /** Names the program that reads a file. */
+  isInput(path: string): boolean;
+  /** Names the program that reads a file. A script has no name. */
   programOf(path: string): string | undefined;
 }
 
@@ -28,10 +29,12 @@ export async function findUnevaluated(
   signal: AbortSignal,
 ): Promise<Unevaluated> {
   const found = await Promise.all([findPrograms(head, signal), findPrograms(base, signal)]);
-  const programs = [
-    ...found.flatMap(({ builders }) => builders),
-    ...found.flatMap(({ others, unknown }) => (isComplete ? others : [...others, unknown])),
-  ];
+  const programs = found.flatMap(({ builders, tuppr }) => [...builders, ...tuppr]);
+  const programOf = (path: string) => programs.find(({ isInput }) => isInput(path))?.name;
+  const scripts = found.flatMap(({ isNamedByScript, mayBeInput }) => [
+    isNamedByScript,
+    ...(isComplete ? [] : [mayBeInput]),
+  ]);
 
   const unbuilt = isComplete ? [] : clusters.filter(({ nodes }) => nodes.length > 0);
   const lists = await Promise.all(unbuilt.map((cluster) => watchedPaths(cluster, head, "").catch(ignoreUserError)));
@@ -39,9 +42,8 @@ export async function findUnevaluated(
 
   return {
     variables: found.flatMap(({ texts }) => listTupprVariables(texts)),
-    programOf(path) {
-      const program = programs.find(({ isInput }) => isInput(path))?.name;
-      return program ?? (isWatched(path) && !isForOthers(path) ? "a node that can't be built" : undefined);
-    },
+    programOf,
+    isInput: (path) =>
+      !isForOthers(path) && (programOf(path) !== undefined || isWatched(path) || scripts.some((reads) => reads(path))),
   };
 }

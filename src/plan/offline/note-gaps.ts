@@ -28,9 +28,10 @@ export function noteUncompared(nodes: readonly UncomparedNode[]): readonly Note[
 
     const { cause, error } = first;
     const names = listSome(group.map(({ name }) => name));
+    const them = group.length === 1 ? "that node" : "those nodes";
     const lead = {
-      limit: `Not compared per node, because talos-chatops can't build ${names}`,
-      both: `Not compared per node, because ${names} can't be built on the base either`,
+      limit: `talos-chatops can't build ${names}, so this diff has no config for ${them}`,
+      both: `${names} can't be built on the base either, so this diff has no config for ${them}`,
       repaired: `This change repairs ${names}, which can't be built on the base`,
       removed: `This change removes ${names}, which can't be built on the base`,
     }[cause];

@@ -68,7 +68,7 @@ export function composeOverview(
 }
 
 /** These notes describe the repository, and not the change. */
-const standingCodes = ["layout_gap", "error_in_base"];
+const standingCodes = ["layout_gap", "error_in_base", "file_ignored"];
 
 /** A file with a diff is named there, and one with only a new version or ciphertext in a highlight. */
 const needsLine = ({ content, documents }: SafeFileDiff) =>
@@ -183,11 +183,12 @@ function groupText({ names, text }: { names: SafeText[]; text: string }, plan: S
   return `${boldNodes(names, plan)}: ${text}`;
 }
 
+const maxOpenFiles = 5;
+
 function composeFiles(files: readonly SafeFileDiff[]): readonly Piece[] {
-  return listSection(
-    "Changed files",
-    files.map((file) => `${codeSpan(file.path)}: ${describeFile(file, codeSpan)}`),
-  );
+  const items = files.map((file) => `${codeSpan(file.path)}: ${describeFile(file, codeSpan)}`);
+  if (items.length <= maxOpenFiles) return listSection("Changed files", items);
+  return foldedList(plural(items.length, "changed file"), items, "changed files");
 }
 
 function listSection(title: string, items: readonly string[]): readonly Piece[] {

@@ -62,7 +62,7 @@ function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSc
   if (desiredSchematic === emptySchematic) return "The new image has no extensions and no extra kernel arguments.";
 
   const [from, to] = [liveSchematic, desiredSchematic].map((id) => id?.slice(0, 8) ?? "none");
-  return `The schematic changes from ${from} to ${to}. Only the ids are known, so check the extensions yourself.`;
+  return `The schematic changes from ${from} to ${to}. Git has only the id of one or both, so compare their extensions yourself.`;
 }
 
 function listNotes(plan: SafePlan): readonly Highlight[] {

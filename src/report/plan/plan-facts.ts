@@ -115,11 +115,11 @@ export function nameNodes(
   const named = new Set(nodes);
   const others = plan.nodes.filter((node) => !named.has(node.name)).map((node) => node.name);
   if (plan.nodes.some(isRole)) return { short: nameRoles(nodes, plan, write) };
-  if (others.length === 0 && nodes.length > 1) return { short: `all ${nodes.length} nodes` };
+  if (others.length === 0 && nodes.length > 1 && !plan.uncompared) return { short: `all ${nodes.length} nodes` };
 
   const names = listNames(nodes, write);
   if (nodes.length <= maxNames) return { short: names };
-  if (others.length <= maxExceptions) {
+  if (others.length <= maxExceptions && !plan.uncompared) {
     return { short: `${nodes.length} nodes, all but ${others.map(write).join(", ")}` };
   }
   return { short: `${nodes.length} nodes`, list: names };

@@ -76,6 +76,7 @@ const newsCodes = [
   ...topicCodes,
   "same_configs",
   "recipients_changed",
+  "secrets_decrypted",
   "node_moved",
   "address_changed",
   "base_invalid",
@@ -126,7 +127,9 @@ function subjectOf(plan: SafePlan): string {
   const topics = listTopics(plan).map((topic) =>
     topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()),
   );
-  return [shortList(topics, 3), ...tupprNotes(plan)].filter(Boolean).join(", ");
+  return [shortList(topics, 3), tupprNotes(plan).join(", ").replace(" after the merge, tuppr upgrades", " and")]
+    .filter(Boolean)
+    .join(", ");
 }
 
 function liveParts(plan: SafePlan, counts: Counts): readonly string[] {
@@ -143,6 +146,7 @@ const changesText = (changed: number, nodes: number) =>
 
 /** An offline plan has only the pull request's changes. It counts only the nodes that change in more than a version. */
 function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
+  const { uncompared = 0 } = plan;
   const changed = plan.nodes.filter((node) => node.kind === "changed");
   const presences = (["added", "removed", "renamed"] as const).flatMap((presence) => {
     const { length } = changed.filter((node) => node.presence === presence);
@@ -156,10 +160,15 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
       node.documents.some(({ id, changes }) => changes.some((change) => !isExplained(id.kind, change, node))),
   );
   const hasRoles = plan.nodes.some((node) => "address" in node && standsForRole(node));
-  const edits = hasRoles ? nodesDo("change", edited, plan) : changesText(edited.length, nodes);
+  const edits = hasRoles ? nodesDo("change", edited, plan) : changesText(edited.length, nodes + uncompared);
   const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
   if (edited.length === 0 && moved > 0) presences.push(`${plural(moved, "node")} with a new address`);
-  return [...presences, ...(edited.length === 0 ? [] : [edits]), ...rebootParts(changed, plan)];
+  return [
+    ...presences,
+    ...(edited.length === 0 ? [] : [edits]),
+    ...rebootParts(changed, plan),
+    ...(nodes > 0 && uncompared > 0 ? [`${plural(uncompared, "node")} not compared`] : []),
+  ];
 }
 
 function rebootParts(changed: readonly SafeNodeDiff[], plan: SafePlan): readonly string[] {
@@ -179,9 +188,8 @@ function describeFiles({ files = [] }: SafePlan, { invalidFiles, changed }: Coun
   const count = ({ length }: readonly SafeFileDiff[], noun: string) =>
     `${plural(length, noun)} ${length === 1 ? "changes" : "change"}`;
 
-  const [program, another] = new Set(unevaluated.map((file) => file.program));
-  const noun =
-    program && !another && !program.includes(" ") ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;
+  const [program, ...others] = new Set(unevaluated.map((file) => file.program));
+  const noun = program && others.length === 0 ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;
   return [
     compared.length > 0 ? count(compared, changed > 0 ? "more file" : "file") : [],
     invalidFiles > 0 ? `${invalidFiles} invalid` : [],

@@ -1,0 +1,53 @@
+import { checkBudget } from "../../shared/diff-budget.ts";
+import type { FileChange } from "./compare-file.ts";
+
+/** Git has the same limit. */
+const minSimilarity = 0.5;
+/** With more pairs to try, only files with equal texts are joined. */
+const maxPairs = 10_000;
+
+/** Joins each added file with the removed file that shares most of its lines, as Git does. */
+export function pairRenames(changes: readonly FileChange[]): readonly FileChange[] {
+  const added = changes.filter(({ base }) => base === undefined);
+  const removed = changes.filter(({ head }) => head === undefined);
+  const candidates = added.length * removed.length > maxPairs ? pairEqual(added, removed) : pairSimilar(added, removed);
+
+  const paired = new Map<FileChange, readonly FileChange[]>();
+  for (const { now, old } of candidates) {
+    if (!paired.has(now) && !paired.has(old)) paired.set(now, [{ ...now, base: old.base }]).set(old, []);
+  }
+  return changes.flatMap((change) => paired.get(change) ?? change);
+}
+
+function pairEqual(added: readonly FileChange[], removed: readonly FileChange[]) {
+  const byText = Map.groupBy(removed, textOf);
+  return added.flatMap((now) => (byText.get(textOf(now))?.splice(0, 1) ?? []).map((old) => ({ now, old })));
+}
+
+/** Lists the pairs that are similar enough, most similar first. Between equals, the same name decides. */
+function pairSimilar(added: readonly FileChange[], removed: readonly FileChange[]) {
+  const [news = [], olds = []] = [added, removed].map((side) => side.map(describe));
+  const pairs = news.flatMap((now) =>
+    olds.map((old) => ({
+      now: now.change,
+      old: old.change,
+      score: similarity(now.lines, old.lines),
+      hasSameName: Number(now.name === old.name),
+    })),
+  );
+  return pairs
+    .filter(({ score }) => score >= minSimilarity)
+    .sort((a, b) => b.score - a.score || b.hasSameName - a.hasSameName);
+}
+
+function similarity(lines: ReadonlySet<string>, others: ReadonlySet<string>): number {
+  checkBudget();
+  return [...lines].filter((line) => others.has(line)).length / Math.max(lines.size, others.size);
+}
+
+function describe(change: FileChange) {
+  const name = /([^/.]*)[^/]*$/.exec((change.head ?? change.base)?.path ?? "")?.[1];
+  return { change, name, lines: new Set(textOf(change).match(/\S.*/g) ?? [""]) };
+}
+
+const textOf = ({ head, base }: FileChange) => (head ?? base)?.text ?? "";
