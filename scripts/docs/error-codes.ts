@@ -7,10 +7,10 @@ type Explanations<Code extends string> = Readonly<Record<Code, readonly [cause: 
 /** The type requires a row for each code in these unions. The other rows are reasons that are reported, but never thrown. */
 export const errorCodes: Explanations<ErrorCode | CommandProblemCode | UnstartedReason> & Explanations<string> = {
   already_decided: [
-    "The request is already approved or rejected.",
+    "The plan is already approved or rejected.",
     "Comment the command again if you need a new decision.",
   ],
-  approval_ambiguous: ["Several waiting plans match.", "Name the digest, or reject your duplicate request."],
+  approval_ambiguous: ["Several waiting plans match.", "Copy the approval line from the plan that you mean."],
   approval_elsewhere: [
     "The environment's reviewers must approve, so a comment doesn't count.",
     "Choose *Review deployments* in the workflow run.",
@@ -31,7 +31,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "Update the branch, read the new plan and repeat the command.",
   ],
   canary_failed: [
-    "A node failed with the change and was [reverted](../internals/operations.md#when-a-change-is-bad). No further node was changed.",
+    "A node failed with the change and was [reverted](../concepts.md#revert). No further node was changed.",
     "Fix or revert the commit, then run `sync`.",
   ],
   canary_not_reverted: [
@@ -59,7 +59,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   credential_invalid: ["A certificate or key was rejected.", "Run `doctor`, and renew the credential that it names."],
   drain_blocked: [
     "A drain made no progress: a disruption budget blocks a pod, a pod doesn't terminate, or a volume stays mounted.",
-    "Follow the hint, or see [The drain](../internals/operations.md#the-drain).",
+    "Follow the hint.",
   ],
   duplicate: ["The bot recorded the same command twice.", "Follow the other check run."],
   factory_failed: [
@@ -77,9 +77,9 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   waiting: [
     "The operation has waited too long for a check, a drain or a node, and has paused.",
-    "Run `continue` when the cause is gone. A merge goes on with the next scheduled run.",
+    "Run `continue` when the cause is gone. After a merge, the next scheduled run continues by itself.",
   ],
-  gate_refused: ["A gate reports an error.", "Look up the finding in [Gates](gates.md)."],
+  gate_refused: ["A built-in check has failed.", "Look up its code in [Built-in checks](gates.md)."],
   github_failed: [
     "A call to GitHub failed.",
     "Check the [token's permissions](action-reference.md#token-permissions) and GitHub's status.",
@@ -108,12 +108,12 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   label_refused: ["This command can't be given as a label.", "Use a comment."],
   label_unknown: ["GitHub has no record that you added the label.", "Remove the label, and add it again."],
   layout_unknown: [
-    "The repository's layout wasn't fully detected.",
+    "It isn't clear which files make up each node's config.",
     "Write or complete the [settings](settings.md) by hand.",
   ],
   line_too_long: ["The command's line is too long.", "Select nodes with a glob or a group."],
   lock_held: [
-    "A person or another operation holds [the lock](../internals/operations.md#the-lock).",
+    "A person or another operation holds [the lock](../concepts.md#lock).",
     "Run `status` to see who. Wait, or run `unlock`.",
   ],
   node_busy: ["The node is still busy, for example with a boot.", "Wait, then try again."],
@@ -160,13 +160,13 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   quote_open: ["A quote isn't closed.", "Close it on the same line."],
   ref_refused: ["The workflow run isn't on the default branch.", "Start it from the default branch."],
-  request_expired: ["The bot's request has expired or ended.", "Comment the command again."],
+  request_expired: ["The command has expired or has already ended.", "Comment the command again."],
   request_unknown: [
-    "The bot's request doesn't exist, or belongs to another run.",
+    "The bot has no record of the command, or the record belongs to another workflow run.",
     "Check `bot.appId`, and let the bot start the workflow.",
   ],
   rerun_refused: ["The run was started with *Re-run jobs*.", "Post a new comment."],
-  run_deleted: ["The request's workflow run was deleted.", "Check the nodes with `status`, then comment again."],
+  run_deleted: ["The command's workflow run was deleted.", "Check the nodes with `status`, then comment again."],
   schematic_invalid: ["The schematic isn't valid.", "Fix the named file, and check it with `schematic`."],
   secret_missing: [
     "A reference has no usable value.",
@@ -184,7 +184,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
     "A secret store can't be read.",
     "Check its [settings and credentials](../guides/secrets.md#stores).",
   ],
-  self_approval: ["You tried to approve your own request.", "Ask a second person."],
+  self_approval: ["You tried to approve the plan for your own command.", "Ask a second person."],
   settings_invalid: ["The settings have an error.", "Run `validate`, and merge the fix into the default branch."],
   workflow_outdated: [
     "The workflows were written for another version of talos-chatops than the one that runs.",

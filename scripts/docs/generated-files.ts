@@ -4,6 +4,7 @@ import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { evidenceTable } from "../../src/diff/evidence.ts";
 import { signals } from "../../src/operations/rules/signals.ts";
+import { findSymptom } from "../../src/report/help-entries.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
 import { errorCodes } from "./error-codes.ts";
@@ -54,7 +55,11 @@ function dangerTables(): Tables {
 }
 
 function errorTables(): Tables {
-  const rows = Object.entries(errorCodes).map(([code, texts]) => [`\`${code}\``, ...texts]);
+  const rows = Object.entries(errorCodes).map(([code, [cause, fix]]) => {
+    const symptom = findSymptom(code);
+    const more = symptom ? ` See [${symptom.title}](../${symptom.path}).` : "";
+    return [`<a id="${code}"></a>\`${code}\``, cause, fix + more];
+  });
   return { codes: [["Code", "Cause", "Fix"], ...rows.toSorted()] };
 }
 

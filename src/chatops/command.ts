@@ -27,8 +27,6 @@ export interface WriteFlags {
   readonly acceptDowntime: boolean;
   /** Sorted, without duplicates. */
   readonly allow?: readonly ConsentName[];
-  /** Another spelling of `--allow extensions`. */
-  readonly allowExtensionChange: boolean;
   readonly withoutLock: boolean;
   readonly noDrain?: boolean;
   /** Label selectors, as is `drainDelete`. */

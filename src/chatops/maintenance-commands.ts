@@ -37,13 +37,6 @@ const allow = {
   description: "accept the risks that the plan names, separated by commas",
 } as const satisfies FlagSpec;
 
-const allowExtensionChange = {
-  name: "allow-extension-change",
-  field: "allowExtensionChange",
-  value: { kind: "switch", sets: true },
-  description: "the same as --allow extensions",
-} as const satisfies FlagSpec;
-
 const withoutLock = {
   name: "without-lock",
   field: "withoutLock",
@@ -129,7 +122,6 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       dryRun,
       acceptDowntime,
       allow,
-      allowExtensionChange,
       withoutLock,
     ],
     summary: "make nodes match the repository: Talos, config, Kubernetes",
@@ -223,7 +215,6 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
       dryRun,
       acceptDowntime,
       allow,
-      allowExtensionChange,
       withoutLock,
     ],
     summary: "upgrade nodes to the desired Talos version and schematic",

@@ -85,7 +85,6 @@ function unknownFlag(typed: string, span: Span, known: readonly FlagSpec[]): Par
 const writeFlags: WriteFlags = {
   dryRun: false,
   acceptDowntime: false,
-  allowExtensionChange: false,
   withoutLock: false,
 };
 

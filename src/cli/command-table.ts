@@ -134,10 +134,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     description:
       "Read-only. Ignores key order, comments and different spellings of a value.\nExit code: 0 if nothing differs, 2 if something does, 1 for an error.",
     args: [{ name: "[nodes...]", description: nodesDescription }],
-    options: [
-      { flags: "--base <folder|revision>", description: "compare offline with a folder or Git revision" },
-      { flags: "--offline", description: "show uncommitted changes; short for --base HEAD" },
-    ],
+    options: [{ flags: "--base <folder|revision>", description: "compare offline with a folder or Git revision" }],
     examples: [
       { line: "diff", does: "all nodes" },
       { line: "diff workers talos-m01", does: "some nodes" },
@@ -307,12 +304,5 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
       { line: "init", does: "write .github/talos-chatops.yaml" },
     ],
     load: () => import("./commands/init.ts"),
-  },
-  {
-    name: "version",
-    summary: "print the version",
-    description: "Prints the version of talos-chatops and of Node.js.",
-    examples: [],
-    load: () => import("./commands/version.ts"),
   },
 ];

@@ -2,7 +2,7 @@ import type { SafeError, SafeText } from "../redaction/redacted.ts";
 import { formatLocation } from "../shared/errors.ts";
 import { completeHint, type HintSubject, inComment } from "./complete-hint.ts";
 import { bold, codeSpan, hintText } from "./text/escape-markdown.ts";
-import { alertBlock, footerLine, link, type ReportContext } from "./text/markdown.ts";
+import { alertBlock, footerLine, helpText, link, type ReportContext } from "./text/markdown.ts";
 import { logText } from "./text/plain-text.ts";
 import { paint } from "./text/terminal.ts";
 
@@ -13,7 +13,7 @@ export function renderErrorComment(error: SafeError, context: ReportContext, sub
     return `${alertBlock("CAUTION", `**Internal error in talos-chatops.** See the log of ${run}.`)}\n`;
   const place = error.location && `In ${codeSpan(formatLocation(error.location))}`;
   const hint = completeHint(error.hint ?? "", subject, inComment);
-  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(hint));
+  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(hint), helpText(error.code, context));
   return `${alert}\n\n${footerLine([codeSpan(error.code)], context)}`;
 }
 

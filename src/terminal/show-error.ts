@@ -1,4 +1,5 @@
 import { completeHint, completeHints } from "../report/complete-hint.ts";
+import { helpLine } from "../report/help-entries.ts";
 import { logText } from "../report/text/plain-text.ts";
 import { paint, severityColors } from "../report/text/terminal.ts";
 import { formatLocation, type Note, UserError } from "../shared/errors.ts";
@@ -12,7 +13,8 @@ import type { Output } from "./output.ts";
 export function showError(thrown: unknown, output: Output): void {
   const error = withWholeCommands(thrown, output);
   if (output.json) output.writeJson({ error: errorObject(error) });
-  for (const line of errorLines(error, { color: output.color.stderr, stack: output.verbose })) output.say(line);
+  const lines = errorLines(error, { color: output.color.stderr, stack: output.verbose });
+  for (const line of [...lines, ...(error instanceof UserError ? helpLine(error.code) : [])]) output.say(line);
 }
 
 function withWholeCommands(error: unknown, { subject, reader }: Output): unknown {

@@ -109,7 +109,7 @@ describe("decidePermission()", () => {
   });
 
   it("treats a dry run as read-only", () => {
-    const consents = { acceptDowntime: false, allowExtensionChange: false, withoutLock: false };
+    const consents = { acceptDowntime: false, withoutLock: false };
     const command = { name: "shutdown", node: "a", force: false, ...consents } as const;
     const decide = (dryRun: boolean) =>
       decidePermission({ ...command, dryRun }, person("write"), usual, ["worker"]).kind;

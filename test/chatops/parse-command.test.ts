@@ -5,7 +5,7 @@ import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import { arbitraryCommand } from "../support/arbitrary-command.ts";
 
-const consents = { dryRun: false, acceptDowntime: false, allowExtensionChange: false, withoutLock: false };
+const consents = { dryRun: false, acceptDowntime: false, withoutLock: false };
 
 function refusalOf(line: string) {
   const parsed = parseCommand(line);
@@ -64,14 +64,14 @@ describe("parseCommand()", () => {
       command: { name: "upgrade", nodes: ["all"], version: "v1.13.9", stage: false, ...consents, dryRun: true },
     },
     {
-      line: "upgrade m1 --image ghcr.io/x/installer:v1.13.9 --stage --allow-extension-change",
+      line: "upgrade m1 --image ghcr.io/x/installer:v1.13.9 --stage --allow extensions",
       command: {
         name: "upgrade",
         nodes: ["m1"],
         image: "ghcr.io/x/installer:v1.13.9",
         stage: true,
         ...consents,
-        allowExtensionChange: true,
+        allow: ["extensions"],
       },
     },
     { line: "upgrade-k8s 1.34.1", command: { name: "upgrade-k8s", version: "v1.34.1", ...consents } },

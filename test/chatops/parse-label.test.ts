@@ -114,7 +114,7 @@ describe("labels as commands", () => {
 });
 
 describe("formatLabel()", () => {
-  const consents = { dryRun: false, acceptDowntime: false, allowExtensionChange: false, withoutLock: false };
+  const consents = { dryRun: false, acceptDowntime: false, withoutLock: false };
   const reboot = { name: "reboot", nodes: ["talos-w01"], ...consents } as const;
 
   it.each([

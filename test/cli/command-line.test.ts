@@ -39,7 +39,7 @@ describe("talos-chatops", () => {
 
   test.each([
     { args: ["dif"], hint: /Did you mean diff\?/ },
-    { args: ["diff", "--offlin"], hint: /Did you mean --offline\?/ },
+    { args: ["diff", "--bas"], hint: /Did you mean --base\?/ },
     { args: ["kubernetes"], hint: /--help/ },
     { args: ["help", "dif"], hint: /Did you mean diff\?/ },
     { args: ["render"], hint: /talos-chatops render --help/ },
@@ -65,10 +65,7 @@ describe("talos-chatops", () => {
   });
 
   test("prints its version", async () => {
-    const { stdout } = await runCli(["version", "--json"]);
-    expect(JSON.parse(stdout)).toEqual({ version: expect.stringMatching(/^\d+\.\d+\.\d+/), node: process.version });
-    expect((await runCli(["--version"])).stdout.trim()).toBe(JSON.parse(stdout).version);
-    expect((await runCli(["version"])).stdout).toContain(JSON.parse(stdout).version);
+    expect((await runCli(["--version"])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
   });
 
   test("colors errors only if color is enabled", async () => {

@@ -104,10 +104,13 @@ describe("talos-chatops diff", () => {
     git("add", "-A");
     git("commit", "-qm", "first");
     await editFile(join(root, ".github/talos-chatops.yaml"), (text) => text.replace("ak: [cat,", "ak: [/nonexistent,"));
-    expect(await runCli(["diff", "--offline", "--root", root])).toMatchObject({ code: 0, stderr: "" });
+    expect(await runCli(["diff", "--base", "HEAD", "--root", root])).toMatchObject({ code: 0, stderr: "" });
 
     await editFile(join(root, "talos/nodes/talos-m02.yaml.j2"), (text) => text.replace("mtu: 9000", "mtu: 8000"));
-    for (const args of [["--offline"], ["--base", "main"], ["--base", "HEAD"]]) {
+    for (const args of [
+      ["--base", "main"],
+      ["--base", "HEAD"],
+    ]) {
       const { code, stdout } = await runCli(["diff", ...args, "--root", root]);
       expect(code).toBe(2);
       expect(stdout).toMatch(/-\s*mtu: "?9000"?\n\+\s*mtu: "?8000"?\n/);

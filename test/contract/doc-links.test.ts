@@ -1,6 +1,8 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { errorCodes } from "../../scripts/docs/error-codes.ts";
+import { findHelp, symptoms } from "../../src/report/help-entries.ts";
 import { docPages } from "../support/doc-pages.ts";
 
 /** The anchors that GitHub generates for headings. */
@@ -44,4 +46,11 @@ describe("documentation", () => {
       wanted.every((name) => anchorsOf(target).includes(name)),
     );
   });
+});
+
+test.each([...Object.values(symptoms).flat(), ...Object.keys(errorCodes)])("the help for %s exists", (code) => {
+  const [page = "", anchor = ""] = `docs/${findHelp(code).path}`.split("#");
+
+  expect(errorCodes).toHaveProperty(code);
+  expect(anchorsOf(page).includes(anchor) || readFileSync(page, "utf8").includes(`<a id="${anchor}">`)).toBe(true);
 });

@@ -44,7 +44,7 @@ export const situations: readonly Situation[] = [
   { when: /^uninstall\b/, given: (reader) => afterSetup(reader).then(() => reader.startCluster()), exitCode: 0 },
   { when: /^migrate\b/, given: withTalhelper },
   { when: /^doctor\b/, given: afterSetup },
-  { when: /^diff --(base|offline)/, given: (reader) => reader.run(commitAll) },
+  { when: /^diff --base/, given: (reader) => reader.run(commitAll) },
   { when: /^diff\b/, given: behindGit, exitCode: 2 },
   {
     when: /^upgrade-k8s\b/,

@@ -73,7 +73,7 @@ describe.concurrent("an interrupted operation", () => {
     kubernetes.settle();
 
     const failure = (await scene.answer(scene.say("/talos reboot talos-m02"))).comments.join();
-    expect(failure).toMatch(/paused.*\/blob\/[^/]+\/docs\/guides\/recovery.md#my-operation-failed\)/s);
+    expect(failure).toMatch(/paused.*\/blob\/[^/]+\/docs\/troubleshooting.md#the-operation-is-paused\)/s);
     const copied = copyCommand(failure, "reboot");
     expect(copied).toBe("/talos reboot talos-m02 --drain-delete app=postgres");
 

@@ -51,9 +51,7 @@ describe("operate() upgrade", () => {
 
   it("upgrades to another schematic of the same version", async () => {
     const scene = await operateScene({ version: "v1.13.9", schematicId: "b".repeat(64) });
-    expect(states(await scene.operate(`upgrade w1 --image ${nextImage} --allow-extension-change`))).toEqual([
-      "w1 done",
-    ]);
+    expect(states(await scene.operate(`upgrade w1 --image ${nextImage} --allow extensions`))).toEqual(["w1 done"]);
     expect(scene.world.at("w1").runs.schematicId).toBe("a".repeat(64));
   });
 

@@ -22,9 +22,9 @@ const reason = fc
   .filter((text) => text.trim() !== "" && text.length <= 200 && !/[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029]/u.test(text));
 
 const flags = { dryRun: fc.boolean(), withoutLock: fc.boolean() };
-const noConsent = { acceptDowntime: fc.constant(false), allowExtensionChange: fc.constant(false) };
+const noConsent = { acceptDowntime: fc.constant(false) };
 const onlyDryRun = { ...flags, ...noConsent, withoutLock: fc.constant(false) };
-const downtime = { ...flags, acceptDowntime: fc.boolean(), allowExtensionChange: fc.constant(false) };
+const downtime = { ...flags, acceptDowntime: fc.boolean() };
 const some = <T>(value: fc.Arbitrary<T>, key: string) =>
   fc.oneof(
     fc.constant({}),
@@ -87,7 +87,7 @@ export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
   command("reboot", { ...downtime, nodes: selectors, mode: fc.constantFrom("default", "powercycle") }),
   command(
     "upgrade",
-    { ...downtime, allowExtensionChange: fc.boolean(), nodes: selectors, stage: fc.boolean() },
+    { ...downtime, nodes: selectors, stage: fc.boolean() },
     fc.oneof(some(version, "version"), some(image, "image")),
   ),
   command("upgrade-k8s", { ...flags, ...noConsent, version }),

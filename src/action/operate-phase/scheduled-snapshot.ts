@@ -16,7 +16,6 @@ const command: OperationCommand = {
   name: "etcd snapshot",
   dryRun: false,
   acceptDowntime: false,
-  allowExtensionChange: false,
   withoutLock: false,
 };
 

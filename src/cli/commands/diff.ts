@@ -90,9 +90,9 @@ function exitCode(plan: SafePlan): ExitCode {
   return files > 0 || nodes.some((node) => node.kind !== "unchanged" || needsUpgrade(node)) ? 2 : 0;
 }
 
-/** Opens the two sides that `--base` or `--offline` selects, if any. */
+/** Opens the two sides that `--base` selects, if any. */
 async function openRevisions(call: CommandCall, { root, files }: Repository): Promise<Revisions | undefined> {
-  const given = call.options.text("base") ?? (call.options.flag("offline") ? "HEAD" : undefined);
+  const given = call.options.text("base");
   if (given === undefined) return undefined;
 
   const folder = resolve(call.directory, given);

@@ -14,11 +14,13 @@ export interface Notice {
   readonly topic: "operation" | "backup" | "drift" | "sync";
   /** Missing for a scheduled run, which covers all clusters. */
   readonly cluster?: string;
-  /** `upgrade talos-m02 on main failed` */
+  /** `upgrade talos-m02 failed in cluster main` */
   readonly title: string;
   /** What has happened. It can be empty. */
   readonly text: string;
   readonly hint?: string;
+  /** The error code, if something went wrong. */
+  readonly code?: string;
   readonly operation?: string;
   /** The workflow run. */
   readonly url?: string;

@@ -50,6 +50,7 @@ export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): N
       [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" ") ||
       describeRequest(ending),
     hint: shortenHint(completeHint(hint, subject, reader)),
+    code: reason?.code,
     operation: "id" in ending ? ending.id : undefined,
     url,
   };

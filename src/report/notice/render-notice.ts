@@ -2,7 +2,7 @@
 
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
-import { link, mention, type ReportContext, runbookText } from "../text/markdown.ts";
+import { helpText, link, mention, type ReportContext } from "../text/markdown.ts";
 
 export interface NoticeContext extends Pick<ReportContext, "docsUrl"> {
   /** Logins. */
@@ -14,11 +14,11 @@ export interface NoticeContext extends Pick<ReportContext, "docsUrl"> {
 const icons: Partial<Record<Notice["event"], string>> = { failed: "❌", paused: "⏸️", blocked: "✋" };
 
 /** Renders a notice as Markdown that mentions the people. */
-export function renderNotice({ event, topic, title, text, hint, url }: Notice, context: NoticeContext): string {
+export function renderNotice({ event, code, title, text, hint, url }: Notice, context: NoticeContext): string {
   const { people, detailsUrl } = context;
   const headline = [icons[event], mention(people), `**${escapeMarkdown(title)}.**`].filter(Boolean).join(" ");
   const links = [detailsUrl && link("Steps and logs", detailsUrl), url && link("Workflow run", url)];
-  const help = event === "failed" && topic === "operation" ? runbookText(context) : undefined;
+  const help = code && helpText(code, context);
   const paragraphs = [headline, hintText(text), hintText(hint ?? ""), links.filter(Boolean).join(" · "), help];
   return `${paragraphs.filter(Boolean).join("\n\n")}\n`;
 }

@@ -17,11 +17,11 @@ import {
   codeBlock,
   foldedList,
   footerLine,
+  helpText,
   link,
   linkRevision,
   paragraph,
   type ReportContext,
-  runbookText,
   tablePieces,
 } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
@@ -115,7 +115,8 @@ function composeReason(progress: Progress, context: ProgressContext): readonly P
   if (reason === undefined) return [];
   const alert = state === "failed" || state === "refused" ? "CAUTION" : "IMPORTANT";
   const title = `${bold(reason.message)} ${codeSpan(reason.code)}`;
-  const help = state === "failed" || canResume(progress) ? runbookText(context) : undefined;
+  const help =
+    state === "failed" || state === "refused" || canResume(progress) ? helpText(reason.code, context) : undefined;
   const text = alertBlock(alert, title, hintText(reason.hint ?? ""), help);
   return [paragraph(text, "the reason"), ...composeLog(reason.log)];
 }

@@ -10,6 +10,7 @@ import type {
 import type { Safe } from "../../redaction/redact-data.ts";
 import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
+import { helpLine } from "../help-entries.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
 import { isBlocking, terminalFindings } from "../render-findings.ts";
 import { terminalGrants } from "../render-grants.ts";
@@ -103,6 +104,7 @@ export function renderTerminalResult(
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
     lines.map(logText).join("\n"),
     resumeText(progress, reason?.hint, reader),
+    ...(reason === undefined || state === "cancelled" ? [] : helpLine(reason.code)),
   ]);
 }
 

@@ -1,4 +1,5 @@
 /** Markdown blocks and links. Callers escape untrusted text first. */
+import { findHelp } from "../help-entries.ts";
 import { backticksAround, codeSpan } from "./escape-markdown.ts";
 import type { Piece, Wrapper } from "./pack-pieces.ts";
 
@@ -68,10 +69,10 @@ function rowText(cells: Row): string {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
 
-/** Leads to the runbook's entry for a failed operation. Undefined if the place of the docs is unknown. */
-export function runbookText({ docsUrl }: ReportContext): string | undefined {
-  if (docsUrl === undefined) return undefined;
-  return `For more help, see ${link("My operation failed", `${docsUrl}/guides/recovery.md#my-operation-failed`)}.`;
+/** Leads to the help for a failure's code. Undefined if the place of the docs is unknown. */
+export function helpText(code: string, { docsUrl }: Pick<ReportContext, "docsUrl">): string | undefined {
+  const { title, path } = findHelp(code);
+  return docsUrl === undefined ? undefined : `For more help, see ${link(title, `${docsUrl}/${path}`)}.`;
 }
 
 /** Joins facts into a line of small print. */

@@ -4,7 +4,7 @@ import type { KubernetesPod } from "../../../src/health/observation.ts";
 import { describeConsequences } from "../../../src/report/operation/describe-consequences.ts";
 import { observedCluster } from "../../support/observed-cluster.ts";
 
-const flags = { dryRun: false, acceptDowntime: false, allowExtensionChange: false, withoutLock: false };
+const flags = { dryRun: false, acceptDowntime: false, withoutLock: false };
 
 const reset = (node: string, more: object = {}): OperationCommand => ({
   ...flags,

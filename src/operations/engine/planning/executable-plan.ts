@@ -83,12 +83,12 @@ export function intentOf(
   tasks: readonly PlannedTask[],
   drain?: DrainPolicy,
 ): OperationIntent {
-  const { acceptDowntime, allow = [], allowExtensionChange, withoutLock } = command;
+  const { acceptDowntime, allow = [], withoutLock } = command;
   return {
     traits,
     absent: absences.map(({ name }) => name),
     nodes: tasks.map(({ intent }) => intent),
-    consents: { acceptDowntime, allow: allowExtensionChange ? [...allow, "extensions"] : allow, withoutLock, drain },
+    consents: { acceptDowntime, allow, withoutLock, drain },
   };
 }
 

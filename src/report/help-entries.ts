@@ -1,0 +1,48 @@
+/** Leads from the code of a failure to the part of the documentation that helps with it. */
+import { ownerPlaceholder, publisher } from "../shared/publisher.ts";
+
+export interface HelpEntry {
+  readonly title: string;
+  /** Below `docs/`, with an anchor. */
+  readonly path: string;
+}
+
+/** The headings of docs/troubleshooting.md, and the codes that each explains. */
+export const symptoms: Readonly<Record<string, readonly string[]>> = {
+  "A node didn't come back": ["node_timeout", "node_rolled_back", "node_failed", "rollback_failed"],
+  "The drain is stuck": ["drain_blocked"],
+  "A check never passes": ["job_failed"],
+  "The operation is paused": ["waiting"],
+  "The runner died": ["runner_lost", "interrupted", "cancelled", "run_deleted", "next_run_missing"],
+  "Nothing happens after my comment": ["not_dispatched", "request_expired", "request_unknown", "workflow_outdated"],
+  "The API is down": ["kubernetes_unreachable", "kubernetes_failed", "unreachable", "timeout"],
+  "A change was reverted": ["canary_failed", "canary_not_reverted"],
+  "The cluster is locked": ["lock_held"],
+  "The certificate has expired": ["credential_invalid"],
+  "My command was refused": [
+    "gate_refused",
+    "permission_denied",
+    "approval_missing",
+    "plan_changed",
+    "branch_outdated",
+  ],
+};
+
+/** Finds the entry of the troubleshooting page for a code. Undefined if the code's own hint says all there is. */
+export function findSymptom(code: string): HelpEntry | undefined {
+  const title = Object.keys(symptoms).find((symptom) => symptoms[symptom]?.includes(code));
+  const anchor = title?.toLowerCase().replaceAll("'", "").replaceAll(" ", "-");
+  return title === undefined ? undefined : { title, path: `troubleshooting.md#${anchor}` };
+}
+
+/** Finds the best entry for any code: its symptom, or else its row among the error codes. */
+export function findHelp(code: string): HelpEntry {
+  return findSymptom(code) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code)}` };
+}
+
+/** Writes the line that leads a terminal's user to a symptom's entry. An unpublished copy names its own file. */
+export function helpLine(code: string): readonly string[] {
+  const folder = publisher.startsWith(`${ownerPlaceholder}/`) ? "" : `https://github.com/${publisher}/blob/HEAD/`;
+  const entry = findSymptom(code);
+  return entry === undefined ? [] : [`help: ${folder}docs/${entry.path}`];
+}
