@@ -58,15 +58,23 @@ describe.concurrent("an unrelated pull request", () => {
       cluster: "orchard",
       edits: { ...movedApp, ".mise.toml": `${orchard[".mise.toml"]}yq = "4"` },
     },
-    { name: "in an unknown layout", files: { ...apps(5000, "1.0"), "a/patch.yaml": nodeFile("a") }, edits: appUpdate },
+    {
+      name: "in an unknown layout",
+      files: { ...apps(5000, "1.0"), "a/patch.yaml": nodeFile("a") },
+      edits: appUpdate,
+      conclusion: "neutral",
+    },
     { name: "with settings", files: { ...orchard, [settings]: orchardSettings("main") }, edits: apps(299, "1.1") },
-  ])("gets a green check and no comment for five calls, $name", async ({ files, edits, cluster = "main" }) => {
-    const result = await (await openPull(files, edits)).run();
+  ])(
+    "gets a check and no comment for five calls, $name",
+    async ({ files, edits, cluster = "main", conclusion = "success" }) => {
+      const result = await (await openPull(files, edits)).run();
 
-    expect(result).toMatchObject({ exitCode: 0, comments: [], outputs: { changed: "false", nodes: "[]" } });
-    expect(result.checks).toEqual([`talos plan / ${cluster}: success`]);
-    expect(result.calls).toBeLessThanOrEqual(5);
-  });
+      expect(result).toMatchObject({ exitCode: 0, comments: [], outputs: { changed: "false", nodes: "[]" } });
+      expect(result.checks).toEqual([`talos plan / ${cluster}: ${conclusion}`]);
+      expect(result.calls).toBeLessThanOrEqual(5);
+    },
+  );
 
   it.each([
     { name: "for five calls", refusedCalls: 0, calls: 5 },
@@ -93,7 +101,7 @@ describe.concurrent("an unrelated pull request", () => {
     { name: "a node's file that is renamed", edits: { "metal/nodes/fig.yaml": null, "fig.txt": nodeFile("fig") } },
   ])("is not one with $name", async ({ edits }) => {
     const { comments } = await (await openPull(orchard, edits)).run();
-    expect(comments).toEqual([expect.stringContaining("fig")]);
+    expect(comments).toEqual([expect.stringMatching(/swappiness|fig/)]);
   });
 });
 

@@ -81,7 +81,7 @@ describe.concurrent("action on schedule", () => {
     const run = await scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
 
     const [issue] = scene.repository.issues.values();
-    expect(issue?.body).toContain("no changes, not in effect on 3 nodes");
+    expect(issue?.body).toContain("`main`: not in effect on 3 nodes");
     expect(issue?.body).toContain("KernelParamSpecController");
     expectNoSecrets(scene, run);
   });

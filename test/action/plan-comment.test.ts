@@ -71,7 +71,7 @@ describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => 
       line: /no reboot, 3 nodes in the order.*Nothing blocks/,
     },
     { version: "v1.35.0", hasTalosconfig: true, conclusion: "failure", line: /Blocked now.*1\.35/ },
-    { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^- \*\*Kubernetes 1\.34\.3 → 1\.35\.0/ },
+    { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^\[Kubernetes release notes\].*#v1350/ },
   ])(
     "is a $conclusion for $version (nodes: $hasTalosconfig)",
     async ({ version, hasTalosconfig, conclusion, line }) => {

@@ -133,7 +133,7 @@ describe("openRepositoryFiles()", () => {
     { name: "a symbolic link", path: "link.yaml", code: "file_missing" },
     { name: "a submodule", path: "vendored", code: "file_missing" },
     { name: "a file that isn't UTF-8", path: "binary.yaml", code: "config_invalid" },
-    { name: "a file over the limit", path: "large.yaml", code: "config_invalid" },
+    { name: "a file over the limit", path: "large.yaml", code: "file_too_large" },
   ])("refuses $name", async ({ path, code }) => {
     const { opened } = await open({ maxBytes: 1000, maxFiles: 10 });
     await expect(opened.read(path)).rejects.toMatchObject({ code });
