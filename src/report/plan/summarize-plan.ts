@@ -60,14 +60,15 @@ export function isBroken(plan: SafePlan): boolean {
 /**
  * Checks whether an offline plan tells more than the Git diff does. Otherwise the line in its check is enough.
  *
- * A file that isn't evaluated tells nothing by itself.
+ * The diffs of some files tell less, if other files aren't evaluated.
  */
 export function saysMoreThanGit(plan: SafePlan): boolean {
   const { files = [], nodes } = plan;
+  const isComplete = files.every(({ content }) => content !== "unevaluated");
   const isNews = ({ code, severity }: SafeNote) => severity === "error" || newsCodes.includes(code);
   return (
     nodes.some((node) => node.kind !== "unchanged" || differs(node)) ||
-    files.some(({ documents, notes }) => documents.length + notes.length > 0) ||
+    files.some(({ documents, notes }) => notes.length > 0 || (documents.length > 0 && isComplete)) ||
     collectNotes(plan).some(({ note }) => isNews(note))
   );
 }
