@@ -1,4 +1,4 @@
-# The manifest of the bot's GitHub App. `talos-chatops setup --bot new` registers it; docs/guides/bot.md has the manual steps.
+# The manifest of the bot's GitHub App. `talos-chatops setup --bot new` registers it; docs/reference/bot.md has the manual steps.
 # Keep it in sync with src/shared/app-needs.ts. `talos-chatops doctor` compares your App with that list.
 name: talos-chatops
 description: Manages Talos Linux clusters from pull request comments and labels.

@@ -211,7 +211,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   snapshot_unknown: ["The snapshot doesn't exist.", "List the names with `etcd snapshots`."],
   stage_timeout: [
     "A stage of `bootstrap` passed its deadline.",
-    "[Fix what it waits for](../guides/bootstrap.md#if-a-stage-doesnt-finish), then run it again.",
+    "[Fix what it waits for](../guides/bootstrap.md#what-can-go-wrong), then run it again.",
   ],
   superseded: [
     "A new commit paused the sync of a merge.",
@@ -240,13 +240,13 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   template_unsupported: [
     "A template uses an unsupported feature.",
-    "Use the supported [Jinja](templates.md#supported-features) or [Go templates](../guides/topf.md#templates).",
+    "Use the supported [Jinja](templates.md#supported-features) or [Go templates](templates.md#go-templates).",
   ],
   timeout: [
     "A call or step took too long. It may still have taken effect.",
     "Check the nodes with `status`, then run `continue` or try again.",
   ],
-  too_many_requests: ["You sent the bot [too many commands](../guides/bot.md#limits).", "Wait ten minutes."],
+  too_many_requests: ["You sent the bot [too many commands](bot.md#limits).", "Wait ten minutes."],
   unreachable: ["A node doesn't answer.", "Check its power, the talosconfig's endpoints, and access to port 50000."],
   value_invalid: ["An argument or a flag has an invalid value.", "Use the form that the message shows."],
   value_missing: ["A flag has no value.", "Write the value after the flag."],

@@ -1,7 +1,7 @@
 /**
  * Leads from the names of the just recipes that many home-ops repositories have to our commands.
  *
- * A recipe's name doesn't run the command, because the command does more. See docs/guides/recipes.md.
+ * A recipe's name doesn't run the command, because the command does more. See docs/guides/from-just.md.
  */
 
 export type Translation =

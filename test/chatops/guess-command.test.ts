@@ -138,7 +138,7 @@ describe("the name of a just recipe", () => {
   });
 
   const rows = [
-    ...readFileSync("docs/guides/recipes.md", "utf8").matchAll(/^\| `just (talos|bootstrap) (.*?) \| (.*?) \|/gm),
+    ...readFileSync("docs/guides/from-just.md", "utf8").matchAll(/^\| `just (talos|bootstrap) (.*?) \| (.*?) \|/gm),
   ];
   const recipes = rows.flatMap(([, module, names = "", ours = ""]) =>
     names.split(", ").map((name) => {

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createMetrics } from "../../src/bot/telemetry/create-metrics.ts";
 
-const page = readFileSync("docs/guides/bot.md", "utf8");
+const page = readFileSync("docs/reference/bot.md", "utf8");
 
-describe("docs/guides/bot.md", () => {
+describe("docs/reference/bot.md", () => {
   test("lists exactly the bot's metrics", async () => {
     const text = await createMetrics({ queued: () => 0, working: () => 0, ready: () => true }).text();
     const there = [...text.matchAll(/^# HELP (talos_chatops_\w+)/gm)].map(([, name]) => name);

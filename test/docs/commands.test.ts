@@ -14,7 +14,7 @@ import { openReader, splitWords } from "./reader-scene.ts";
 import { placeholders, situations } from "./situations.ts";
 
 const commandsOf = (page: string) => findCommands(readFileSync(page, "utf8"));
-const runbook = commandsOf("docs/guides/recovery.md").map(fillIn);
+const runbook = ["docs/guides/recovery.md", "docs/guides/bootstrap.md"].flatMap(commandsOf).map(fillIn);
 const documented = [...new Set(docPages.flatMap(commandsOf))];
 const runnable = documented.filter((line) => !notRun.some(([lines]) => lines.test(line))).map(fillIn);
 

@@ -48,7 +48,7 @@ export class GoTemplateError extends Error {
 /** Builds the error for a feature of Go templates that this engine lacks. */
 export function unsupportedGoFeature(
   feature: string,
-  hint = "See docs/guides/topf.md for what you can use.",
+  hint = "See docs/reference/templates.md for what you can use.",
 ): GoTemplateError {
   return new GoTemplateError(`${feature} is not supported`, hint, "template_unsupported");
 }

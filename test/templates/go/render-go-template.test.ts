@@ -67,7 +67,7 @@ describe("renderGoTemplate()", () => {
   });
 
   test("has only functions that the docs list", () => {
-    const page = readFileSync("docs/guides/topf.md", "utf8");
+    const page = readFileSync("docs/reference/templates.md", "utf8");
     expect([...functions.keys()].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
   });
 });
