@@ -66,7 +66,7 @@ const generate = z.strictObject({
   secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
   clusterName: nonEmpty.check(described("Name of the cluster in the configs.")),
   endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
-  talosVersion: nonEmpty.check(described("Decides the form of the config, like --talos-version.")),
+  talosVersion: nonEmpty.check(described("The Talos version that the config is generated for, like --talos-version.")),
   kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
   installImage: nonEmpty.check(described("Installer image, with its tag.")),
   installDisk: optional(z.string(), "Disk to install Talos on (default: /dev/sda)."),
@@ -108,7 +108,10 @@ const config = z.strictObject({
     z.array(path),
     "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates.",
   ),
-  todo: optional(z.array(z.string()), "Open questions from init. Until you remove them, only an offline diff works."),
+  todo: optional(
+    z.array(z.string()),
+    "Open questions from init. Until you answer and remove the questions, only an offline diff works.",
+  ),
   strict: optional(
     z.boolean(),
     "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false).",
@@ -179,10 +182,13 @@ export const checkSchema = z.strictObject({
   labelSelector: optional(selector, "Selects objects by label. Can't be used with name."),
   expr: z.string().check(described("CEL that must be true for every object. It can use object, self and status.")),
   allowEmpty: optional(z.boolean(), "Pass if no object matches. The kind must still exist (default: false)."),
-  timeout: optional(duration, "How long an operation waits for it, before it pauses or reverts (default: 10m)."),
+  timeout: optional(
+    duration,
+    "How long an operation waits for the check to pass, before the operation pauses or reverts (default: 10m).",
+  ),
   onFailure: optional(
     z.enum(["wait", "revert"]),
-    "With revert, a change is undone if the check passed before it, and stays false after it (default: wait).",
+    "What happens if the check passed before a change, and keeps failing afterwards: the operation waits, or reverts the change (default: wait).",
   ),
   description: optional(z.string(), "The check's name in reports (default: kind and name)."),
 });
@@ -206,9 +212,9 @@ const approvals = z.strictObject({
 const permission = z.strictObject({
   commands: optional(
     z.array(z.enum(permissionNames)).check(z.minLength(1, "must name a command")),
-    "Names of commands, or the risks read, change and destroy (default: all commands).",
+    "Names of commands, or read, change or destroy for all commands of that kind (default: all commands).",
   ),
-  nodes: optional(role, "Only for commands on nodes of this role (default: both roles)."),
+  nodes: optional(role, "The rule applies only to commands for nodes of this role (default: both roles)."),
   role: optional(
     z.enum(["read", "triage", "write", "maintain", "admin"]),
     "Minimum role in the repository (default: write, but none for Apps and team members).",
@@ -295,21 +301,30 @@ const operations = z.strictObject({
     podSelectors,
     "Label selectors for pods that a drain deletes if a disruption budget still blocks them after drainTimeout.",
   ),
-  exclude: optional(workers, "Workers that operations leave alone, unless a command gives their name."),
-  mayBeOff: optional(workers, "Workers that operations leave out while they are off. A later sync catches them up."),
-  drainTimeout: optional(duration, "How long a drain waits while no pod or volume leaves the node (default: 10m)."),
-  rebootTimeout: optional(duration, "How long a rebooting node may make no progress (default: 15m)."),
+  exclude: optional(workers, "Workers that operations leave alone, unless you name the worker in the command."),
+  mayBeOff: optional(workers, "Workers that operations leave out while they are off. A later sync updates them."),
+  drainTimeout: optional(
+    duration,
+    "A drain stops waiting if no pod or volume has left the node for this long (default: 10m).",
+  ),
+  rebootTimeout: optional(
+    duration,
+    "An operation stops waiting for a rebooting node that has made no progress for this long (default: 15m).",
+  ),
   restartTimeout: optional(
     duration,
-    "How long a node or a rollout may make no progress after a change without a reboot (default: 5m, or rebootTimeout if that is shorter).",
+    "Like rebootTimeout, but for a node or a rollout after a change without a reboot (default: 5m, or rebootTimeout if that is shorter).",
   ),
   rebootMode: optional(
     z.enum(rebootModes),
     "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default).",
   ),
   installTimeout: optional(duration, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
-  stabilization: optional(duration, "How long a changed node has to stay healthy before it is done (default: 30s)."),
-  autoRevert: optional(z.boolean(), "Undo a change on the node that fails with it (default: true)."),
+  stabilization: optional(
+    duration,
+    "How long a changed node has to stay healthy before the next node starts (default: 30s).",
+  ),
+  autoRevert: optional(z.boolean(), "Revert the change on a node if the node fails after the change (default: true)."),
   maxUnavailable: optional(
     workerLimit,
     "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1).",
@@ -325,7 +340,9 @@ const window = z.strictObject({
     "Days on which the window opens, mon to sun (default: every day).",
   ),
   from: time.check(described("Local time when the window opens, such as 02:00.")),
-  to: time.check(described("When it closes. If this isn't after from, it closes on the next day.")),
+  to: time.check(
+    described("Local time when the window closes. With from 22:00 and to 02:00, the window closes on the next day."),
+  ),
   timezone: z
     .string()
     .check(z.refine(isTimezone, "must be a time zone such as Europe/Berlin"), described("IANA time zone.")),
@@ -385,7 +402,7 @@ const notification = z
     ),
     also: optional(
       z.array(z.enum(["started", "succeeded"])),
-      "Further events to send (default: only those that need a person). Not for Alertmanager.",
+      "Also send a message when an operation has started or succeeded (default: only when an operation needs you). Not for Alertmanager.",
     ),
     service: optional(
       matching(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
@@ -442,10 +459,10 @@ const cluster = z.strictObject({
     "Where each machine listens until it has a config, such as its DHCP address (default: the node's address).",
   ),
   factory: optional(url, "Image factory (default: https://factory.talos.dev)."),
-  secrets: optional(secrets, "How secret references are looked up."),
-  checks: optional(z.array(checkSchema), "Additional health checks."),
+  secrets: optional(secrets, "The stores that have your secrets."),
+  checks: optional(z.array(checkSchema), "Your checks, which must pass before the next node changes."),
   jobs: optional(z.array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-  notifications: optional(notifications, "Where to send a message when a person is needed, besides GitHub."),
+  notifications: optional(notifications, "Where to send a message when an operation needs you, besides GitHub."),
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),
@@ -453,9 +470,12 @@ const cluster = z.strictObject({
   ),
   after: optional(
     z.union([name, z.array(name).check(z.minLength(1, "must name a cluster"))]),
-    "Clusters that must run a commit, and be healthy, before a merge syncs this one.",
+    "Clusters that must run a commit, and be healthy, before a merge syncs this cluster.",
   ),
-  soak: optional(duration, "How long the clusters under after must have run the commit (default: 0s)."),
+  soak: optional(
+    duration,
+    "How long the clusters listed in after must have run a commit before this cluster gets the commit (default: 0s).",
+  ),
   permissions: optional(
     z.array(permission),
     "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write).",
@@ -475,13 +495,16 @@ const bot = z.strictObject({
     .int()
     .check(
       z.positive("must be the ID of a GitHub App"),
-      described("ID of the bot's GitHub App. Runs accept requests only from this app."),
+      described("ID of the bot's GitHub App. The action trusts only this App to pass on commands."),
     ),
   workflow: optional(
     matching(/^[A-Za-z0-9._-]+\.ya?ml$/, "must be the name of a file in .github/workflows"),
     "File in .github/workflows that the bot starts (default: talos-chatops.yaml).",
   ),
-  expires: optional(duration, "How long a request can wait before it starts (default: 24h)."),
+  expires: optional(
+    duration,
+    "How long a command may wait for an approval or a runner before it expires (default: 24h).",
+  ),
 });
 
 export const settingsSchema = z.strictObject({
