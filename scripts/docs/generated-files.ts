@@ -15,7 +15,7 @@ import { settingsTables } from "./settings-tables.ts";
 export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/action-reference.md": () => fillTables("docs/reference/action-reference.md", actionTables()),
   "docs/reference/commands.md": commandsPage,
-  "docs/guides/dangerous-changes.md": () => fillTables("docs/guides/dangerous-changes.md", dangerTables()),
+  "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
   "docs/reference/evidence.md": () => fillTables("docs/reference/evidence.md", evidenceTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
@@ -63,7 +63,7 @@ function evidenceTables(): Tables {
     seen,
     fields.map((field) => `\`${field}\``).join(", "),
   ]);
-  return { evidence: [["Evidence", "Fields"], ...rows] };
+  return { evidence: [["What is verified", "Fields"], ...rows] };
 }
 
 function signalTables(): Tables {
@@ -76,5 +76,5 @@ function signalTables(): Tables {
     refusesStart ? "yes" : "",
     codes.map(code).join(", "),
   ]);
-  return { signals: [["Signal", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"], ...rows] };
+  return { signals: [["What the operation sees", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"], ...rows] };
 }

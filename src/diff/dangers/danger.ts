@@ -3,7 +3,7 @@ import type { Origin } from "../../config/tree/config-node.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import type { Note } from "../../shared/errors.ts";
 
-/** A row of the table in docs/guides/dangerous-changes.md. */
+/** A row of the table in docs/reference/consents.md. */
 export interface DangerRule {
   /** Only a rule for access can have none. Its change is shown first, and a merge can approve it. */
   readonly consent?: ConsentName;
