@@ -76,5 +76,7 @@ function signalTables(): Tables {
     refusesStart ? "yes" : "",
     codes.map(code).join(", "),
   ]);
-  return { signals: [["What the operation sees", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"], ...rows] };
+  return {
+    signals: [["What the operation sees", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"], ...rows],
+  };
 }
