@@ -106,6 +106,8 @@ const coveredField =
 const counterparts = new Map([
   ["hooks", "jobs"],
   ["maintenance", "windows"],
+  ["parallelism", "operations.maxUnavailable"],
+  ["silences", "notifications"],
   ["policy.timeout", "operations.rebootTimeout"],
   ["policy.nodrain", "operations.drain"],
 ]);
