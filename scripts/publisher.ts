@@ -9,7 +9,7 @@ const excluded = [
   "dist",
   "test",
   "simulators",
-  "package-lock.json",
+  "*package-lock.json",
   "scripts/licence-texts",
   "*publisher.ts",
   "docs/images",

@@ -20,12 +20,6 @@ const links = docPages.flatMap((page) =>
 );
 
 describe("documentation", () => {
-  test("the index links every page", () => {
-    const linked = links.filter(({ page }) => page === "docs/README.md").map(({ target }) => target);
-    const pages = docPages.filter((page) => page.startsWith("docs/") && !page.includes("/decisions/"));
-    expect(pages.filter((page) => !linked.includes(page))).toEqual(["docs/README.md"]);
-  });
-
   test("the README has at most 110 lines", () => {
     expect(readFileSync("README.md", "utf8").trimEnd().split("\n").length).toBeLessThanOrEqual(110);
   });

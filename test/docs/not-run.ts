@@ -1,10 +1,11 @@
 /** The documented commands that commands.test.ts doesn't execute, and why. */
 export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [
-    /^npm (ci|test|run test:(journeys|real)|run check(:\w+)?)$/,
+    /^npm (ci|test|run test:(journeys|real)|run docs:build|run check(:\w+)?)$/,
     ".ci/run runs them, and they can't run inside the tests",
   ],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
+  [/^npm run docs$/, "it runs until you stop it; .ci/run builds the same site"],
   [/^npm exec -- node test\/real\//, "it needs the real programs, and opens a shell"],
   [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run (fuzz|explore|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],

@@ -1,0 +1,57 @@
+# Publishes docs/ as a site. In the repository's settings, choose "GitHub Actions" as the source of Pages first.
+name: Docs
+
+on:
+  push:
+    branches: [main]
+    paths: ["docs/**", "site/**", package.json, .github/workflows/docs.yaml]
+  workflow_dispatch:
+
+permissions: {}
+
+concurrency:
+  group: docs
+
+jobs:
+  # The only job that runs our dependencies. It has no permission to publish.
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      # The links need the site's path, which differs between a project page and a custom domain.
+      - name: Find the site's address
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url) ||
+            { echo "::error::Choose GitHub Actions as the source under Settings, Pages"; exit 1; }
+          echo "SITE_URL=$url" >> "$GITHUB_ENV"
+      - run: npm ci && npm run build
+        working-directory: site
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: .cache/site
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.pages.outputs.page_url }}
+    steps:
+      - id: pages
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
