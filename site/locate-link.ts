@@ -1,9 +1,10 @@
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { posix } from "node:path";
-import packageJson from "../package.json" with { type: "json" };
+
+const packageJson = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
 
 /** The repository on GitHub. `repository` in package.json names the publisher. */
-export const repositoryUrl = packageJson.repository.url.replace(/^git\+|\.git$/g, "");
+export const repositoryUrl: string = packageJson.repository.url.replace(/^git\+|\.git$/g, "");
 
 /** A link with a scheme or a host, which the site leaves as it is. */
 export const absoluteUrl = /^([a-z][a-z+.-]*:|\/\/)/i;

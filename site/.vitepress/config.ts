@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { slug } from "github-slugger";
 import { defineConfig, type Plugin, type SiteConfig } from "vitepress";
-import packageJson from "../../package.json" with { type: "json" };
 import { findBrokenLinks } from "../find-broken-links.ts";
+import { labelCells } from "../label-cells.ts";
 import { locateLink, repositoryUrl } from "../locate-link.ts";
 import { findUnlistedPages, readSidebar } from "../read-sidebar.ts";
 import { renderLikeGitHub } from "../render-like-github.ts";
@@ -18,8 +18,8 @@ const siteUrl = process.env["SITE_URL"];
 const base = siteUrl === undefined ? "/talos-chatops/" : new URL(siteUrl).pathname.replace(/\/?$/, "/");
 
 export default defineConfig({
-  title: packageJson.name,
-  description: packageJson.description,
+  title: "talos-chatops",
+  description: "Operate Talos Linux clusters from pull requests",
   base,
   srcDir: docs,
   outDir: resolve(site, "../.cache/site"),
@@ -32,12 +32,24 @@ export default defineConfig({
     anchor: { slugify: slug },
     // This extension would remove a `{…}` at the end of a line.
     attrs: { disable: true },
-    config: (markdown) => renderLikeGitHub(markdown, { docs, base }),
+    config: (markdown) => {
+      renderLikeGitHub(markdown, { docs, base });
+      labelCells(markdown);
+    },
   },
   themeConfig: {
     sidebar,
     outline: [2, 3],
-    search: { provider: "local", options: { detailedView: true } },
+    search: {
+      provider: "local",
+      options: {
+        detailedView: true,
+        // Pages for developers come after pages for users.
+        miniSearch: {
+          searchOptions: { boostDocument: (id) => (/\/(internals\/|architecture|status)/.test(id) ? 0.4 : 1) },
+        },
+      },
+    },
     socialLinks: [{ icon: "github", link: repositoryUrl }],
     editLink: { pattern: `${repositoryUrl}/edit/main/docs/:path`, text: "Edit this page on GitHub" },
   },

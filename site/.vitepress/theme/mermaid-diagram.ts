@@ -32,9 +32,14 @@ export const MermaidDiagram = defineComponent({
     return () =>
       svg.value === undefined
         ? h("pre", { class: "diagram" }, text())
-        : h("div", { class: "diagram", innerHTML: svg.value });
+        : h("div", { class: "diagram", innerHTML: keepLegible(svg.value) });
   },
 });
+
+/** Mermaid shrinks a diagram to fit. Below 70% of its size, the text is too small, so the diagram scrolls instead. */
+function keepLegible(svg: string): string {
+  return svg.replace(/max-width: ?([\d.]+)px/, "min-width: calc($1px * 0.7); $&");
+}
 
 /** Loads Mermaid's own bundle, because bundling its thousands of modules again would slow down every build. */
 function loadMermaid(): Promise<unknown> {
