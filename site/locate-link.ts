@@ -1,10 +1,9 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { posix } from "node:path";
-
-const packageJson = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+import packageJson from "../package.json" with { type: "json" };
 
 /** The repository on GitHub. `repository` in package.json names the publisher. */
-export const repositoryUrl: string = packageJson.repository.url.replace(/^git\+|\.git$/g, "");
+export const repositoryUrl = packageJson.repository.url.replace(/^git\+|\.git$/g, "");
 
 /** A link with a scheme or a host, which the site leaves as it is. */
 export const absoluteUrl = /^([a-z][a-z+.-]*:|\/\/)/i;
