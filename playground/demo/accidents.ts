@@ -56,7 +56,7 @@ export const accidents = {
   "runner-killed": {
     title: "The runner is killed",
     story:
-      "The runner dies during the upgrade. The check fails, and a comment tells alice and bob. Another runner can resume from the journal in the cluster.",
+      "The runner dies during the upgrade. The GitHub check fails, and a comment tells alice and bob. Another runner can resume, because the operation's progress is stored in the cluster.",
     cause: ({ node, jobs }) => node.beforeCall("Upgrade", 1, jobs.kill),
     repairLabel: "Let the lock expire and resume",
     repair({ cluster: { kubernetes } }) {

@@ -54,7 +54,7 @@ function suggestWorkers({ cluster }: Scene): Suggestion {
   }
   return {
     title: "Workers in three zones",
-    text: "They are one version behind. A canary goes first, then the batches grow. Only one zone is disrupted at a time.",
+    text: "They are one version behind. One worker goes first, then the batches grow. Only the workers of one zone are down at a time.",
     button: "Upgrade the workers",
     act: () => "/talos upgrade all",
   };

@@ -51,10 +51,13 @@ function eventOf(task: Task): CommandEvent | undefined {
 
 /** An operation has started this run to continue in it, and the plan job has failed. */
 async function tellUnresumed({ pullRequest, cluster: name = "" }: CommandEvent, job: Job): Promise<void> {
-  const error = new UserError("It was to continue in a new run, but that run has failed or got no runner", {
-    code: "runner_lost",
-    hint: "Check that the runner is online. Run `status` to see the nodes, and `continue` to resume.",
-  });
+  const error = new UserError(
+    "The operation should have continued in a new run, but that run has failed or got no runner",
+    {
+      code: "runner_lost",
+      hint: "Check that the runner is online. Run `status` to see the nodes, and `continue` to resume.",
+    },
+  );
   const cluster = await findCluster(name, job);
   const operation = { command: "The operation", cluster: name };
   const ending = endingOfError(error, "paused", { operation, cluster }, job.publisher);

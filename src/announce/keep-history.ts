@@ -41,7 +41,7 @@ export async function keepHistory(
       const isInVain = isResumed && last.state === "paused" && last.nodes.every(({ steps }) => steps.length === 0);
       const write = isInVain ? audit.removeEntry : audit.saveEntry;
       const problem = await createWriteQueue().add((abortable) => write(entryOf(last), abortable));
-      if (problem !== undefined) warn(`The history lacks the outcome of this operation. ${problem}`);
+      if (problem !== undefined) warn(`Cannot save the outcome of this operation in the history. ${problem}`);
     },
   };
 }

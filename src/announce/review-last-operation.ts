@@ -21,7 +21,7 @@ interface ReviewPorts {
   readonly audit: Pick<AuditTrail, "readHistory" | "saveEntry">;
 }
 
-const abandoned = "It was to continue in another run, but that run never resumed it";
+const abandoned = "The operation should have continued in another run, but that run never resumed it";
 const maxHandoverMs = 3_600_000;
 const killed = "Its process ended without a result, so a node may be down or cordoned";
 

@@ -66,7 +66,7 @@ const plan = {
   field: "plan",
   kind: "plan",
   required: true,
-  description: "its digest, copied from the plan's comment",
+  description: "the plan's id, copied from the plan's comment",
 } as const satisfies ArgumentSpec;
 
 export const approvalCommands: Pick<CommandTable, ApprovalCommand["name"]> = {
@@ -81,7 +81,7 @@ export const approvalCommands: Pick<CommandTable, ApprovalCommand["name"]> = {
     summary: "approve another person's plan",
     description:
       "Approves a plan that needs approval by comment. You need permission to run the command yourself. You can't approve your own request.",
-    examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "the plan with this digest, and no other" }],
+    examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "the plan with this id, and no other" }],
   },
   reject: {
     name: "reject",

@@ -88,7 +88,7 @@ function findTarget(
     if (waiting.length === 0) {
       return refusal("nothing_to_decide", `There is nothing to ${name}: this commit has no pending plan`);
     }
-    return refusal("plan_changed", "No pending plan has this digest", `Choose a pending plan: ${list(waiting)}.`);
+    return refusal("plan_changed", "No pending plan has this id", `Choose a pending plan: ${list(waiting)}.`);
   }
 
   if (second === undefined || open.length === 0) return first;

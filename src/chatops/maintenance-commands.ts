@@ -134,7 +134,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     ],
     summary: "make nodes match the repository: Talos, config, Kubernetes",
     description:
-      "Gives each node what it lacks, with one drain and one reboot where possible. Takes minor versions one at a time.",
+      "Upgrades Talos, applies the config and upgrades Kubernetes as needed, with one drain and one reboot where possible. Upgrades one minor version at a time.",
     examples: [
       { line: "sync", does: "the whole cluster" },
       { line: "sync --canary talos-w01", does: "one node first, then the others if it stays healthy" },
@@ -159,7 +159,7 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
         name: "for",
         field: "revertAfterSeconds",
         value: { kind: "seconds" },
-        description: "time until a try reverts, such as 90s or 5m",
+        description: "time until Talos restores the previous config in try mode, such as 90s or 5m",
         onlyWith: { flag: "mode", value: "try" },
       },
       ...drainFlags,

@@ -67,8 +67,8 @@ export const readCommands: Pick<CommandTable, ReadCommand["name"]> = {
     args: [],
     flags: [],
     summary: "check whether the cluster is ready for changes",
-    description: "Runs all gates, and the health checks from the settings.",
-    examples: [{ line: "health", does: "all gates and checks" }],
+    description: "Runs the built-in checks, and your checks from the settings.",
+    examples: [{ line: "health", does: "run all checks" }],
   },
   history: {
     name: "history",

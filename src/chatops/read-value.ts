@@ -78,7 +78,7 @@ function readLabelSelector(word: Word): readonly string[] {
 /** Reads a plan's digest, or its start. `shortDigest` explains the minimum length. */
 function readPlan(word: Word): string {
   if (/^[0-9a-f]{32,64}$/i.test(word.text)) return word.text.toLowerCase();
-  return invalid(word, "This isn't a plan digest", "Copy all 32 digits of the digest from the plan's comment.");
+  return invalid(word, "This isn't a plan's id", "Copy all 32 characters of the id from the plan's comment.");
 }
 
 function readSnapshot(word: Word): string {

@@ -59,7 +59,8 @@ function pendingNote(live: LiveNode): readonly Note[] {
   const pending = pendingInstall(live);
   if (pending === undefined) return [];
 
-  const hint = "Run `sync`. It verifies that version, or discards it if the repository has another.";
+  const hint =
+    "Run `sync`. The sync boots and checks the installed version, or discards it if the repository has another version.";
   return [{ code: "staged_upgrade", severity: "warning", message: describePending("The node", pending), hint }];
 }
 
@@ -69,8 +70,8 @@ function stagedNote({ config, persistent }: LiveConfig): readonly Note[] {
     {
       code: "config_staged",
       severity: "warning",
-      message: "The node has a config on disk that differs from the active one (staged, or an unconfirmed try)",
-      hint: "It becomes active at the next boot. The diff compares with the active config.",
+      message: "The node has a config on disk that differs from the active one (a config is staged, or in try mode)",
+      hint: "The config on disk becomes active at the next boot. The diff compares with the active config.",
     },
   ];
 }

@@ -61,7 +61,7 @@ export function noteUnseen<Sides extends NodeSides>(nodes: readonly Sides[]): re
 const covered: Note = {
   code: coveredCode,
   severity: "info",
-  message: "This pull request has no change for this worker that other nodes don't get too",
+  message: "This worker gets only changes that the plan shows for other nodes",
 };
 
 const unseen: Note = {

@@ -73,8 +73,8 @@ export function withoutNodes(kubernetes: KubernetesReading, dropped: readonly Ku
 /** Says that a worker is left out, why, and how it catches up. */
 export function describeAbsence({ name, reason }: Absence): GateFinding {
   const texts = {
-    excluded: { why: "it is excluded", hint: "A sync that doesn't exclude it catches it up." },
-    off: { why: "it is off", hint: "A sync catches it up when it is on." },
+    excluded: { why: "it is excluded", hint: "The next sync that includes this worker updates it." },
+    off: { why: "it is off", hint: "When the worker is on again, the next sync updates it." },
     new: {
       why: "it is in maintenance mode, and Kubernetes doesn't know it yet",
       hint: `Run \`join ${name}\` to add it.`,

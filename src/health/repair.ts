@@ -84,7 +84,7 @@ export function gateLastMembers(
   node: Node,
   intent: OperationIntent,
 ): readonly GateFinding[] {
-  const message = `etcd lacks a member, and loses its quorum if the config breaks ${node.name}`;
+  const message = `An etcd member is already down, so etcd loses its quorum if the new config breaks ${node.name}`;
   return gateEtcdLoss(nodes, { node, disrupts: false, drains: false, leavesEtcd: false }, intent)
     .filter((finding) => finding.code === "etcd_quorum" && finding.node === node.name)
     .map((finding) => requireConsent("unhealthy-nodes", { ...finding, message }, intent.consents));

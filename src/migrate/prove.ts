@@ -65,7 +65,11 @@ export async function prove(
     const before = expected.get(name);
     const after = rendered.find((node) => node.name === name);
     if (before === undefined || after?.kind !== "built") {
-      const unmatched = refusal({}, `The node ${name} is in only one of the layouts`, "List the same nodes in both.");
+      const unmatched = refusal(
+        {},
+        `The node ${name} is only in the old files, or only in the new files`,
+        "List the same nodes in both.",
+      );
       remarks.refuse(after?.kind === "failed" ? after.error : unmatched, { origin: { file: cluster.config.base } });
       proofs.push({ name, result: "invalid", explained: [], accepted: false });
       continue;
@@ -103,7 +107,7 @@ function describeDifferences(after: MachineConfig, before: MachineConfig): reado
     changes.map(({ kind, path, live, origin }) => ({
       code: "config_differs",
       severity: "error",
-      message: `${`${formatDocumentId(id)} ${formatPath(path)}`.trim()} is ${kind} in the new layout`,
+      message: `${`${formatDocumentId(id)} ${formatPath(path)}`.trim()} is ${kind} in the new files`,
       hint: "If the value is text that looks like a number, put it in quotes. Otherwise, set it in only one patch.",
       location: live?.origin ?? origin,
     })),

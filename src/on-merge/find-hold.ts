@@ -35,5 +35,5 @@ function judge(report: ClusterReport, soakMs: number): string | undefined {
   if (report.kind === "confirmed" && report.at >= end) return undefined;
 
   const minute = new Date(Math.ceil(end / 60_000) * 60_000).toISOString().slice(0, 16).replace("T", " ");
-  return `soaks this commit until ${minute} UTC`;
+  return `has to stay healthy with this commit until ${minute} UTC`;
 }

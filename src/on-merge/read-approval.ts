@@ -48,11 +48,11 @@ export async function readApproval(merge: Merge, signer: Signer, context: SyncCo
 
 /** Says why a merge's sync is over. A failure or an abort while the Kubernetes API is down leaves only a check run. */
 export async function findOutcome(merge: Merge, { handled, history }: SyncContext): Promise<string | undefined> {
-  if (handled && !isOpen(merge, handled)) return "Its sync has ended";
+  if (handled && !isOpen(merge, handled)) return "The merge's sync has already ended";
 
   const outcomes = await history.listOutcomes(merge);
   const hasStopped = outcomes.some(({ outcome }) => outcome === "failed" || outcome === "cancelled");
-  return hasStopped ? "Its sync has failed or was stopped" : undefined;
+  return hasStopped ? "The merge's sync has failed or was stopped" : undefined;
 }
 
 /** Finds the first and the last plan before the merge that showed the signer's desired state. */
@@ -60,7 +60,8 @@ async function listReceipts(merge: Merge, signer: Signer, { cluster, history }: 
   const subject = { cluster: cluster.name, pullRequest: merge.number, headSha: merge.headSha };
   const found = (await history.listPlans(merge)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
   const timely = found.filter(({ at }) => at <= merge.at);
-  if (timely.length === 0) return "Before the merge, its last commit had no plan that showed every change";
+  if (timely.length === 0)
+    return "Before the merge, the pull request's last commit had no plan that showed every change";
 
   const [first, ...later] = timely.filter(({ matches }) => matches).toSorted((a, b) => a.at - b.at);
   if (first === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";

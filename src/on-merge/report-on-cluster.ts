@@ -48,7 +48,7 @@ async function findStanding(context: OnMergeContext, soakMs: number): Promise<St
   if (isSoaking) return { kind: "soaking", since: soak.since };
 
   const hold = await findHold(context);
-  if (hold !== undefined) return held(`is held too: ${hold}`);
+  if (hold !== undefined) return held(`is waiting too: ${hold}`);
 
   const result = await examine(merge, handled, context);
   if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, merge, result, context) };
@@ -78,7 +78,11 @@ async function examine(
   if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
 
   // It may have said that the sync has failed.
-  if (lock.hasInvalidJournal) return { kind: "broken", reason: "has a journal that was changed or deleted" };
+  if (lock.hasInvalidJournal)
+    return {
+      kind: "broken",
+      reason: "can't be checked, because the stored progress of its last operation was changed or deleted",
+    };
 
   const { record } = lock;
   const isRunning = lock.kind === "operation" && !lock.expired;

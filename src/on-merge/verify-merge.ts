@@ -28,7 +28,7 @@ export async function verifyMerge(
   if (context.cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
 
   const signer = openSigner(plan.evidence);
-  if (signer === undefined) return "The plan can't be verified, because no control plane node gave its key";
+  if (signer === undefined) return "The plan's signature can't be verified, because no control plane node gave its key";
 
   const approval = await readApproval(merge, signer, context);
   if (typeof approval === "string") return approval;
@@ -38,7 +38,7 @@ export async function verifyMerge(
 
   const names = (await findUnapproved(plan, { merge, approval }, context)).map(({ name }) => name);
   if (names.length === 0) return approval;
-  return `Other changes are pending on ${names.join(", ")}. They may come from a rejected, aborted or failed sync, a direct push, a rotated secret or a manual change`;
+  return `The sync would also make changes on ${names.join(", ")} that this pull request's plan didn't show. Those changes may come from a rejected, aborted or failed sync, a direct push, a rotated secret or a manual change`;
 }
 
 interface ApprovingMerge {

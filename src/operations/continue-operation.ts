@@ -116,7 +116,8 @@ function withProgress(
   const isUnverified = baselineOf(entry) !== undefined;
   if (!isUnverified || !planned.unchanged) return planned;
 
-  const summary = "has an unverified change; if it has failed, a revert can drain and reboot the node";
+  const summary =
+    "was changed, but not checked afterwards; if the node is unhealthy, the revert can drain and reboot it";
   return { ...planned, summary, unchanged: false };
 }
 

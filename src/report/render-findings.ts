@@ -41,7 +41,7 @@ function foldFindings(shown: Safe<GateFinding>, findings: Findings): readonly Pi
       ...[...sameFor.values()].map((names) => `The same for ${listNames(names, codeSpan)}`),
     ];
   });
-  return foldedList(`${findings.length} more of <code>${htmlText(shown.code)}</code>`, items, "gate findings");
+  return foldedList(`${findings.length} more of <code>${htmlText(shown.code)}</code>`, items, "errors and warnings");
 }
 
 /** A list item is never split, so it has to fit in a comment. */
@@ -81,7 +81,7 @@ function composeAlert(finding: Safe<GateFinding>, others: readonly string[]): Pi
   const sameFor = others.length === 0 ? "" : `The same for ${listNames(others, codeSpan)}`;
   return paragraph(
     alertBlock(type, `${bold(message)} ${codeSpan(code)}`, sameFor, hintText(hint), list),
-    "gate findings",
+    "errors and warnings",
   );
 }
 

@@ -19,11 +19,14 @@ export const consentReasons = {
   "unhealthy-nodes":
     "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
   "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
-  "failing-checks": "The operation doesn't wait for your checks. A reboot can make the cause of a failing one worse.",
-  "no-hooks": "Your Jobs before and after the operation don't run. Nothing prepares the cluster, or undoes that.",
+  "failing-checks":
+    "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
+  "no-hooks":
+    "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
   "lose-fallback":
     "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
-  "manifest-delete": "Kubernetes objects that no bootstrap manifest has any more are deleted, with all that they hold.",
+  "manifest-delete":
+    "Kubernetes objects that are no longer in any bootstrap manifest are deleted, with all that they hold.",
   "manifest-overwrite": "A bootstrap manifest replaces what another manager, such as Flux, Helm or kubectl, has set.",
 } as const;
 

@@ -57,7 +57,7 @@ export function approvalEnded(reason: string): UserError {
 const whyNotPaused: Partial<Record<OperationRecord["state"], string>> = {
   failed: "The operation has failed",
   cancelled: "The operation was stopped",
-  "handed-over": "The operation was handed over to another runner",
+  "handed-over": "The operation was left for another runner",
 };
 
 function whyNotResumable({ record, command }: ResumeSubject): string | undefined {

@@ -38,7 +38,7 @@ export function requireResumable(state: LockState, { handOver, request }: Comman
   if (record.id === operation && record.state === "cancelled") {
     throw new UserError("Cannot resume: the operation was stopped", { code: "cancelled" });
   }
-  throw new UserError("Cannot resume: the operation wasn't handed over to this run", { code: "permission_denied" });
+  throw new UserError("Cannot resume: the operation isn't waiting for this run", { code: "permission_denied" });
 }
 
 function lockedBy(name: string): UserError {

@@ -54,7 +54,7 @@ const checks = {
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
   superseded: { conclusion: "neutral", title: "Part of a later merge" },
-  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so the soak starts again" },
+  outage: { conclusion: "neutral", title: "The Kubernetes API was down, so later clusters wait the full time again" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
 // `Object.keys` forgets their type.

@@ -61,7 +61,7 @@ async function releaseCluster(held: Held, cluster: Cluster, { connector, publish
     const record = acquired.previous ?? state.record;
     if (record === undefined) await acquired.release({});
     else await acquired.release({ keep: { ...record, state: "cancelled" } });
-    log.info("Released the lock. The journal is kept for `/talos continue`.");
+    log.info("Released the lock. The operation's progress is kept for `/talos continue`.");
   });
 }
 

@@ -43,6 +43,6 @@ function explainRenewal({ daysLeft }: ClientCertificate, day: string, command: s
     "To renew the certificate in every environment, run this as a repository admin, in a clone on a machine that reaches the nodes:",
     `\`\`\`sh\n${command}\n\`\`\``,
     "The command signs with the Talos CA from this repository's secrets, so it also works after the expiry. It asks before it changes anything.",
-    "The next drift check after the renewal closes this issue.",
+    "The next scheduled diff after the renewal closes this issue.",
   ].join("\n\n");
 }

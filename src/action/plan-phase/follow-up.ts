@@ -43,7 +43,7 @@ async function act(
   if (review.kind === "over" && matchesGit) {
     const text = "No operation is unfinished, and the nodes match the repository.";
     const subject = { topic: "operation", cluster: cluster.name, url: links.runUrl } as const;
-    const notice = { ...subject, event: "resolved", title: `${cluster.name} is in order again`, text } as const;
+    const notice = { ...subject, event: "resolved", title: `${cluster.name} is in sync again`, text } as const;
     await tell({ ...message, notice, incident: "" }, publisher);
   }
   if (review.kind !== "unfinished") return;

@@ -71,7 +71,7 @@ function noteDefaultBranch({ ignoredSha }: CommandTarget): readonly GateFinding[
       severity: "warning",
       message,
       evidence: [],
-      hint: "To use other ones, merge them first.",
+      hint: "To use other configs or addresses, merge them first.",
     },
   ];
 }

@@ -50,7 +50,7 @@ export async function proposeResume(
     return scheduled({ ...approved, digest: record.digest }, noApproval);
   }
   if (obstacle === undefined) {
-    const approvalNote = "The operation's approval still counts, so it goes on now.";
+    const approvalNote = "The operation's approval is still valid, so the operation resumes now.";
     return propose({ operation: { ...approved, keepsApproval: true }, policy: noApproval, approvalNote });
   }
 

@@ -54,7 +54,7 @@ export const imageAccessRules: readonly (ConfigRule & ImageRule)[] = [
   {
     consent: "access",
     change: "Remote control through a kernel argument",
-    reason: "The node takes its config or its commands from there.",
+    reason: "The node takes its config or its commands from the address in this argument.",
     ...kernelArgument(remoteArgument),
   },
   {

@@ -32,7 +32,7 @@ export const clusterRules: readonly ConfigRule[] = [
     change: "The cluster's endpoint changes",
     strandsWorkers: true,
     reason:
-      "Nodes and kubeconfigs connect to it. By default, the tokens of running pods are valid only for the old one.",
+      "Nodes and kubeconfigs connect to this endpoint. By default, the tokens of running pods are valid only for the old endpoint.",
     find: lost(at(...endpoint)),
   },
   {
@@ -114,7 +114,7 @@ export const clusterRules: readonly ConfigRule[] = [
     consent: "network",
     change: "A virtual IP is removed or replaced",
     strandsWorkers: true,
-    reason: "It works until the last node drops it, so the first node shows no harm.",
+    reason: "The old address works until the last node drops it, so clients fail only at the end of the operation.",
     find: lost(
       at(
         "machine.network.interfaces.*.vip.ip",

@@ -9,7 +9,8 @@ export const keyRules: readonly ConfigRule[] = [
     consent: "keys",
     change: "The Talos CA changes",
     strandsWorkers: true,
-    reason: "It decides which talosconfigs work. A node that rejects ours can't be reverted.",
+    reason:
+      "This CA decides which talosconfigs work. If a node rejects the runner's talosconfig, the change can't be reverted.",
     find: changed(at("machine.ca.crt", "machine.ca.key", "machine.acceptedCAs.*.crt")),
   },
   {

@@ -9,7 +9,7 @@ export async function findControllerMismatches({ node, nodes, signal }: Mismatch
 function toMismatch(failure: ControllerFailure): Mismatch {
   const { controller, errors } = failure;
   const state = stateOf(failure);
-  const verb = state.kind === "backing-off" ? "has yet to try the config" : "fails";
+  const verb = state.kind === "backing-off" ? "hasn't read the new config yet" : "fails";
   const named = (error: string) => causesOf(error).map((cause) => `${controller} ${cause}`);
   const detail = errors.at(-1) ?? "";
 

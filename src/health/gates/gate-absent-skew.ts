@@ -31,7 +31,7 @@ function gateRollouts(observation: ClusterObservation, absent: readonly string[]
   if (down.length === 0) return [];
 
   const message = "DaemonSets such as kube-proxy may keep their old pods on all nodes while a worker is down";
-  const hint = "Kubernetes finishes their rollouts when it is back, or when you delete its Node.";
+  const hint = "Kubernetes updates the pods when the worker is back, or when you delete the worker's Node.";
   const evidence = down.map(({ name }) => `${name}: not Ready`);
   return [{ code: "change_not_active", severity: "warning", message, evidence, hint }];
 }

@@ -36,7 +36,7 @@ export function gateBootEntries(
   const startsPending = target === undefined && disrupts && !intent.traits.choosesBootEntry;
   if (!startsPending) return [];
 
-  const hint = `Run \`sync ${node.name}\` first. It verifies that version, or discards it if the repository has another.`;
+  const hint = `Run \`sync ${node.name}\` first. The sync boots and checks the installed version, or discards it if the repository has another version.`;
   return [{ ...finding, severity: "warning", hint }];
 }
 

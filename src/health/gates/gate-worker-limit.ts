@@ -37,5 +37,5 @@ function whyNoRoom(name: string, others: readonly string[], survey: WorkerSurvey
   const elsewhere = others.filter((other) => !sharesZone(survey, name, other));
   if (elsewhere.length > 0) return { message: `Workers in another zone are down: ${elsewhere.join(", ")}` };
   if (others.length < survey.allowed) return undefined;
-  return { message: `maxUnavailable allows no further worker beside ${others.join(", ")}` };
+  return { message: `maxUnavailable is reached, because these workers are down or changing: ${others.join(", ")}` };
 }

@@ -140,7 +140,7 @@ function failed(check: HealthCheck, reasons: readonly string[], hint?: string): 
 function matchesNothing(check: HealthCheck): GateFinding {
   const message = `The check ${titleOf(check)} matches no objects`;
   const hint =
-    "Compare apiVersion, kind, name, namespace and labels with the cluster. If no object is fine, set allowEmpty.";
+    "Compare apiVersion, kind, name, namespace and labels with the cluster. If the check should pass without objects, set allowEmpty.";
   return refuse("check_matches_nothing", message, [`${check.apiVersion} ${check.kind}`], hint);
 }
 

@@ -129,7 +129,9 @@ function planLock({ call, access, cluster, lock }: Planning, release: () => Prom
   return {
     title: `Delete the lock in ${cluster.name}: its Lease, and its annotations on the namespace ${cluster.operations.lockNamespace}`,
     details: record
-      ? [`It has the journal of "${record.command}" (${record.state}). You can't continue that operation afterwards.`]
+      ? [
+          `The Lease stores the progress of "${record.command}" (${record.state}). You can't continue that operation afterwards.`,
+        ]
       : [],
     manual: "Use kubectl delete and kubectl annotate.",
     apply: async () => {

@@ -46,7 +46,7 @@ export function refuseBusy(
     throw refuse("operation_refused", `an unfinished operation has left ${cordoned.join(", ")} cordoned`, hint);
   }
   if (record?.owesAfterJobs) {
-    const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its Jobs for afterwards`;
+    const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its final Jobs`;
     throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
   }
   if (record && !isStopped(record)) {

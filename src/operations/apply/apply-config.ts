@@ -74,7 +74,7 @@ function summarize(
   if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
   if (mode === "staged") return `${what}, active after the next reboot`;
   if (mode === "try")
-    return `${what}, reverted after ${revertAfterSeconds} seconds plus the stabilization time unless the node stays healthy`;
+    return `${what}, in try mode: kept if the node stays healthy, else reverted after ${revertAfterSeconds} seconds plus the stabilization time`;
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;
 }
 

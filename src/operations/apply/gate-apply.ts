@@ -36,8 +36,8 @@ export function gateApplyMode(mode: string, diffs: BoundPlan["diffs"]): readonly
 export function gateTry({ node }: NodeIntent, { stagedConfig }: NodeFacts): readonly GateFinding[] {
   if (!stagedConfig) return [];
 
-  const message = `Cannot try a config on ${node.name}: it has a staged config or a running try`;
-  const hint = "Wait for the try to end, or run `<command> without --mode try`.";
+  const message = `Cannot try a config on ${node.name}: it has a staged config, or a config in try mode`;
+  const hint = "Wait until try mode ends, or run `<command> without --mode try`.";
   return [{ code: "staged_config", severity: "error", message, evidence: [], hint, node: node.name }];
 }
 

@@ -143,16 +143,19 @@ async function requireGates({ node, gate }: NodeContext): Promise<void> {
 }
 
 function endedEarly(name: string): UserError {
-  return new UserError(`The try on ${name} ended before it could be confirmed: the node reverts by itself`, {
-    code: "node_failed",
-    hint: "Check the node, then run `<command>`. If you have set the time of the try, raise it.",
-  });
+  return new UserError(
+    `Try mode ended on ${name} before the new config was confirmed, so Talos restores the previous config`,
+    {
+      code: "node_failed",
+      hint: "Check the node, then run `<command>`. If you have limited the time of try mode, allow more time.",
+    },
+  );
 }
 
 /** Refuses a try. A second try would revert to the first try's config, not to the one on disk. */
 function stagedAlready(name: string): UserError {
-  return new UserError(`Cannot try a config on ${name}: it has a staged config or a running try`, {
+  return new UserError(`Cannot try a config on ${name}: it has a staged config, or a config in try mode`, {
     code: "operation_refused",
-    hint: "Wait for the try to end, or run `<command> without --mode try`.",
+    hint: "Wait until try mode ends, or run `<command> without --mode try`.",
   });
 }

@@ -348,7 +348,8 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
     const { code, message } = error;
     if (result.reason?.code === timeLimitCode) return { ...result, reason: noNextRun(result.reason, error) };
 
-    const what = result.state === "handed-over" ? "Cannot hand over the operation" : "Cannot release the lock";
+    const what =
+      result.state === "handed-over" ? "Cannot pass the operation to another runner" : "Cannot release the lock";
     return { ...result, reason: result.reason ?? { code, message: `${what}: ${message}`, hint: "Run `continue`." } };
   }
 }

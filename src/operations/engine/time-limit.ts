@@ -11,7 +11,7 @@ import type { JobLimit } from "./planning/operation-spec.ts";
 const timeLimit: Reason = {
   code: timeLimitCode,
   message: "Paused before the job's time limit",
-  hint: "A new run continues under the same approval. To stop it, run `abort`. If it doesn't start, run `continue`.",
+  hint: "A new run continues under the same approval. To stop the operation, run `abort`. If no new run starts, run `continue`.",
 };
 
 /**

@@ -63,12 +63,12 @@ export async function abortOperation(lock: ClusterLock, requester: string, optio
 
   if (before.kind === "free" && waiting?.state === "cancelled") {
     // With one runner, the operation reads the comment before the abort gets its own job.
-    return `Operation ${waiting.id} has already stopped. If a merge was waiting for its sync, that won't start now`;
+    return `Operation ${waiting.id} has already stopped. If a merge was waiting for its sync, that sync won't start now`;
   }
   if (before.kind !== "operation") {
     throw new UserError("No operation is running", {
       code: "nothing_to_continue",
-      hint: "If a merge was waiting for its sync, that won't start now.",
+      hint: "If a merge was waiting for its sync, that sync won't start now.",
     });
   }
 

@@ -18,7 +18,7 @@ export function waitOrPause(waits: readonly Wait[], board: Board, now: number): 
 
   const limit = hasLasted(overdue.message, overdue.seconds, board, now)
     ? `The limit for this wait is ${formatLimit(overdue.seconds)}`
-    : `That keeps changing, and hasn't ended in ${formatLimit(maxLimits * overdue.seconds)}`;
+    : `The reason for the wait keeps changing, and the wait hasn't ended in ${formatLimit(maxLimits * overdue.seconds)}`;
   return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, board);
 }
 
@@ -71,6 +71,6 @@ export function describeWait({ message, evidence }: Wait): string {
 }
 
 /** Creates the reason of a pause for something that has taken too long. */
-export function tooLong(message: string, hint = "Fix that, or wait until it is over."): Reason {
+export function tooLong(message: string, hint = "Fix the cause, or wait until the cluster has recovered."): Reason {
   return { code: waitingCode, message, hint };
 }

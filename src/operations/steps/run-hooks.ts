@@ -82,7 +82,7 @@ function withFailures(
   }
 
   const retry = isFinal(reason) ? "The next operation" : "`continue`, or the next operation,";
-  return { ...reason, message, log, hint: `${reason.hint ?? ""} ${retry} runs the Jobs after it again.`.trim() };
+  return { ...reason, message, log, hint: `${reason.hint ?? ""} ${retry} runs the final Jobs again.`.trim() };
 }
 
 /** Runs one hook as a step of the progress. */

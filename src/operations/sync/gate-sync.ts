@@ -80,14 +80,20 @@ export async function gateKubernetesRounds(
  */
 export function gateCanary(name: string, forecasts: readonly Forecast[], runnerNode?: string): readonly GateFinding[] {
   const refuse = (why: string, hint: string): readonly GateFinding[] => [
-    { code: "canary_unusable", severity: "error", message: `${name} can't be the canary: ${why}`, evidence: [], hint },
+    {
+      code: "canary_unusable",
+      severity: "error",
+      message: `${name} can't be changed first: ${why}`,
+      evidence: [],
+      hint,
+    },
   ];
   const untilLastTask = forecasts.slice(0, forecasts.findLastIndex(({ task }) => task) + 1);
 
   if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
   if (forecasts[0]?.gap.facts.stagedConfig)
-    return refuse("it has a staged config or a running try", "Choose another node.");
+    return refuse("it has a staged config, or a config in try mode", "Choose another node.");
   if (forecasts.every(({ task }) => task?.unchanged ?? true)) {
     return refuse(
       "its Talos version and config don't change",

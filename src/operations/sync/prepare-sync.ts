@@ -315,7 +315,7 @@ function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", c
     intent: version === undefined ? intent : { ...intent, target },
     unchanged: lines.length === 0,
     revertible: true,
-    summary: `${node.name === canary ? "canary: " : ""}${lines.join("; then ") || "matches the repository"}`,
+    summary: `${node.name === canary ? "goes first: " : ""}${lines.join("; then ") || "matches the repository"}`,
   };
 }
 

@@ -103,7 +103,7 @@ async function runRound(round: Round, sync: SyncPlan, execution: Execution): Pro
 /** Plans a round's work from fresh readings, in the order of its execution. */
 async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Promise<readonly NodeTask[]> {
   const goals = sync.goals.filter(({ desired }) => round.nodes.includes(desired.node.name));
-  if (goals.length < round.nodes.length) throw new Error("a node of the round has no desired config");
+  if (goals.length < round.nodes.length) throw new Error("a node to sync has no desired config");
 
   const { observation, gaps } = await readGaps(goals, execution);
   const tasks = await Promise.all(gaps.map((gap) => chooseSyncTask(round, gap)));

@@ -159,10 +159,13 @@ function explainKept(consents: string | undefined): { readonly message: string; 
         hint: `Remove their manifest from the config if another tool manages them. To overwrite them, run ${command}.`,
       };
     case "manifest-delete":
-      return { message: "Objects that no manifest has any more are kept", hint: `To delete them, run ${command}.` };
+      return {
+        message: "Objects that are no longer in any manifest are kept",
+        hint: `To delete them, run ${command}.`,
+      };
     default:
       return {
-        message: "Objects that went from a manifest to another manager are kept",
+        message: "Objects that are no longer in a manifest, and that another tool now manages, are kept",
         hint: `Leave them if they are in use. To delete them, run ${command}.`,
       };
   }

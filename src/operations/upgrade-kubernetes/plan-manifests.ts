@@ -73,7 +73,9 @@ async function planManifest(manifest: ExpectedManifest, planning: Planning): Pro
 
   // The tool that took an app over may have removed parts of it. They must not come back in their old version.
   return planned.map((object) =>
-    object.change.action === "create" ? keep({ ...object, needs }, "missing, but its manifest was taken over") : object,
+    object.change.action === "create"
+      ? keep({ ...object, needs }, "missing, but another tool now manages the objects of its manifest")
+      : object,
   );
 }
 

@@ -106,7 +106,7 @@ function summarize(
 
 function describeClearing({ state, version }: InstallRecord): string {
   if (state === "installed") return `to discard the staged ${version}`;
-  return `to settle an unfinished install, which may start ${version}`;
+  return `to find out whether an interrupted install starts ${version}`;
 }
 
 /** Checks whether the interrupted operation rebooted the node, and it came back with the old version. */

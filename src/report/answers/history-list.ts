@@ -19,7 +19,7 @@ const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
   refused: { icon: "⛔", text: "refused", color: "red" },
   paused: { icon: "⏸️", text: "paused", color: "yellow" },
   cancelled: { icon: "🛑", text: "stopped", color: "yellow" },
-  "handed-over": { icon: "🤝", text: "handed over", color: "yellow" },
+  "handed-over": { icon: "🤝", text: "left for another runner", color: "yellow" },
   interrupted: { icon: "🛑", text: "interrupted", color: "red" },
   unknown: { icon: "❓", text: "no outcome recorded", color: "yellow" },
 };

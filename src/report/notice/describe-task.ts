@@ -15,7 +15,7 @@ export interface ScheduledTask {
 
 const names: Readonly<Record<TaskTopic, string>> = {
   backup: "The etcd backup",
-  drift: "The drift check",
+  drift: "The scheduled diff",
   sync: "The scheduled sync",
 };
 

@@ -87,7 +87,7 @@ export function approvalText(approvedBy: readonly SafeText[]): string {
   return approvedBy.length === 0 ? "" : `approved by ${approvedBy.map(bold).join(", ")}`;
 }
 
-const copyNote = "This comment is only a copy, which every writer can edit.";
+const copyNote = "This comment is only a copy of the plan, and anyone with write access can edit it.";
 
 /** Tells a reviewer where to read and approve a plan. */
 export function reviewText(environment: string, { runUrl }: ReportContext): string {

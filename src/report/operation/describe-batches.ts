@@ -13,13 +13,13 @@ export function describeBatches({ list, topologyKey }: PlannedBatches): string {
   };
   const rounds = runsOf(list, ({ round }) => String(round));
   const groups = rounds.flatMap((round) => {
-    const lead = rounds.length === 1 ? "" : `Round ${round.key} · `;
+    const lead = rounds.length === 1 ? "" : `Pass ${round.key} · `;
     const runs = runsOf(round.items, titleOf);
     return runs.map(({ key, items }, index) => `${index === 0 ? lead : ""}${key}: ${describeSizes(items)}`);
   });
 
   const sentences = [
-    `${list.length} batches${rounds.length === 1 ? "" : ` in ${rounds.length} rounds`}`,
+    `${list.length} batches${rounds.length === 1 ? "" : ` in ${rounds.length} passes over the nodes`}`,
     ...shorten(groups),
   ];
   const unlabelled = new Set(list.flatMap((batch) => (titleOf(batch) === "Without a zone" ? batch.nodes : [])));

@@ -183,7 +183,7 @@ function describeCanaries({ canaries = [], verification }: Pick<UnredactedPlan, 
   const names = [...Map.groupBy(canaries, ({ role }) => role)].map(
     ([role, nodes]) => `${nameSome(nodes)} for the ${role === "worker" ? "workers" : "control plane"}`,
   );
-  return `Canary: ${names.join(", ")}.`;
+  return `Changed first: ${names.join(", ")}.`;
 }
 
 function describeRevert(

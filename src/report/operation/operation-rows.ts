@@ -55,5 +55,5 @@ export const nodeStates: Readonly<Record<NodeState, Badge & { readonly sign: str
   failed: { icon: "❌", sign: "✗", text: "failed", color: "red" },
   "not-started": { icon: "⬜", sign: "·", text: "not started", color: "yellow" },
   "partly-done": { icon: "🌓", sign: "◐", text: "partly done", color: "yellow" },
-  "handed-over": { icon: "🤝", sign: "→", text: "handed over", color: "yellow" },
+  "handed-over": { icon: "🤝", sign: "→", text: "left for another runner", color: "yellow" },
 };

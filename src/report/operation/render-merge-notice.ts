@@ -129,7 +129,10 @@ function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (st
       ];
     case "blocked":
       if (notice.needsConsent) {
-        return [`${person}A merge can't accept the risks below. Revert the change, or accept them with:`, command];
+        return [
+          `${person}The risks below need your consent, which a merge can't give. Revert the change, or accept the risks with:`,
+          command,
+        ];
       }
       return [`${person}The errors below block the sync. The next scheduled run checks again. ${cancel}`];
     case "outdated":

@@ -56,7 +56,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
     ...limits,
     title: commandTitle({ command, cluster: plan.cluster }),
     state: next.kind === "notice" ? next.state : states[next.kind],
-    footer: footerLine([`Revision ${revision}`, `digest ${codeSpan(plan.digest.slice(0, 12))}`], context),
+    footer: footerLine([`Revision ${revision}`, `plan id ${codeSpan(plan.digest.slice(0, 12))}`], context),
     fullText: link("the job summary", context.runUrl),
   });
 }

@@ -91,7 +91,7 @@ export const operationStates: Readonly<Record<OperationState, string>> = {
   refused: "⛔ refused",
   paused: "⏸️ paused",
   cancelled: "🛑 stopped",
-  "handed-over": "🤝 handed over",
+  "handed-over": "🤝 left for another runner",
 };
 
 function titleOf(progress: Progress): string {

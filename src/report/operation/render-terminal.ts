@@ -121,7 +121,7 @@ const states: Readonly<Record<OperationState, Cell>> = {
   refused: { text: "refused, nothing was changed", color: "red" },
   cancelled: { text: "stopped", color: "yellow" },
   paused: { text: "paused", color: "yellow" },
-  "handed-over": { text: "handed over", color: "yellow" },
+  "handed-over": { text: "left for another runner", color: "yellow" },
 };
 
 function titleText(

@@ -103,7 +103,7 @@ class Heartbeat {
   }
 
   save(record: OperationRecord, signal: AbortSignal): Promise<void> {
-    return attempt("write the journal of the operation", () => this.#inOrder(() => this.#save(record, { signal })));
+    return attempt("save the operation's progress", () => this.#inOrder(() => this.#save(record, { signal })));
   }
 
   check(): void {
@@ -290,4 +290,4 @@ function takenOver(lease: Lease | undefined): UserError {
 }
 
 const notHeld = (): UserError =>
-  new UserError("Cannot write the journal of the operation: the lock was released", { code: "lock_held" });
+  new UserError("Cannot save the operation's progress: the lock was released", { code: "lock_held" });

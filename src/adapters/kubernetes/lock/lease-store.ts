@@ -62,5 +62,8 @@ const withoutNull = (fields: object): object =>
 function refuseTooLong({ notes }: LeaseChange): void {
   const bytes = Object.values(notes).reduce((sum, value) => sum + Buffer.byteLength(value ?? ""), 0);
   if (bytes <= maxJournalBytes) return;
-  throw refused(`the journal has ${bytes} bytes, but the limit is ${maxJournalBytes}`, "Select fewer nodes.");
+  throw refused(
+    `the operation's progress has ${bytes} bytes, but the limit is ${maxJournalBytes}`,
+    "Select fewer nodes.",
+  );
 }

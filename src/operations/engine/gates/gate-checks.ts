@@ -36,7 +36,7 @@ function describeEffect(
 ): string {
   const exempt = [...(intent.repairs ?? []), ...undone];
   if (exempt.length > 0)
-    return `The change of ${exempt.join(", ")} may fix it, and doesn't wait for it. Other nodes do.`;
+    return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
 
   const disrupts = passes.some(
     ({ tasks, isKubernetes }) => isKubernetes || tasks.some(({ intent }) => intent.disrupts),

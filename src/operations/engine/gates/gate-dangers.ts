@@ -93,7 +93,8 @@ function gateStranded(dangers: readonly Danger[], { absences }: PlanInputs): rea
   if (changes.size === 0 || names.length === 0) return [];
 
   const message = `This change can cut off the workers that are left out: ${names.join(", ")}`;
-  const hint = "A later sync may not reach them. Include them now, or be ready to reset them at their console.";
+  const hint =
+    "A later sync may not reach these workers. Include them now, or be ready to reset them at their console.";
   return [{ code: "dangerous_change", severity: "warning", message, evidence: [...changes], hint }];
 }
 

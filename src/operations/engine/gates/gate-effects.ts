@@ -13,8 +13,8 @@ export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFi
   const fields = new Set(passes.flatMap(({ tasks }) => tasks.flatMap(({ effects }) => effects?.unverified ?? [])));
   if (fields.size === 0) return [];
 
-  const message = `Can only be applied, not verified: ${[...fields].join(", ")}`;
-  const hint = "The node has to stay healthy, but that doesn't prove that this change works. Test it yourself.";
+  const message = `talos-chatops can't check whether these changes take effect: ${[...fields].join(", ")}`;
+  const hint = "Test these changes yourself. The operation checks only that the node stays healthy.";
   return [{ code: "change_not_verified", severity: "warning", message, evidence: [], hint }];
 }
 
@@ -36,7 +36,10 @@ export async function gateRefusedConfigs(
   });
   return reports
     .filter(({ finding, mismatches }) => tasksOf.get(finding.node ?? "")?.some((task) => isHindered(task, mismatches)))
-    .map(({ finding }) => ({ ...finding, hint: "Unless this change fixes that, fix it first and run `sync`." }));
+    .map(({ finding }) => ({
+      ...finding,
+      hint: "If this change doesn't fix the error, fix the config first and run `sync`.",
+    }));
 }
 
 function isAtRisk({ intent, effects }: PlannedTask): boolean {

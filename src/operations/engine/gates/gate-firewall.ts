@@ -74,7 +74,7 @@ export function gateFirewall(
 
   const message = "The firewall shuts out other nodes of the cluster";
   const hint =
-    "Open connections go on, so the cluster would break only when they end. Add the nodes' subnet to the rules.";
+    "Existing connections stay open, so the cluster would break later, when they close. Add the nodes' subnet to the rules.";
   return [requireConsent("network", { code: "dangerous_change", message, evidence, hint }, intent.consents)];
 }
 

@@ -26,8 +26,8 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
   if (usedShare <= 1) return [];
 
   const count = plan.intent.nodes.length;
-  const message = `The journal of an operation on ${count} nodes may not fit into the lock's Lease`;
-  const evidence = [`it can grow to ${Math.ceil(usedShare * 100)} % of what fits`];
+  const message = `The progress of an operation on ${count} nodes may be too large to store in the lock's Lease`;
+  const evidence = [`the progress can grow to ${Math.ceil(usedShare * 100)} % of the size limit`];
   const hint = `Select up to ${Math.floor((0.9 * count) / usedShare)} nodes at a time, with a glob or a group.`;
   return [{ code: "journal_too_large", severity: "error", message, evidence, hint }];
 }

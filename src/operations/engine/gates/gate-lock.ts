@@ -35,7 +35,7 @@ export const invalidJournal = {
   code: "journal_invalid",
   severity: "warning",
   message:
-    "The journal in the Lease is ignored: it was edited or deleted, is out of date, or was signed under another Talos CA",
+    "The progress that the last operation stored in the lock's Lease is ignored: it was edited or deleted, is out of date, or was signed under another Talos CA",
   evidence: [],
   hint: "Check `status` for cordoned nodes. Unless you have rotated the CA, find out who wrote to the Lease.",
 } as const satisfies GateFinding;
@@ -63,7 +63,11 @@ function gatePerson({ prepared: { command, observation } }: ExecutablePlan, name
   const stuck = { ...finding, evidence: ["Nobody can unlock it while etcd has the NOSPACE alarm"] };
   const isRepair = command.name === "etcd defrag" && command.withoutLock;
   if (!isRepair) return { ...stuck, severity: "error", hint: defragmentHint(observation.nodes) };
-  return { ...stuck, severity: "warning", hint: "Ask them first. This operation runs anyway, and their lock stays." };
+  return {
+    ...stuck,
+    severity: "warning",
+    hint: "Ask the lock's holder first. This operation runs anyway, and their lock stays.",
+  };
 }
 
 function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFinding[] {
@@ -76,7 +80,7 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
   }
   if (repairsApi(plan)) {
     const message = "No Kubernetes API server runs, so the repair starts without the cluster lock";
-    const hint = "It waits a minute for the API first, and acquires the lock as soon as the API is back.";
+    const hint = "The repair waits a minute for the API first, and acquires the lock as soon as the API is back.";
     return [{ ...finding, severity: "warning", message, hint }];
   }
 

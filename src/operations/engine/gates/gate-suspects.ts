@@ -37,7 +37,7 @@ export function gateSuspects(
   const message = `No answer from ${names.join(", ")}, which an unfinished operation has changed`;
   const finding = { code: "operation_unfinished", message, evidence: [] } as const;
   const ruleOut =
-    "Rule out that the change is the cause: after this operation, a sync can pass it on to other workers.";
+    "Check whether the change broke the worker, because a later sync can give the same change to other workers.";
   if (intent.repairs?.length || !canLeaveOut(command)) return [{ ...finding, severity: "warning", hint: ruleOut }];
 
   const line = formatCommand({ ...command, exclude: [...(command.exclude ?? []), ...names] });

@@ -55,7 +55,7 @@ function gateLeftovers(
     ...finding,
     severity: "warning",
     message: describe(`This operation takes over from the unfinished operation ${title}`, leftovers),
-    hint: `It replaces that operation. If that one had other nodes or changes, run \`${command}\` afterwards.`,
+    hint: `The unfinished operation won't be resumed. If it had other nodes or changes, run \`${command}\` afterwards.`,
   };
 }
 
@@ -72,7 +72,7 @@ function leftoversOf(record: NodeRecord, observation: ClusterObservation): reado
   if (facts === undefined) return leftovers;
 
   if (record.phase.kind === "handed-over") {
-    leftovers.push({ node, text: "was handed over to another run", needsOwner: true });
+    leftovers.push({ node, text: "was left for another runner", needsOwner: true });
   }
   if (pendingInstall(facts) && hasStarted(record, "install")) {
     leftovers.push({ node, text: "was left with a staged upgrade", needsOwner: false });

@@ -93,7 +93,7 @@ const partTitles = new Map([
   ["revision", "the commit"],
   ["command", "the command"],
   ["nodes", "the selected nodes"],
-  ["absent", "the absence"],
+  ["absent", "the availability"],
   ["desired", "the desired config"],
   ["live", "the live config"],
   ["disk", "the saved config"],
@@ -122,7 +122,7 @@ const partTitles = new Map([
 /** Describes digest parts in words: `the live config of talos-m01, the commit`. */
 export function describeParts(parts: readonly string[]): string {
   const describe = ([kind = "", ...node]: readonly string[]) =>
-    partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its digest";
+    partTitles.has(kind) ? [partTitles.get(kind), ...node].join(" of ") : "its id";
   // Secrets are hashed with the commit and the live config, so their part changes with those.
   const isSideEffect = (part: string) =>
     part.startsWith("secrets/") && (parts.includes("revision") || parts.includes(part.replace("secrets/", "live/")));

@@ -180,7 +180,7 @@ function wayOn(worker: ObservedNode, line: string, known: Attendance): string {
     return `An operation has left ${name} cordoned, and may have broken it. Repair it, or give up on it with \`kubectl uncordon\`.`;
   }
   if (known.unfinished !== "unknown" && suspectsOf(known)(name)) {
-    return `An unfinished operation has changed ${name}. Rule out that this broke it. ${without}`;
+    return `An unfinished operation has changed ${name}. Check whether that change broke the node. ${without}`;
   }
   if (kubernetesNode?.ready && worker.reading.kind === "problem") {
     return `Kubernetes shows ${name} as Ready, so check the route to it. ${without}`;

@@ -18,9 +18,10 @@ const consents = { check: "failing-checks", before: "no-hooks", after: "no-hooks
 const droppedJobs: GateFinding = {
   code: "job_skipped",
   severity: "warning",
-  message: "An earlier operation has yet to run its Jobs with `when: after`. This one drops them",
+  message:
+    "An earlier operation has yet to run its Jobs with `when: after`. If you start this operation, those Jobs won't run",
   evidence: [],
-  hint: "Do their work yourself if you still need it.",
+  hint: "If you still need those Jobs, run them yourself.",
 };
 
 /**

@@ -69,7 +69,7 @@ function describeSubmission({ image, schematic }: Submission, host: string): Gat
     severity: "warning",
     message: `The operation submits ${schematic.file} to ${host}, and checks its image before any node changes`,
     evidence: [image],
-    hint: "Check that it holds no secret. Anyone who knows its id can download the image.",
+    hint: "Check that the schematic holds no secret. Anyone who knows its id can download the image.",
   };
 }
 

@@ -38,8 +38,8 @@ export interface NodeChange extends ChangeAction {
 class StaleDecision extends Error {}
 
 const stillDamagedHint =
-  "It had this problem before the change. If other damaged nodes are the cause, run `<command>` to repair them. " +
-  "To go on without it, run `<command> --allow unhealthy-nodes`.";
+  "The node had this problem before the change. If other damaged nodes are the cause, run `<command>` to repair them. " +
+  "To go on without this node, run `<command> --allow unhealthy-nodes`.";
 
 /**
  * Does what is left of a node's work, and returns when the node is verified.

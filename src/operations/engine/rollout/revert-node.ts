@@ -231,7 +231,7 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
     return reading.kind === "read" && sha256(reading.live.config) === before?.config ? true : undefined;
   };
   return progress.step(node.name, "wait", async (detail) => {
-    detail("for Talos to end the try");
+    detail("for Talos to restore the previous config");
     const seconds = (revertsAt - clock.now()) / 1000 + graceSeconds;
     return (await poll(isBack, execution, seconds)) ?? false;
   });
