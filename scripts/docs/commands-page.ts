@@ -75,7 +75,7 @@ export function commandsPage(): string {
     "",
     `Commands that use the pull request's commit also take \`${commitForm}\` after their name: ${commitDescription}.`,
     "This protects you from a push that you haven't seen: `/talos upgrade all @3f9a1c2`.",
-    "`help`, `whoami`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals name a plan by its digest.",
+    "`help`, `whoami`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals name a plan by its id.",
     "",
     ...commandTable.flatMap(section),
   ].join("\n")}`.trimEnd()}\n`;

@@ -91,7 +91,7 @@ describe.concurrent("action on schedule", () => {
     await scene.cluster.node("talos-m03").stop();
     const run = await scene.run(scheduleEvent(scene.from), { inputs: { "fail-on-unreachable": "true" } });
     expect(run.exitCode).toBe(1);
-    expect([...scene.repository.issues.values()]).toMatchObject([{ title: "The drift check failed" }]);
+    expect([...scene.repository.issues.values()]).toMatchObject([{ title: "The scheduled diff failed" }]);
   });
 
   it("fails without a talosconfig", async () => {

@@ -1,7 +1,6 @@
 /** Finds every command and flag that a text in src/ suggests, and parses it. */
 
-import { globSync, readFileSync } from "node:fs";
-import ts from "typescript";
+import { globSync } from "node:fs";
 import { expect, it } from "vitest";
 import { commandNames } from "../../src/chatops/command-table.ts";
 import { shortDigest } from "../../src/chatops/format-command.ts";
@@ -11,25 +10,12 @@ import { readCommandLine } from "../../src/cli/program.ts";
 import { completeHint, inComment } from "../../src/report/complete-hint.ts";
 import { isConsentName } from "../../src/shared/consents.ts";
 import { looseFlags } from "../support/hint-flags.ts";
+import { textsIn } from "../support/source-texts.ts";
 
-/** Stands for a value that the code inserts. */
-const hole = "<value>";
 const examples = ["m1", "v1.35.0", "os:admin", "1", shortDigest("0".repeat(64)), "extensions", "status"];
 const cliNames = cliCommandTable.map(({ name }) => name);
 const cliOptions = [...globalOptions, ...cliCommandTable.flatMap(({ options = [] }) => options)];
 const knownFlags = ["--help", ...cliOptions.flatMap(({ flags }) => flags.match(/--[a-z-]+/g) ?? [])];
-
-function textsIn(file: string): readonly string[] {
-  const texts: string[] = [];
-  const visit = (node: ts.Node) => {
-    if (ts.isStringLiteralLike(node)) texts.push(node.text);
-    if (ts.isTemplateExpression(node))
-      texts.push([node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)].join(hole));
-    ts.forEachChild(node, visit);
-  };
-  visit(ts.createSourceFile(file, readFileSync(file, "utf8"), ts.ScriptTarget.Latest));
-  return texts;
-}
 
 /** A command's name alone is only a mention, unless the reader is told to run it. */
 function commandsIn(text: string): readonly string[] {

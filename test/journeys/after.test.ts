@@ -113,7 +113,9 @@ describe("a merge for staging and production", () => {
     await run(scheduleEvent(origin));
     world.comment(pull, { author: "github-actions[bot]", body: "`staging` has been healthy since 1970." });
     await run(scheduleEvent(origin), { hoursLater: 1 });
-    expect(comments()).toMatch(/main waits for staging, which soaks this commit until [\d :\\-]+ UTC/);
+    expect(comments()).toMatch(
+      /main waits for staging, which has to stay healthy with this commit until [\d :\\-]+ UTC/,
+    );
 
     for (const push of repository.activity) Object.assign(push, { timestamp: new Date(0).toISOString() });
     const comment = world.comment(pull, { author: "alice", body: "/talos sync main/all --dry-run" });

@@ -53,7 +53,7 @@ describe.concurrent("an interrupted operation", () => {
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
     const { step } = answer.jobs.at(-1) ?? {};
     expect(step?.exitCode).toBeNull();
-    expect(step?.post?.log).toContain("Released the lock. The journal is kept");
+    expect(step?.post?.log).toContain("Released the lock. The operation's progress is kept");
     expect(answer.comments.at(-1)).toContain("🛑 stopped");
     expect(answer.comments.at(-1)).toContain("interrupted");
     expect(answer.comments.at(-1)).toContain("/talos continue");
@@ -87,7 +87,7 @@ describe.concurrent("an interrupted operation", () => {
     const answer = await scene.answer(scene.say("/talos reboot talos-m01 talos-m02"), { environment });
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     expect(outputs(answer)).toMatchObject({ outcome: "handed-over" });
-    expect(answer.comments.at(-1)).toContain("🤝 handed over");
+    expect(answer.comments.at(-1)).toContain("🤝 left for another runner");
     const started = [...scene.repository.runs.values()].at(-1);
     expect(started).toMatchObject({ event: "workflow_dispatch", inputs: { command: "continue", cluster: "main" } });
     const sender = scene.world.addUser("github-actions[bot]", { type: "Bot" });

@@ -62,7 +62,7 @@ describe("a merge", () => {
 
     const docs = await open({ "talos/README.md": "A typo less.\n" });
     await merge(docs, "bob");
-    expect(last(docs)).toMatch(/needs approval.*Other changes are pending/s);
+    expect(last(docs)).toMatch(/needs approval.*The sync would also make changes/s);
     expect(cluster.writes()).toEqual([]);
   });
 

@@ -147,7 +147,7 @@ test("it keeps the owner's things that have our names, and names each", async ()
   const before = stateOf(day);
 
   await setUp(day, "--mode solo --backups none");
-  const stderr = expect.stringMatching(/The history lacks.*talos-chatops-history/s);
+  const stderr = expect.stringMatching(/Cannot save the outcome.*talos-chatops-history/s);
   expect(await cli(day, "upgrade talos-m02 --yes")).toMatchObject({ code: 0, stderr });
   const text = await day.uninstall();
   day.merge();

@@ -62,7 +62,10 @@ describe("a merge while a worker is off", () => {
     scene.world.at("m1").config = config;
     await scene.run();
 
-    expect(pull.notice).toMatchObject({ kind: "asked", reason: expect.stringContaining("pending on m1") });
+    expect(pull.notice).toMatchObject({
+      kind: "asked",
+      reason: expect.stringContaining("also make changes on m1 that"),
+    });
     expect(countOn(scene, "m1")).toBe("1");
   });
 

@@ -209,7 +209,10 @@ describe("a cluster with `after`", () => {
       "is locked",
       (staging) => setLock(staging, { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" }),
     ],
-    ["has a journal that was changed", (staging) => setLock(staging, { kind: "free", hasInvalidJournal: true })],
+    [
+      "the stored progress of its last operation was changed",
+      (staging) => setLock(staging, { kind: "free", hasInvalidJournal: true }),
+    ],
   ])("doesn't get a change to its own files while staging %s", async (reason, harm) => {
     const fleet = await start();
     await harm(fleet.at("staging"));
@@ -226,7 +229,7 @@ describe("a cluster with `after`", () => {
     });
     await fleet.merge({ lab: { sysctl: 2 }, production: { sysctl: 2 } });
     await fleet.run();
-    expectHeld(fleet, "is held too: staging waits for lab");
+    expectHeld(fleet, "is waiting too: staging waits for lab");
 
     await fleet.syncByHand("lab");
     await fleet.run();
@@ -280,7 +283,7 @@ describe("a soak", () => {
     const fleet = await soaking();
     const reads = countReads(fleet);
     await fleet.run(119);
-    expectHeld(fleet, "soaks this commit until 2026-11-23 10:4");
+    expectHeld(fleet, "has to stay healthy with this commit until 2026-11-23 10:4");
     expect(reads.count).toBe(0);
 
     await fleet.run(1);

@@ -97,11 +97,11 @@ describe("a merge", () => {
       "had no plan",
     ],
     ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
-    ["a live config has changed", (scene) => scene.drift("m2"), "pending on m2."],
+    ["a live config has changed", (scene) => scene.drift("m2"), "also make changes on m2 that"],
     [
       "a node runs another image",
       ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
-      "pending on w1.",
+      "also make changes on w1 that",
     ],
   ])("asks for approval if %s", async (_, interfere, reason) => {
     const scene = await mergeScene();
@@ -299,7 +299,7 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
     const scene = await withPending();
     const pull = scene.merge(await scene.open(change));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("Other changes are pending"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also make changes"), []]);
   });
 
   it("doesn't hold back a merge that reverts it", async () => {
@@ -405,7 +405,7 @@ describe("several merges", () => {
     scene.push({ sysctl: 2 });
     const last = scene.merge(await scene.open({}));
     await scene.run();
-    expect(last).toMatchObject(asked("Other changes are pending"));
+    expect(last).toMatchObject(asked("The sync would also make changes"));
   });
 
   it("don't approve a rejected change that a stacked branch contains", async () => {
@@ -415,7 +415,7 @@ describe("several merges", () => {
     await scene.run();
     scene.merge(stacked);
     await scene.run();
-    expect(stacked).toMatchObject(asked("Other changes are pending"));
+    expect(stacked).toMatchObject(asked("The sync would also make changes"));
   });
 
   it("become one operation", async () => {
@@ -453,7 +453,7 @@ describe("several merges", () => {
     scene.drift("w1");
     scene.merge(second);
     await scene.run();
-    expect(second).toMatchObject(asked("pending on w1."));
+    expect(second).toMatchObject(asked("also make changes on w1 that"));
   });
 
   it("don't retry a change that has failed", async () => {
@@ -497,7 +497,7 @@ describe("a merge in a repository with a patch for each node", () => {
     scene.push(onlyW1);
     const pull = scene.merge(await scene.open({ sysctl: 2 }));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("pending on w1."), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("also make changes on w1 that"), []]);
   });
 
   it("doesn't approve anything if the commit before it can't be rendered", async () => {
@@ -506,7 +506,7 @@ describe("a merge in a repository with a patch for each node", () => {
     scene.push({ sysctl: 2, files: { "talos/w1.yaml": "[" } });
     const pull = scene.merge(await scene.open({ files: {} }));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("Other changes are pending"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also make changes"), []]);
   });
 });
 

@@ -181,7 +181,7 @@ describe("operations.mayBeOff", () => {
 
     expect(result?.progress.reason).toMatchObject({
       code: "plan_changed",
-      message: expect.stringContaining("the absence of w2"),
+      message: expect.stringContaining("the availability of w2"),
     });
   });
 

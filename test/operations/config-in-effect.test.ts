@@ -135,7 +135,9 @@ test("a module may fail to load while its node waits for a new image, and the pl
   expect((await operate("apply m2"))?.progress).toMatchObject({
     state: "succeeded",
     findings: expect.arrayContaining([
-      expect.objectContaining({ message: "Can only be applied, not verified: machine.kernel" }),
+      expect.objectContaining({
+        message: "talos-chatops can't check whether these changes take effect: machine.kernel",
+      }),
     ]),
   });
 });

@@ -60,7 +60,7 @@ describe("a plan", () => {
     const scene = await operateScene({ nodes: nodesOf(6), settings, ...change });
 
     expect((await planTexts(scene, "sync")).terminal).toContain(
-      "10 batches in 2 rounds. Round 1 · Workers: 1, 2. Control plane: 3 × 1. Round 2 · Workers: 1, 2.",
+      "10 batches in 2 passes over the nodes. Pass 1 · Workers: 1, 2. Control plane: 3 × 1. Pass 2 · Workers: 1, 2.",
     );
   });
 });

@@ -301,7 +301,7 @@ describe("a worker that is down", () => {
     const fail = () => Object.assign(scene.world.at("w4"), { phase: "off", kubeletReady: false });
     const result = await run(scene, "reboot w1 w2 w3", afterWrite(scene, "evict app-w2", fail));
 
-    expect(result.reason?.message).toContain("maxUnavailable allows no further worker");
+    expect(result.reason?.message).toContain("maxUnavailable is reached");
     expect(scene.world.mostDown).toBe(1);
   });
 });

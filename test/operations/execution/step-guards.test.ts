@@ -282,7 +282,7 @@ it("a try isn't confirmed on an answer that arrives after the node has reverted 
 
   const result = await operate("apply w1 --mode try");
 
-  expect(result?.progress.reason?.message).toContain("The try on w1 ended before it could be confirmed");
+  expect(result?.progress.reason?.message).toContain("Try mode ended on w1 before the new config was confirmed");
   expect(Buffer.from(world.at("w1").config).toString()).toBe(versionedConfig());
 });
 

@@ -9,7 +9,7 @@ const message = `${isFalse} (default/media: status.conditions is Synchronizing=T
 const paused = progress({
   state: "paused",
   endedAt: minutesIn(10),
-  reason: { code: "waiting", message, hint: "Fix that, or wait until it is over." },
+  reason: { code: "waiting", message, hint: "Fix the cause, or wait until the cluster has recovered." },
   steps: [step("wait", 0, 600, { detail: message })],
   findings: [{ code: "check_false", severity: "warning", message: isFalse, evidence: [] }],
   nodes: [progressNode("talos-m02", { state: "not-started" })],

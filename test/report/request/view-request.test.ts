@@ -226,7 +226,12 @@ const cases: readonly Case[] = [
     view: good,
     title: /^Answered$/,
   },
-  { name: "gates", snapshot: refused("gate_refused"), view: bad("failure"), title: /^Refused: a gate blocks/ },
+  {
+    name: "gates",
+    snapshot: refused("gate_refused"),
+    view: bad("failure"),
+    title: /^Refused: a built-in check blocks/,
+  },
   {
     name: "a gate",
     snapshot: refused("etcd_alarm"),
