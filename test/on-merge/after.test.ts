@@ -196,7 +196,7 @@ describe("a cluster with `after`", () => {
     const fleet = await start({ ...soak, onMerge: "ask" });
     await fleet.merge(both({ sysctl: 2 }));
     await fleet.run();
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
 
     await fleet.run(120);
     expect(fleet.lastPull("production")?.outcome).toBe("asked");
@@ -314,7 +314,7 @@ describe("a soak", () => {
       await fleet.run();
     }
     await fleet.run(100);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
 
     await fleet.run(20);
     expectSynced(fleet);
@@ -328,7 +328,7 @@ describe("a soak", () => {
 
     fleet.at("staging").world.at("w1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
     await fleet.run(120);
     expectSynced(fleet);
   });
@@ -344,7 +344,7 @@ describe("a soak", () => {
 
     world.at("w1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
   });
 
   it("starts again if staging's Kubernetes API was down, although the cluster couldn't record that", async () => {
@@ -355,7 +355,7 @@ describe("a soak", () => {
 
     outage.mockRestore();
     await fleet.run(30);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
     await fleet.run(120);
     expectSynced(fleet);
   });
@@ -366,7 +366,7 @@ describe("a soak", () => {
     await fleet.run();
     await fleet.merge({});
     await fleet.run(60);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
 
     await fleet.run(60);
     expectSynced(fleet);
@@ -407,8 +407,8 @@ it.each<[string, Partial<ClusterReport> | undefined, string]>([
   ["no report", undefined, "hasn't reported"],
   ["a report on another commit", { sha: "other" }, "hasn't reported"],
   ["an old report", { at: 6_000_000, since: 0 }, "hasn't reported"],
-  ["a confirmation from before the soak's end", { at: 9_000_000, since: 2_000_000 }, "soaks"],
-  ["a soak whose end wasn't confirmed", { kind: "soaking" }, "soaks"],
+  ["a confirmation from before the soak's end", { at: 9_000_000, since: 2_000_000 }, "has to stay healthy"],
+  ["a soak whose end wasn't confirmed", { kind: "soaking" }, "has to stay healthy"],
 ])("findHold() doesn't take %s for a success", async (_, flaw, reason) => {
   const { cluster } = (await start(soak)).at("production");
   const good = { kind: "confirmed", cluster: "staging", sha: "head", at: 10_000_000, since: 0 } as const;
