@@ -196,7 +196,7 @@ describe("a cluster with `after`", () => {
     const fleet = await start({ ...soak, onMerge: "ask" });
     await fleet.merge(both({ sysctl: 2 }));
     await fleet.run();
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
 
     await fleet.run(120);
     expect(fleet.lastPull("production")?.outcome).toBe("asked");
@@ -209,7 +209,10 @@ describe("a cluster with `after`", () => {
       "is locked",
       (staging) => setLock(staging, { kind: "person", holder: { name: "bob", identity: "bob" }, since: "" }),
     ],
-    ["has a journal that was changed", (staging) => setLock(staging, { kind: "free", hasInvalidJournal: true })],
+    [
+      "the stored progress of its last operation was changed",
+      (staging) => setLock(staging, { kind: "free", hasInvalidJournal: true }),
+    ],
   ])("doesn't get a change to its own files while staging %s", async (reason, harm) => {
     const fleet = await start();
     await harm(fleet.at("staging"));
@@ -226,7 +229,7 @@ describe("a cluster with `after`", () => {
     });
     await fleet.merge({ lab: { sysctl: 2 }, production: { sysctl: 2 } });
     await fleet.run();
-    expectHeld(fleet, "is held too: staging waits for lab");
+    expectHeld(fleet, "is waiting too: staging waits for lab");
 
     await fleet.syncByHand("lab");
     await fleet.run();
@@ -280,7 +283,7 @@ describe("a soak", () => {
     const fleet = await soaking();
     const reads = countReads(fleet);
     await fleet.run(119);
-    expectHeld(fleet, "soaks this commit until 2026-11-23 10:4");
+    expectHeld(fleet, "has to stay healthy with this commit until 2026-11-23 10:4");
     expect(reads.count).toBe(0);
 
     await fleet.run(1);
@@ -311,7 +314,7 @@ describe("a soak", () => {
       await fleet.run();
     }
     await fleet.run(100);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
 
     await fleet.run(20);
     expectSynced(fleet);
@@ -325,7 +328,7 @@ describe("a soak", () => {
 
     fleet.at("staging").world.at("w1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
     await fleet.run(120);
     expectSynced(fleet);
   });
@@ -341,7 +344,7 @@ describe("a soak", () => {
 
     world.at("w1").kubeletReady = true;
     await fleet.run(30);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
   });
 
   it("starts again if staging's Kubernetes API was down, although the cluster couldn't record that", async () => {
@@ -352,7 +355,7 @@ describe("a soak", () => {
 
     outage.mockRestore();
     await fleet.run(30);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
     await fleet.run(120);
     expectSynced(fleet);
   });
@@ -363,7 +366,7 @@ describe("a soak", () => {
     await fleet.run();
     await fleet.merge({});
     await fleet.run(60);
-    expectHeld(fleet, "soaks");
+    expectHeld(fleet, "has to stay healthy");
 
     await fleet.run(60);
     expectSynced(fleet);
@@ -404,8 +407,8 @@ it.each<[string, Partial<ClusterReport> | undefined, string]>([
   ["no report", undefined, "hasn't reported"],
   ["a report on another commit", { sha: "other" }, "hasn't reported"],
   ["an old report", { at: 6_000_000, since: 0 }, "hasn't reported"],
-  ["a confirmation from before the soak's end", { at: 9_000_000, since: 2_000_000 }, "soaks"],
-  ["a soak whose end wasn't confirmed", { kind: "soaking" }, "soaks"],
+  ["a confirmation from before the soak's end", { at: 9_000_000, since: 2_000_000 }, "has to stay healthy"],
+  ["a soak whose end wasn't confirmed", { kind: "soaking" }, "has to stay healthy"],
 ])("findHold() doesn't take %s for a success", async (_, flaw, reason) => {
   const { cluster } = (await start(soak)).at("production");
   const good = { kind: "confirmed", cluster: "staging", sha: "head", at: 10_000_000, since: 0 } as const;
