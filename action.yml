@@ -27,7 +27,7 @@ inputs:
     required: false
     default: ""
   plan-digest:
-    description: "Operate phase: the digest of the approved plan."
+    description: "Operate phase: the id of the approved plan."
     required: false
     default: ""
   reports:
@@ -83,7 +83,7 @@ outputs:
   reboot:
     description: The nodes that would reboot, as a JSON array of `<cluster>/<node>`. In an offline diff, a Talos upgrade counts.
   digest:
-    description: The digest of the plan. With several clusters, one digest covers all plans.
+    description: The id of the plan. With several clusters, one id covers all plans.
   result:
     description: The full result as JSON, with stable reason codes.
   operate:

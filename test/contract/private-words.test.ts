@@ -34,8 +34,8 @@ it.each([
 });
 
 it("no text of the product or the demo has a private word", { timeout: 120_000 }, () => {
-  const problems = globSync("{src,playground}/**/*.ts", { exclude: ["src/report/plan/compose-forecast.ts"] }).flatMap(
-    (file) => textsIn(file).flatMap((text) => privateWordsIn(text).map((problem) => `${file}: ${problem} in: ${text}`)),
+  const problems = globSync("{src,playground}/**/*.ts").flatMap((file) =>
+    textsIn(file).flatMap((text) => privateWordsIn(text).map((problem) => `${file}: ${problem} in: ${text}`)),
   );
   expect(problems).toEqual([]);
 });

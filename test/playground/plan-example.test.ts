@@ -6,7 +6,7 @@ describe("npm run example", () => {
   test("prints the comment that a pull request of the example would get", async () => {
     const { stdout, stderr } = await promisify(execFile)(process.execPath, ["playground/plan-example.ts"]);
     expect(stderr).toMatch(/^simulated cluster main: .+\n\n$/);
-    const stable = stdout.replace(/digest `[0-9a-f]+`/, "digest `…`");
+    const stable = stdout.replace(/plan id `[0-9a-f]+`/, "plan id `…`");
     await expect(stable).toMatchFileSnapshot("plan-example.md");
   });
 });

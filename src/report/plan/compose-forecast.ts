@@ -69,7 +69,7 @@ export function composeForecast(
     `${subject}${hasPending ? ", including the changes that are already pending" : ""}**${workText(work)}.`,
     ...reasonsText("⛔ **Blocked now:**", blockers),
     ...reasonsText("⏳", delays),
-    ...reasonsText("⚠️ The gates couldn't be checked:", unknown ? [unknown] : []),
+    ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
   if (line.length === 1) line.push("Nothing blocks it now.");
   line.push(...orderText(forecast));
