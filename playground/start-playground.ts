@@ -4,6 +4,7 @@ import { appendFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { parse } from "yaml";
+import type { Clock } from "../simulators/clock.ts";
 import { type GitHubServer, startGitHub } from "../simulators/github/start-github.ts";
 import { createWorld, type World } from "../simulators/github/world.ts";
 import { simulatedHelmPath } from "../simulators/helm/programs.ts";
@@ -25,6 +26,8 @@ export interface PlaygroundOptions
   readonly bundles: string;
   /** Speed of the simulated clock. */
   readonly speed: number;
+  /** The clock that `speed` is relative to. The runners must have the same pace. Default: the system clock. */
+  readonly clock?: Clock;
   /** The runners' talosconfig. Default: the one of the simulated cluster. */
   readonly talosconfig?: (own: string) => string;
   /** How the nodes differ from the repository. Default: the example drift. */
@@ -76,7 +79,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
 
 async function startIn(folder: string, options: PlaygroundOptions): Promise<Playground> {
   const { bundles, speed, talosconfig = (own) => own, drift = exampleDrift, environments = {}, signal } = options;
-  const { empty = false } = options;
+  const { empty = false, clock } = options;
   const { AKEYLESS_ACCESS_ID: accessId, AKEYLESS_ACCESS_KEY: accessKey } = playgroundStore;
   const [akeyless, factory] = await Promise.all([
     startAkeyless({ items: await readItems(secrets), accessId, accessKey }),
@@ -85,7 +88,7 @@ async function startIn(folder: string, options: PlaygroundOptions): Promise<Play
   const addresses = { gateway: akeyless.url, factory: factory.url };
   const root = await copyExample(join(project, "examples", "talos-v1.11"), join(folder, "repository"), addresses);
   await options.editExample?.(root);
-  const { simulated: cluster } = await startExampleCluster({ root, secrets, drift, speed, empty, signal });
+  const { simulated: cluster } = await startExampleCluster({ root, secrets, drift, speed, clock, empty, signal });
   const maintenanceAddresses = `    maintenanceAddresses: ${JSON.stringify(cluster.maintenanceAddresses)}\n`;
   await appendFile(join(root, ".github", "talos-chatops.yaml"), maintenanceAddresses);
   const world = createWorld(wholeSeconds);

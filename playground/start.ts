@@ -4,8 +4,8 @@ import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { startDemo } from "./demo/start-demo.ts";
 
-/** A one-minute boot takes ten seconds. */
-const speed = 6;
+/** A one-minute boot takes ten seconds, and the comment says one minute. */
+const timeLapse = 6;
 const { values } = parseArgs({ options: { bundles: { type: "string" }, empty: { type: "boolean" } } });
 const bundles = values.bundles ?? join(import.meta.dirname, "..", "dist");
 
@@ -25,14 +25,15 @@ if (missing.length > 0) {
 }
 
 console.log("Starting nodes, Kubernetes, GitHub, runners and the bot …");
-const page = await startDemo({ bundles, speed, port, scenario: values.empty ? "empty" : "plan" }).catch(giveUp);
+const scenario = values.empty ? "empty" : "plan";
+const page = await startDemo({ bundles, timeLapse, port, scenario }).catch(giveUp);
 
 console.log(`
 Open the pull request:
 
   ${page.url}
 
-Click the green button, approve as bob, and watch the nodes.
+Click the green button, approve as bob, and watch the nodes. Their time runs ${timeLapse} times as fast as yours.
 To begin with three empty machines: npm start -- --empty
 Press Ctrl-C to stop.`);
 

@@ -1,4 +1,4 @@
-// The parts of gifenc that the README's animation needs; the package ships no types of its own.
+// The parts of gifenc that the pictures need; the package ships no types of its own.
 declare module "gifenc" {
   type Palette = readonly (readonly number[])[];
 

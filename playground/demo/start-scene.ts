@@ -1,27 +1,35 @@
 /** Starts a playground for one scenario of the demo. */
 
+import { accelerate, systemClock } from "../../simulators/clock.ts";
 import { workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { waitUntil } from "../../simulators/github/runs/repository-changes.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
+import { timeLapseVariables } from "../../simulators/process/spawn-node.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { quickOperations } from "../copy-example.ts";
-import { exampleDrift } from "../example-drift.ts";
 import { runExampleWorkflow } from "../example-workflow.ts";
 import { type Playground, type PlaygroundOptions, runnerEnvironment, startPlayground } from "../start-playground.ts";
 import { accidents, badFlag, upgradeCommand } from "./accidents.ts";
 import type { Accident, Scene } from "./scene.ts";
+import { undoUpdate, updateTalos } from "./tutorial.ts";
 import { watchJobs } from "./watch-jobs.ts";
 import { addWorkers, workerDrift } from "./workers.ts";
 
-export type SceneOptions = Pick<PlaygroundOptions, "bundles" | "speed">;
+export interface SceneOptions extends Pick<PlaygroundOptions, "bundles"> {
+  /** How much faster than real time the nodes and the runners live. The comments then show the times of a real cluster. */
+  readonly timeLapse?: number;
+  /** How much faster than the runners the nodes live. Tests use it, because they don't read the times. */
+  readonly speed?: number;
+}
 
 const settingsFile = ".github/talos-chatops.yaml";
 const syncFile = ".github/workflows/talos-chatops.yaml";
-const demoSettings = "    onMerge: sync\n    notifications: [{ type: ntfy, also: [succeeded] }]\n";
+const syncSettings = "    onMerge: sync\n";
+const phoneSettings = "    notifications: [{ type: ntfy, also: [succeeded] }]\n";
 /** A snapshot could exceed the shortened `installTimeout`. */
 const accidentSettings = "    snapshots: { beforeControlPlanes: false }\n";
 
-/** The same at any speed of the nodes, because it also limits real calls, which a busy machine slows down. */
+/** In real time at any speed, because it also limits real calls, which a busy machine slows down. */
 const shortSeconds = 15;
 
 const addBadFlag = {
@@ -31,25 +39,33 @@ const addBadFlag = {
   edit: (template: string) => template.replace(/^( +)enable-aggregator-routing:.*$/m, '$&\n$1no-such-flag: "true"'),
 };
 
-/** @param scenario `plan`, `empty`, `workers`, or the name of an accident */
+/** How the scenarios differ from `plan`. */
+const starts: Readonly<Record<string, Partial<PlaygroundOptions>>> = {
+  empty: { empty: true, drift: {} },
+  workers: { drift: workerDrift, editExample: addWorkers },
+  tutorial: { drift: {}, editExample: undoUpdate, change: updateTalos },
+  [badFlag.name]: { drift: {}, change: addBadFlag },
+};
+
+/** @param scenario `plan`, `empty`, `workers`, `tutorial`, or the name of an accident */
 export async function startScene(scenario: string, options: SceneOptions): Promise<Scene> {
+  const { bundles, timeLapse = 1, speed = 1 } = options;
   const accident = new Map(Object.entries(accidents)).get(scenario);
   const isEmpty = scenario === "empty";
   const hasBadFlag = scenario === badFlag.name;
   const hasWorkers = scenario === "workers";
-  const drift = hasWorkers ? workerDrift : exampleDrift;
+  const settings = [scenario === "tutorial" ? "" : syncSettings, phoneSettings, accident ? accidentSettings : ""];
+  const pace = (text: string, names: readonly string[]) => withPace(text, names, timeLapse);
   const jobs = watchJobs();
   const { signal } = new AbortController();
   const ntfy = await startHttpService(() => ({ status: 200 }));
   const playground = await startPlayground({
-    ...options,
-    empty: isEmpty,
-    drift: isEmpty || hasBadFlag ? {} : drift,
-    editExample: hasWorkers ? addWorkers : undefined,
-    change: hasBadFlag ? addBadFlag : undefined,
-    settings: (text) =>
-      `${hasBadFlag ? withShortTimeouts(text, ["rebootTimeout"]) : text}${demoSettings}${accident ? accidentSettings : ""}`,
-    environments: { runner: { ...runnerEnvironment, TALOS_NTFY_URL: `${ntfy.url}/talos` } },
+    ...{ bundles, speed, ...starts[scenario] },
+    clock: timeLapse === 1 ? systemClock : accelerate(systemClock, timeLapse),
+    settings: (text) => `${pace(text, hasBadFlag ? ["rebootTimeout"] : [])}${settings.join("")}`,
+    environments: {
+      runner: { ...runnerEnvironment, ...timeLapseVariables(timeLapse), TALOS_NTFY_URL: `${ntfy.url}/talos` },
+    },
     onSpawn: jobs.onSpawn,
     cancelTimes: { terminateMs: 100, killMs: 200 },
     signal,
@@ -61,12 +77,12 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
     ...{ ...playground, isEmpty, hasBadFlag, hasWorkers, accident, jobs, ntfy },
     stop: () => playground.stop().finally(ntfy.close),
     node: playground.cluster.node("talos-m02"),
-    shortenTimeouts: (...names) => setTimeouts(playground, names),
+    shortenTimeouts: (...names) => editSettings(playground, (text) => pace(text, names)),
     merge: (person) => merge(playground, person),
   };
   if (isEmpty) prepareBootstrap(scene);
   else if (accident) prepareAccident(scene, accident, signal);
-  else await postPlan(scene, options.bundles);
+  else await postPlan(scene, bundles);
   return scene;
 }
 
@@ -88,14 +104,16 @@ async function postPlan(scene: Scene, bundles: string): Promise<void> {
   await runExampleWorkflow("bot", event, { ...scene, bundles });
 }
 
-function setTimeouts({ repository, world }: Playground, names: readonly string[]): void {
+function editSettings({ repository, world }: Playground, edit: (text: string) => string): void {
   const text = repository.objects.files(repository.branches.get("main") ?? "")[settingsFile]?.content.toString() ?? "";
-  world.push(repository, "main", { [settingsFile]: withShortTimeouts(text, names) });
+  world.push(repository, "main", { [settingsFile]: edit(text) });
 }
 
-function withShortTimeouts(settings: string, names: readonly string[]): string {
-  const operations = [quickOperations, ...names.map((name) => `${name}: ${shortSeconds}s`)];
-  return settings.replace(/operations: .*/, `operations: { ${operations.join(", ")} }`);
+/** Shortens the named time limits, and no others. In a time lapse, the nodes get the default stabilization time. */
+function withPace(settings: string, names: readonly string[], timeLapse: number): string {
+  const stabilization = timeLapse === 1 ? quickOperations : "stabilization: 30s";
+  const operations = [stabilization, ...names.map((name) => `${name}: ${shortSeconds * timeLapse}s`)];
+  return settings.replace(/stabilization: \w+(, \w+Timeout: \w+)*/, operations.join(", "));
 }
 
 /** The simulated runners take only dispatched runs. The workflow does the same for a push. */

@@ -96,7 +96,7 @@ function suggestChange(scene: Scene): Suggestion {
   }
   return {
     title: "Try it",
-    text: "The plan compares this pull request with the live nodes. talos-m02 is one version behind.",
+    text: "The plan compares this pull request with the live nodes. talos-m02 runs an older Talos version.",
     ...upgrade,
   };
 }

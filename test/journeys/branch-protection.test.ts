@@ -10,7 +10,7 @@ const renovate = "renovate[bot]";
 const update = { [appRelease]: homeOpsFiles[appRelease].replace("10.11.0", "10.11.1") };
 
 async function setUp(flags: string) {
-  const day = await startFirstDay({ hasOldNode: false });
+  const day = await startFirstDay({ drift: {} });
   day.world.addUser(renovate, { type: "Bot" });
   day.world.push(day.repository, "main", homeOpsFiles);
   for (const [path, text] of Object.entries(homeOpsFiles)) await day.write(path, text);

@@ -123,7 +123,7 @@ test.each([
 });
 
 test("the live diff replaces the offline one, a merge syncs it, and the night brings a backup", async () => {
-  const day = await startFirstDay({ hasOldNode: false });
+  const day = await startFirstDay({ drift: {} });
   const { world, repository, from } = day;
   await setUp(day, "--mode solo --on-merge sync");
 

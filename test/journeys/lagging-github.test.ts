@@ -56,7 +56,7 @@ async function readPlan(scene: WholeScene, body: string) {
 
 describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
   it("setup works, and then both diffs and a command without the bot", async () => {
-    const day = await startFirstDay({ hasOldNode: false });
+    const day = await startFirstDay({ drift: {} });
     lag(day, seed);
     await day.setup("--mode approval --reviewers bob --backups none --yes", storeEnvironment);
     day.merge();

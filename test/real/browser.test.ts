@@ -3,10 +3,12 @@ import { readFileSync } from "node:fs";
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, describe, expect, it } from "vitest";
 import { startDemo } from "../../playground/demo/start-demo.ts";
+import { runExampleWorkflow } from "../../playground/example-workflow.ts";
+import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { stageNames } from "../../src/chatops/command.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
-import { openCamera, takesPictures } from "../support/readme-pictures.ts";
+import { openCamera, takesPictures } from "../support/pictures.ts";
 import { findBrowser } from "./support/find-browser.ts";
 
 const axe = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
@@ -16,7 +18,7 @@ afterAll(() => browser?.close());
 
 describe("the demo page", () => {
   it("opens with the plan, and upgrades a node by keyboard", async () => {
-    const desktop = { viewport: { width: 1200, height: 720 }, deviceScaleFactor: takesPictures ? 2 : 1 };
+    const desktop = { viewport: { width: 1200, height: 720 } };
     const { page, button, scene } = await open(desktop);
     const camera = openCamera(page);
     const node = page.getByRole("group", { name: "talos-m02" });
@@ -24,7 +26,6 @@ describe("the demo page", () => {
     expect(await comment.textContent()).toContain("134217728");
     expect(await page.locator(".check").count()).toBe(1);
     expect(await node.innerText()).toContain("v1.11.4");
-    await camera.savePicture("plan.png", comment);
 
     await tabTo(button("Upgrade talos-m02"));
     await camera.frame(3000);
@@ -112,9 +113,54 @@ describe("the demo page", () => {
   });
 });
 
+describe.runIf(takesPictures)("the pictures", () => {
+  // Nothing scrolls in such a tall window.
+  const tall = { viewport: { width: 1200, height: 2600 }, deviceScaleFactor: 2, bypassCSP: true };
+
+  it("of the tutorial", async () => {
+    const { page, button, scene } = await open(tall, "tutorial");
+    const { savePicture } = openCamera(page);
+    const comment = page.getByRole("article").last();
+    await savePicture("update-plan.png", comment);
+
+    await button("Upgrade talos-m02").click();
+    await button("Approve as bob").waitFor();
+    await savePicture("command.png", page.getByRole("article").nth(1));
+    await savePicture("approval.png", comment);
+
+    scene().node.machine.faults.set({ kind: "never-returns" });
+    await button("Approve as bob").click();
+    await page.getByText("down, cordoned").waitFor();
+    await expect.poll(() => comment.innerText()).toMatch(/\bwait\b/);
+    await savePicture("progress.png", comment);
+
+    scene().node.repair("never-returns");
+    await page.getByText("talos-m02 is upgraded").waitFor();
+    await savePicture("done.png", page.getByRole("article").nth(2));
+  });
+
+  it("of a failure, and of a diff without and with the nodes", async () => {
+    const { page, button, scene } = await open(tall, "node-down");
+    const { savePicture } = openCamera(page);
+    await button("Approve as bob").click();
+    await button("Power it on and resume").waitFor();
+    await savePicture("failure.png", page.getByRole("article").last());
+
+    await page.getByText("Start over").click();
+    await Promise.all([page.waitForEvent("load"), button("With a running cluster").click()]);
+    await savePicture("plan.png", page.getByRole("article").last());
+
+    const { issue, repository, server } = scene();
+    issue.comments.length = 0;
+    const event = pullRequestEvent({ repository, apiUrl: server.url, sender: issue.user }, { issue, action: "opened" });
+    await runExampleWorkflow("diff-only", event, { ...scene(), bundles });
+    await savePicture("offline-diff.png", page.getByRole("article").filter({ hasText: /offline/i }));
+  });
+});
+
 async function open(options: BrowserContextOptions, scenario = "plan") {
   const executablePath = findBrowser() ?? expect.fail("There is no browser. Install Chromium, or set CHROMIUM.");
-  const demo = await startDemo({ bundles, speed: takesPictures ? 3 : 100, scenario, port: 0 });
+  const demo = await startDemo({ bundles, ...(takesPictures ? { timeLapse: 6 } : { speed: 100 }), scenario, port: 0 });
   atEnd(demo.close);
   const args = ["--disable-gpu", "--disable-lcd-text", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
   browser ??= await chromium.launch({ executablePath, args });

@@ -40,7 +40,7 @@ function expectNoSecrets(day: FirstDay): void {
 
 describe("under act, the workflows that setup writes", () => {
   it("post the offline diff, replace it with the live one, and sync the merge", async () => {
-    const day = await startFirstDay({ runner: runWithAct, hasOldNode: false });
+    const day = await startFirstDay({ runner: runWithAct, drift: {} });
     const { world, repository, from, cluster } = day;
     await setUp(day, "--mode solo --on-merge sync");
 
@@ -101,7 +101,7 @@ describe("under act, the workflows that setup writes", () => {
   });
 
   it("execute a dispatched command, on a GitHub plan without environments", async () => {
-    const day = await startFirstDay({ runner: runWithAct, isPrivate: true, plan: "free", hasOldNode: false });
+    const day = await startFirstDay({ runner: runWithAct, isPrivate: true, plan: "free", drift: {} });
     await setUp(day, "--mode solo");
     const issue = openPull(day);
 

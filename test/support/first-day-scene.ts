@@ -15,6 +15,7 @@ import type { Issue, WorkflowRun } from "../../simulators/github/state.ts";
 import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { startRunner } from "../../simulators/runner/start-runner.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
+import type { SceneOptions } from "./action-scene.ts";
 import { atEnd } from "./at-end.ts";
 import { bundles } from "./bundles.ts";
 import { settings, start } from "./drive-action.ts";
@@ -29,14 +30,15 @@ interface TriggerOptions extends Pick<RunnerOptions, "review"> {
   readonly after?: string;
 }
 
-/** Starts with the settings only in alice's clone, as after `init`. The old node is talos-m02. */
+const oneOldNode: SceneOptions["drift"] = { "talos-m02": beforeUpdate["talos-m02"] };
+
+/** Starts with the settings only in alice's clone, as after `init`. */
 export async function startFirstDay({
   isPrivate = false,
   plan = "team",
-  hasOldNode = true,
+  drift = oneOldNode,
   runner = runWorkflow,
 } = {}) {
-  const drift = hasOldNode ? { "talos-m02": beforeUpdate["talos-m02"] } : undefined;
   const scene = await start({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });

@@ -5,9 +5,6 @@ import { PassThrough, Writable } from "node:stream";
 import type { Repository, TokenPermissions } from "../../simulators/github/state.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
-import { run as runDoctor } from "../../src/cli/commands/doctor.ts";
-import { run as runSetup } from "../../src/cli/commands/setup.ts";
-import { run as runUninstall } from "../../src/cli/commands/uninstall.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
 import { createOutput } from "../../src/terminal/output.ts";
 import { calm, startTestGitHub, type TestGitHub } from "./github.ts";
@@ -81,7 +78,8 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
       { ...environment, ...variables },
       { answers, ...watch },
     );
-  const doctor = () => runCommand("doctor", root, environment);
+  const cli = (line: string) => runCommand(line, root, environment);
+  const doctor = () => cli("doctor");
   const uninstall = (line = "--yes", variables: Readonly<Record<string, string>> = {}, watch: Watch & Answers = {}) =>
     runCommand(`uninstall ${line}`, root, { ...environment, ...variables }, watch);
   const merge = () => {
@@ -92,7 +90,7 @@ export async function cloneForSetup({ world, server, repository }: TestGitHub) {
     return textsOf(repository);
   };
   const writes = () => server.requests.filter(({ method, path }) => method !== "GET" && path !== "/graphql");
-  return { root, action, environment, write, token, setup, doctor, uninstall, merge, writes };
+  return { root, action, environment, write, token, cli, setup, doctor, uninstall, merge, writes };
 }
 
 interface Watch {
@@ -105,8 +103,6 @@ interface Answers {
   /** With answers, it runs on a terminal. */
   readonly answers?: readonly string[];
 }
-
-const commands: Readonly<Record<string, typeof runSetup>> = { doctor: runDoctor, uninstall: runUninstall };
 
 async function runCommand(
   line: string,
@@ -129,7 +125,7 @@ async function runCommand(
   };
   const stdout = Object.assign(new Writable({ write }), { isTTY });
   const output = createOutput({ stdout, stderr: stdout, environment, color: false, json: false, verbose: false });
-  const run = commands[line.split(" ")[0] ?? ""] ?? runSetup;
+  const { run } = await invocation.command.load();
   await run({ ...invocation, output, environment, directory, stdin, signal, deferInterrupt: () => calm.signal });
   return text;
 }
