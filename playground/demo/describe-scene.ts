@@ -56,7 +56,8 @@ function describeComment({ body, createdAt, id, reactions, updatedAt, user }: Co
     author: user.login.replace("[bot]", ""),
     isBot: user.type === "Bot",
     isEdited: updatedAt !== createdAt,
-    body,
+    // The simulated image factory stands for the real one.
+    body: body.replace(/127\.0\.0\.1:\d+(?=\/metal-installer)/g, "factory.talos.dev"),
     at: createdAt.slice(11, 19),
     reactions: countReactions(reactions),
   };

@@ -130,8 +130,7 @@ describe.runIf(takesPictures)("the pictures", () => {
 
     scene().node.machine.faults.set({ kind: "never-returns" });
     await button("Approve as bob").click();
-    await page.getByText("down, cordoned").waitFor();
-    await expect.poll(() => comment.innerText()).toMatch(/\bwait\b/);
+    await comment.getByText("rebooting").first().waitFor();
     await savePicture("progress.png", comment);
 
     scene().node.repair("never-returns");
@@ -153,8 +152,9 @@ describe.runIf(takesPictures)("the pictures", () => {
     const { issue, repository, server } = scene();
     issue.comments.length = 0;
     const event = pullRequestEvent({ repository, apiUrl: server.url, sender: issue.user }, { issue, action: "opened" });
-    await runExampleWorkflow("diff-only", event, { ...scene(), bundles });
-    await savePicture("offline-diff.png", page.getByRole("article").filter({ hasText: /offline/i }));
+    const [diff] = await runExampleWorkflow("diff-only", event, { ...scene(), bundles });
+    expect(issue.comments, diff?.step?.log).toHaveLength(1);
+    await savePicture("offline-diff.png", page.locator(`#issuecomment-${issue.comments[0]?.id}`));
   });
 });
 
