@@ -8,7 +8,7 @@ export interface SpawnOptions {
 /** The Node.js flag that keeps a process from connecting to anything outside loopback. */
 export const loopbackFlag = `--import=${new URL("loopback-only.js", import.meta.url)}`;
 
-/** Returns the variables that make a Node.js program's clock and pauses run `factor` times as fast. */
+/** Returns the variables that make the operations of a Node.js program run `factor` times as fast. */
 export function timeLapseVariables(factor: number): Readonly<Record<string, string>> {
   return { NODE_OPTIONS: `--import=${new URL("time-lapse.js", import.meta.url)}`, TIME_LAPSE: String(factor) };
 }

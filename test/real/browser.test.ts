@@ -46,7 +46,7 @@ describe("the demo page", () => {
 
     scene().node.repair("never-returns");
     await camera.filmUntil(page.getByText("talos-m02 is upgraded"));
-    expect(await node.innerText()).toMatch(/v1\.11\.5.*✓ uncordon/s);
+    expect(await node.innerText()).toMatch(/v1\.11\.5.*✓ uncordon.*✓ verify/s);
     await camera.frame(4000);
     await camera.saveFilm("demo.gif");
     await page.emulateMedia({ colorScheme: "dark" });
@@ -135,7 +135,8 @@ describe.runIf(takesPictures)("the pictures", () => {
 
     scene().node.repair("never-returns");
     await page.getByText("talos-m02 is upgraded").waitFor();
-    await savePicture("done.png", page.getByRole("article").nth(2));
+    expect(await comment.innerText()).toContain("done, 1 of 1");
+    await savePicture("done.png", comment);
   });
 
   it("of a failure, and of a diff without and with the nodes", async () => {

@@ -43,7 +43,7 @@ async function explainNoLayout({ files, signal }: RenderContext): Promise<UserEr
     `Cannot find the nodes: their configs are built with ${programs.join(" and ")}, which talos-chatops doesn't evaluate`,
     {
       code: "layout_unknown",
-      hint: "Add the workflow diff-only.yaml from docs/guides/offline-diff.md, which needs no settings. A pull request then shows which inputs change, and any new Talos or Kubernetes version. Commands that contact a node need each node's config or patches in Git: see docs/reference/settings.md.",
+      hint: "Add the workflow examples/workflows/diff-only.yaml, which needs no settings. A pull request then shows which inputs change, and any new Talos or Kubernetes version. Commands that contact a node need each node's config or patches in Git: see docs/reference/settings.md.",
     },
   );
 }
