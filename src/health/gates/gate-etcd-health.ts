@@ -162,6 +162,6 @@ function gateLag(sources: readonly EtcdSource[]): readonly GateFinding[] {
   if (late.length === 0) return [];
 
   const message = "An etcd member is behind the others";
-  const hint = "Wait until it catches up. If it doesn't, check for a slow disk.";
+  const hint = "Wait until this etcd member has caught up. If it stays behind, check its disk.";
   return [{ code: "etcd_lag", severity: "error", message, evidence: late, hint }];
 }

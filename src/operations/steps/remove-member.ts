@@ -79,7 +79,7 @@ async function readMembers(context: BasicNodeContext): Promise<readonly EtcdMemb
 function noPeer({ name }: Node): UserError {
   return new UserError(`Cannot tell whether ${name} left etcd: no other member answers`, {
     code: "operation_refused",
-    hint: `Run \`etcd status\`. If ${name} is still a member, remove it.`,
+    hint: `Run \`etcd status\`. If ${name} is still a member, remove it with talosctl etcd remove-member.`,
   });
 }
 

@@ -124,7 +124,7 @@ const installRefusals: readonly TalosRefusal[] = [
     text: /in progress/i,
     as: "node_busy",
     message: "is busy with another installation",
-    hint: "Wait until it is done.",
+    hint: "Wait until the node has finished, then try again.",
   },
   notInstalled,
   {

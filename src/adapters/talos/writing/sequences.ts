@@ -131,7 +131,7 @@ const upgradeRequest = (image: string, stage: boolean, mode: RebootMode): Sequen
       text: /upgrade mutex/i,
       as: "node_busy",
       message: "must wait for another control plane node that is upgrading",
-      hint: "Wait until it is done.",
+      hint: "Wait until the node has finished, then try again.",
     },
     {
       code: Code.Unknown,
