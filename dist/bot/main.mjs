@@ -26310,7 +26310,7 @@ var init_control_commands = __esm({
       field: "plan",
       kind: "plan",
       required: true,
-      description: "its digest, copied from the plan's comment"
+      description: "the plan's id, copied from the plan's comment"
     };
     approvalCommands = {
       approve: {
@@ -26323,7 +26323,7 @@ var init_control_commands = __esm({
         flags: [],
         summary: "approve another person's plan",
         description: "Approves a plan that needs approval by comment. You need permission to run the command yourself. You can't approve your own request.",
-        examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "the plan with this digest, and no other" }]
+        examples: [{ line: "approve 3f9a1c2e77b04d58a6e1c90b52d7f843", does: "the plan with this id, and no other" }]
       },
       reject: {
         name: "reject",
@@ -26391,7 +26391,7 @@ var init_credential_commands = __esm({
 });
 
 // src/chatops/maintenance-commands.ts
-var nodes, node, dryRun, acceptDowntime, allow, allowExtensionChange, withoutLock, exclude, drainFlags, rebootMode, confirm, confirmCluster, everywhere, typed, maintenanceCommands;
+var nodes, node, dryRun, acceptDowntime, allow, withoutLock, exclude, drainFlags, rebootMode, confirm, confirmCluster, everywhere, typed, maintenanceCommands;
 var init_maintenance_commands = __esm({
   "src/chatops/maintenance-commands.ts"() {
     "use strict";
@@ -26425,12 +26425,6 @@ var init_maintenance_commands = __esm({
       field: "allow",
       value: { kind: "risks" },
       description: "accept the risks that the plan names, separated by commas"
-    };
-    allowExtensionChange = {
-      name: "allow-extension-change",
-      field: "allowExtensionChange",
-      value: { kind: "switch", sets: true },
-      description: "the same as --allow extensions"
     };
     withoutLock = {
       name: "without-lock",
@@ -26510,11 +26504,10 @@ var init_maintenance_commands = __esm({
           dryRun,
           acceptDowntime,
           allow,
-          allowExtensionChange,
           withoutLock
         ],
         summary: "make nodes match the repository: Talos, config, Kubernetes",
-        description: "Gives each node what it lacks, with one drain and one reboot where possible. Takes minor versions one at a time.",
+        description: "Upgrades Talos, applies the config and upgrades Kubernetes as needed, with one drain and one reboot where possible. Upgrades one minor version at a time.",
         examples: [
           { line: "sync", does: "the whole cluster" },
           { line: "sync --canary talos-w01", does: "one node first, then the others if it stays healthy" }
@@ -26538,7 +26531,7 @@ var init_maintenance_commands = __esm({
             name: "for",
             field: "revertAfterSeconds",
             value: { kind: "seconds" },
-            description: "time until a try reverts, such as 90s or 5m",
+            description: "time until Talos restores the previous config in try mode, such as 90s or 5m",
             onlyWith: { flag: "mode", value: "try" }
           },
           ...drainFlags,
@@ -26601,7 +26594,6 @@ var init_maintenance_commands = __esm({
           dryRun,
           acceptDowntime,
           allow,
-          allowExtensionChange,
           withoutLock
         ],
         summary: "upgrade nodes to the desired Talos version and schematic",
@@ -26911,8 +26903,8 @@ var init_read_commands = __esm({
         args: [],
         flags: [],
         summary: "check whether the cluster is ready for changes",
-        description: "Runs all gates, and the health checks from the settings.",
-        examples: [{ line: "health", does: "all gates and checks" }]
+        description: "Runs the built-in checks, and your checks from the settings.",
+        examples: [{ line: "health", does: "run all checks" }]
       },
       history: {
         name: "history",
@@ -27175,10 +27167,10 @@ var init_consents = __esm({
       "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
       "unhealthy-nodes": "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
       "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
-      "failing-checks": "The operation doesn't wait for your checks. A reboot can make the cause of a failing one worse.",
-      "no-hooks": "Your Jobs before and after the operation don't run. Nothing prepares the cluster, or undoes that.",
+      "failing-checks": "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
+      "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
       "lose-fallback": "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
-      "manifest-delete": "Kubernetes objects that no bootstrap manifest has any more are deleted, with all that they hold.",
+      "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, with all that they hold.",
       "manifest-overwrite": "A bootstrap manifest replaces what another manager, such as Flux, Helm or kubectl, has set."
     };
   }
@@ -27215,7 +27207,7 @@ function readLabelSelector(word3) {
 }
 function readPlan(word3) {
   if (/^[0-9a-f]{32,64}$/i.test(word3.text)) return word3.text.toLowerCase();
-  return invalid(word3, "This isn't a plan digest", "Copy all 32 digits of the digest from the plan's comment.");
+  return invalid(word3, "This isn't a plan's id", "Copy all 32 characters of the id from the plan's comment.");
 }
 function readSnapshot(word3) {
   if (/^[\w./][\w./:+-]{0,500}$/.test(word3.text)) return word3.text;
@@ -34767,7 +34759,7 @@ var init_settings_schema = __esm({
       secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
       clusterName: nonEmpty.check(described("Name of the cluster in the configs.")),
       endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
-      talosVersion: nonEmpty.check(described("Decides the form of the config, like --talos-version.")),
+      talosVersion: nonEmpty.check(described("The Talos version that the config is generated for, like --talos-version.")),
       kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
       installImage: nonEmpty.check(described("Installer image, with its tag.")),
       installDisk: optional2(string2(), "Disk to install Talos on (default: /dev/sda)."),
@@ -34808,7 +34800,10 @@ var init_settings_schema = __esm({
         array(path),
         "YAML, JSON, TOML or dotenv files whose top-level keys become names in templates."
       ),
-      todo: optional2(array(string2()), "Open questions from init. Until you remove them, only an offline diff works."),
+      todo: optional2(
+        array(string2()),
+        "Open questions from init. Until you answer and remove the questions, only an offline diff works."
+      ),
       strict: optional2(
         boolean2(),
         "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false)."
@@ -34874,10 +34869,13 @@ var init_settings_schema = __esm({
       labelSelector: optional2(selector, "Selects objects by label. Can't be used with name."),
       expr: string2().check(described("CEL that must be true for every object. It can use object, self and status.")),
       allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
-      timeout: optional2(duration3, "How long an operation waits for it, before it pauses or reverts (default: 10m)."),
+      timeout: optional2(
+        duration3,
+        "How long an operation waits for the check to pass, before the operation pauses or reverts (default: 10m)."
+      ),
       onFailure: optional2(
         _enum(["wait", "revert"]),
-        "With revert, a change is undone if the check passed before it, and stays false after it (default: wait)."
+        "What happens if the check passed before a change, and keeps failing afterwards: the operation waits, or reverts the change (default: wait)."
       ),
       description: optional2(string2(), "The check's name in reports (default: kind and name).")
     });
@@ -34896,9 +34894,9 @@ var init_settings_schema = __esm({
     permission = strictObject({
       commands: optional2(
         array(_enum(permissionNames)).check(_minLength(1, "must name a command")),
-        "Names of commands, or the risks read, change and destroy (default: all commands)."
+        "Names of commands, or read, change or destroy for all commands of that kind (default: all commands)."
       ),
-      nodes: optional2(role, "Only for commands on nodes of this role (default: both roles)."),
+      nodes: optional2(role, "The rule applies only to commands for nodes of this role (default: both roles)."),
       role: optional2(
         _enum(["read", "triage", "write", "maintain", "admin"]),
         "Minimum role in the repository (default: write, but none for Apps and team members)."
@@ -34974,21 +34972,30 @@ var init_settings_schema = __esm({
         podSelectors,
         "Label selectors for pods that a drain deletes if a disruption budget still blocks them after drainTimeout."
       ),
-      exclude: optional2(workers, "Workers that operations leave alone, unless a command gives their name."),
-      mayBeOff: optional2(workers, "Workers that operations leave out while they are off. A later sync catches them up."),
-      drainTimeout: optional2(duration3, "How long a drain waits while no pod or volume leaves the node (default: 10m)."),
-      rebootTimeout: optional2(duration3, "How long a rebooting node may make no progress (default: 15m)."),
+      exclude: optional2(workers, "Workers that operations leave alone, unless you name the worker in the command."),
+      mayBeOff: optional2(workers, "Workers that operations leave out while they are off. A later sync updates them."),
+      drainTimeout: optional2(
+        duration3,
+        "A drain stops waiting if no pod or volume has left the node for this long (default: 10m)."
+      ),
+      rebootTimeout: optional2(
+        duration3,
+        "An operation stops waiting for a rebooting node that has made no progress for this long (default: 15m)."
+      ),
       restartTimeout: optional2(
         duration3,
-        "How long a node or a rollout may make no progress after a change without a reboot (default: 5m, or rebootTimeout if that is shorter)."
+        "Like rebootTimeout, but for a node or a rollout after a change without a reboot (default: 5m, or rebootTimeout if that is shorter)."
       ),
       rebootMode: optional2(
         _enum(rebootModes),
         "How nodes reboot: default uses kexec, powercycle goes through the firmware (default: default)."
       ),
       installTimeout: optional2(duration3, "Time limit for an image pull, an install or an etcd snapshot (default: 15m)."),
-      stabilization: optional2(duration3, "How long a changed node has to stay healthy before it is done (default: 30s)."),
-      autoRevert: optional2(boolean2(), "Undo a change on the node that fails with it (default: true)."),
+      stabilization: optional2(
+        duration3,
+        "How long a changed node has to stay healthy before the next node starts (default: 30s)."
+      ),
+      autoRevert: optional2(boolean2(), "Revert the change on a node if the node fails after the change (default: true)."),
       maxUnavailable: optional2(
         workerLimit,
         "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1)."
@@ -35002,7 +35009,9 @@ var init_settings_schema = __esm({
         "Days on which the window opens, mon to sun (default: every day)."
       ),
       from: time5.check(described("Local time when the window opens, such as 02:00.")),
-      to: time5.check(described("When it closes. If this isn't after from, it closes on the next day.")),
+      to: time5.check(
+        described("Local time when the window closes. With from 22:00 and to 02:00, the window closes on the next day.")
+      ),
       timezone: string2().check(refine(isTimezone, "must be a time zone such as Europe/Berlin"), described("IANA time zone."))
     });
     fixedPath = matching2(
@@ -35053,7 +35062,7 @@ var init_settings_schema = __esm({
       ),
       also: optional2(
         array(_enum(["started", "succeeded"])),
-        "Further events to send (default: only those that need a person). Not for Alertmanager."
+        "Also send a message when an operation has started or succeeded (default: only when an operation needs you). Not for Alertmanager."
       ),
       service: optional2(
         matching2(/^[a-z0-9-]+\/[a-z0-9-]+$/, "must be a namespace and a Service, such as monitoring/alertmanager"),
@@ -35102,10 +35111,10 @@ var init_settings_schema = __esm({
         "Where each machine listens until it has a config, such as its DHCP address (default: the node's address)."
       ),
       factory: optional2(url2, "Image factory (default: https://factory.talos.dev)."),
-      secrets: optional2(secrets, "How secret references are looked up."),
-      checks: optional2(array(checkSchema), "Additional health checks."),
+      secrets: optional2(secrets, "The stores that have your secrets."),
+      checks: optional2(array(checkSchema), "Your checks, which must pass before the next node changes."),
       jobs: optional2(array(job), "Kubernetes Jobs that run as checks, or before and after an operation."),
-      notifications: optional2(notifications, "Where to send a message when a person is needed, besides GitHub."),
+      notifications: optional2(notifications, "Where to send a message when an operation needs you, besides GitHub."),
       approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
       onMerge: optional2(
         _enum(["plan", "ask", "sync"]),
@@ -35113,9 +35122,12 @@ var init_settings_schema = __esm({
       ),
       after: optional2(
         union([name2, array(name2).check(_minLength(1, "must name a cluster"))]),
-        "Clusters that must run a commit, and be healthy, before a merge syncs this one."
+        "Clusters that must run a commit, and be healthy, before a merge syncs this cluster."
       ),
-      soak: optional2(duration3, "How long the clusters under after must have run the commit (default: 0s)."),
+      soak: optional2(
+        duration3,
+        "How long the clusters listed in after must have run a commit before this cluster gets the commit (default: 0s)."
+      ),
       permissions: optional2(
         array(permission),
         "Who may run each command. The first matching rule decides (default: admin for destroy, otherwise write)."
@@ -35132,13 +35144,16 @@ var init_settings_schema = __esm({
     bot = strictObject({
       appId: int().check(
         _positive("must be the ID of a GitHub App"),
-        described("ID of the bot's GitHub App. Runs accept requests only from this app.")
+        described("ID of the bot's GitHub App. The action trusts only this App to pass on commands.")
       ),
       workflow: optional2(
         matching2(/^[A-Za-z0-9._-]+\.ya?ml$/, "must be the name of a file in .github/workflows"),
         "File in .github/workflows that the bot starts (default: talos-chatops.yaml)."
       ),
-      expires: optional2(duration3, "How long a request can wait before it starts (default: 24h).")
+      expires: optional2(
+        duration3,
+        "How long a command may wait for an approval or a runner before it expires (default: 24h)."
+      )
     });
     settingsSchema = strictObject({
       clusters: record(name2, cluster2).check(described("One entry for each Talos cluster of the repository.")),
@@ -35147,8 +35162,72 @@ var init_settings_schema = __esm({
   }
 });
 
-// src/cluster/read-node-list.ts
-async function readNodeList({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
+// omitted:./propose-base-and-patches.ts
+var propose_base_and_patches_exports = {};
+__export(propose_base_and_patches_exports, {
+  default: () => propose_base_and_patches_default
+});
+var propose_base_and_patches_default;
+var init_propose_base_and_patches = __esm({
+  "omitted:./propose-base-and-patches.ts"() {
+    propose_base_and_patches_default = void 0;
+  }
+});
+
+// omitted:./read-written-layers.ts
+var read_written_layers_exports = {};
+__export(read_written_layers_exports, {
+  default: () => read_written_layers_default
+});
+var read_written_layers_default;
+var init_read_written_layers = __esm({
+  "omitted:./read-written-layers.ts"() {
+    read_written_layers_default = void 0;
+  }
+});
+
+// omitted:./propose-gen-config.ts
+var propose_gen_config_exports = {};
+__export(propose_gen_config_exports, {
+  default: () => propose_gen_config_default
+});
+var propose_gen_config_default;
+var init_propose_gen_config = __esm({
+  "omitted:./propose-gen-config.ts"() {
+    propose_gen_config_default = void 0;
+  }
+});
+
+// omitted:./read-generated-layers.ts
+var read_generated_layers_exports = {};
+__export(read_generated_layers_exports, {
+  default: () => read_generated_layers_default
+});
+var read_generated_layers_default;
+var init_read_generated_layers = __esm({
+  "omitted:./read-generated-layers.ts"() {
+    read_generated_layers_default = void 0;
+  }
+});
+
+// omitted:./propose-talhelper.ts
+var propose_talhelper_exports = {};
+__export(propose_talhelper_exports, {
+  default: () => propose_talhelper_default
+});
+var propose_talhelper_default;
+var init_propose_talhelper = __esm({
+  "omitted:./propose-talhelper.ts"() {
+    propose_talhelper_default = void 0;
+  }
+});
+
+// src/layouts/read-node-list.ts
+async function readNodeList(list5, files, options2) {
+  const nodes3 = await readEntries(list5, files, options2);
+  return nodes3 instanceof UserError ? { nodes: [], ambiguous: [], problem: nodes3 } : { nodes: nodes3, ambiguous: [] };
+}
+async function readEntries({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
   const text3 = await files.read(file, options2);
   const source = text3?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
   const { documents, lineCounter } = spendOn(file, () => parseWithMergeKeys(source));
@@ -35185,18 +35264,18 @@ async function readNodeList({ layout, file, schema: schema11, toEntries: toEntri
 }
 var maxNodes2;
 var init_read_node_list = __esm({
-  "src/cluster/read-node-list.ts"() {
+  "src/layouts/read-node-list.ts"() {
     "use strict";
     init_browser();
     init_mini();
+    init_parse_documents();
     init_diff_budget();
     init_errors();
-    init_parse_documents();
     maxNodes2 = 1e3;
   }
 });
 
-// src/cluster/talenv.ts
+// src/layouts/talhelper/talenv.ts
 async function findBeside(talconfig, name3, files) {
   const paths2 = defaultPaths(talconfig, name3);
   const texts3 = await Promise.all(paths2.map((path5) => files.read(path5)));
@@ -35222,7 +35301,7 @@ function parseTalenv(source) {
 }
 var import_node_path4, maxLength, assignment3;
 var init_talenv = __esm({
-  "src/cluster/talenv.ts"() {
+  "src/layouts/talhelper/talenv.ts"() {
     "use strict";
     import_node_path4 = __toESM(require_node_path(), 1);
     maxLength = 1e6;
@@ -35230,12 +35309,13 @@ var init_talenv = __esm({
   }
 });
 
-// src/cluster/read-talhelper-nodes.ts
+// src/layouts/talhelper/read-talhelper-nodes.ts
 var read_talhelper_nodes_exports = {};
 __export(read_talhelper_nodes_exports, {
   readTalhelperNodes: () => readTalhelperNodes
 });
-async function readTalhelperNodes(file, config5, files, options2) {
+async function readTalhelperNodes(config5, files, options2) {
+  const file = config5.base;
   const schema11 = talconfigSchema(await readPlainVariables(file, config5, files));
   return readNodeList({ layout: "talhelper", file, schema: schema11, toEntries }, files, options2);
 }
@@ -35278,6 +35358,7 @@ function toEntries({ hostname, ipAddress, controlPlane: controlPlane2 }, positio
     fileName,
     role: role2,
     address: isUnknown(address4) ? fileName : address4,
+    hasUnreadAddress: isUnknown(address4) || void 0,
     position,
     variables: {}
   });
@@ -35295,11 +35376,11 @@ function toName(text3) {
 }
 var isEncrypted, isUnknown, isTrue, isFalse;
 var init_read_talhelper_nodes = __esm({
-  "src/cluster/read-talhelper-nodes.ts"() {
+  "src/layouts/talhelper/read-talhelper-nodes.ts"() {
     "use strict";
     init_mini();
-    init_read_node_list();
     init_settings_schema();
+    init_read_node_list();
     init_talenv();
     isEncrypted = (text3) => text3.startsWith("ENC[");
     isUnknown = (text3) => isEncrypted(text3) || /\$|:\/\//.test(text3);
@@ -35308,30 +35389,68 @@ var init_read_talhelper_nodes = __esm({
   }
 });
 
-// src/cluster/read-topf-nodes.ts
+// omitted:./read-talhelper-layers.ts
+var read_talhelper_layers_exports = {};
+__export(read_talhelper_layers_exports, {
+  default: () => read_talhelper_layers_default
+});
+var read_talhelper_layers_default;
+var init_read_talhelper_layers = __esm({
+  "omitted:./read-talhelper-layers.ts"() {
+    read_talhelper_layers_default = void 0;
+  }
+});
+
+// omitted:./list-talhelper-inputs.ts
+var list_talhelper_inputs_exports = {};
+__export(list_talhelper_inputs_exports, {
+  default: () => list_talhelper_inputs_default
+});
+var list_talhelper_inputs_default;
+var init_list_talhelper_inputs = __esm({
+  "omitted:./list-talhelper-inputs.ts"() {
+    list_talhelper_inputs_default = void 0;
+  }
+});
+
+// omitted:./propose-topf.ts
+var propose_topf_exports = {};
+__export(propose_topf_exports, {
+  default: () => propose_topf_default
+});
+var propose_topf_default;
+var init_propose_topf = __esm({
+  "omitted:./propose-topf.ts"() {
+    propose_topf_default = void 0;
+  }
+});
+
+// src/layouts/topf/read-topf-nodes.ts
 var read_topf_nodes_exports = {};
 __export(read_topf_nodes_exports, {
   readTopfNodes: () => readTopfNodes
 });
-function readTopfNodes(file, files, options2) {
+function readTopfNodes({ base: file }, files, options2) {
   return readNodeList({ layout: "topf", file, schema: schema8, toEntries: (node3) => [toEntry(node3)] }, files, options2);
 }
 function toEntry({ host, role: role2, ip }) {
+  const isSecret = secret2.test(ip ?? "");
   return {
     name: usableName(host),
     fileName: host,
     role: role2 === "worker" ? "worker" : "controlplane",
-    address: ip && !secret2.test(ip) ? ip : host,
+    address: ip && !isSecret ? ip : host,
+    hasUnreadAddress: isSecret || void 0,
     variables: {}
   };
 }
 var secret2, hostRule, ipRule, nodeSchema, listRule, schema8;
 var init_read_topf_nodes = __esm({
-  "src/cluster/read-topf-nodes.ts"() {
+  "src/layouts/topf/read-topf-nodes.ts"() {
     "use strict";
     init_mini();
-    init_read_node_list();
     init_settings_schema();
+    init_read_node_list();
     secret2 = /^ENC\[|ref\+\w+:\/\//;
     hostRule = "must be a host name in plain text";
     ipRule = "must be an IP address";
@@ -35350,6 +35469,30 @@ var init_read_topf_nodes = __esm({
       },
       "must be a map"
     );
+  }
+});
+
+// omitted:./read-topf-layers.ts
+var read_topf_layers_exports = {};
+__export(read_topf_layers_exports, {
+  default: () => read_topf_layers_default
+});
+var read_topf_layers_default;
+var init_read_topf_layers = __esm({
+  "omitted:./read-topf-layers.ts"() {
+    read_topf_layers_default = void 0;
+  }
+});
+
+// omitted:./list-topf-inputs.ts
+var list_topf_inputs_exports = {};
+__export(list_topf_inputs_exports, {
+  default: () => list_topf_inputs_default
+});
+var list_topf_inputs_default;
+var init_list_topf_inputs = __esm({
+  "omitted:./list-topf-inputs.ts"() {
+    list_topf_inputs_default = void 0;
   }
 });
 
@@ -62278,6 +62421,8 @@ var package_default = {
     playground: "node playground/stay.ts",
     bot: "node --max-semi-space-size=4 src/bot.ts",
     build: "node scripts/build.ts",
+    docs: "npm ci --prefix site && npm run --prefix site dev",
+    "docs:build": "npm ci --prefix site && tsc -p site && npm run --prefix site build",
     test: "vitest run --mode fast",
     "test:journeys": "vitest run --mode journeys",
     "test:real": "node scripts/install-programs.ts && vitest run --mode real",
@@ -62299,7 +62444,7 @@ var package_default = {
     format: "biome check --write .",
     "generate:publisher": "node scripts/publisher.ts --write",
     "generate:docs": "node scripts/generate-docs.ts",
-    "generate:pictures": "TAKE_PICTURES=1 vitest run --mode real test/real/browser.test.ts -t keyboard",
+    "generate:pictures": "TAKE_PICTURES=1 vitest run --mode real test/real/browser.test.ts -t 'keyboard|pictures'",
     "generate:proto": "buf generate",
     bench: "node bench/run.ts"
   },
@@ -63000,7 +63145,6 @@ function unknownFlag(typed2, span, known2) {
 var writeFlags = {
   dryRun: false,
   acceptDowntime: false,
-  allowExtensionChange: false,
   withoutLock: false
 };
 function readFlags({ flags }, given) {
@@ -63072,7 +63216,7 @@ function readQuoted(line, start, ends2) {
 // src/chatops/terminal-commands.ts
 var names2 = [
   ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
-  ...["validate", "template", "patch", "redact", "completion", "version"]
+  ...["validate", "template", "patch", "redact", "completion"]
 ];
 function adviseOnTerminal(name3) {
   if (!names2.includes(name3)) return void 0;
@@ -65938,7 +66082,11 @@ var delayRules = [
   },
   { waitsFor: "reboot", fields: ofUserVolumes("encryption"), unlessNew: "document" },
   // Talos loads a new module, but never unloads one.
-  { waitsFor: "reboot", fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"] },
+  {
+    waitsFor: "reboot",
+    fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"],
+    unlessNew: "parent"
+  },
   { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
   // containerd reads credentials at its start. Since 1.14, Talos restarts it.
   { waitsFor: "reboot", fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"], until: "1.14" },
@@ -67137,6 +67285,8 @@ function redactPlan(plan3, secrets2) {
     revision: text3(plan3.revision),
     command: text3(plan3.command),
     mode: plan3.mode,
+    detected: plan3.detected,
+    uncompared: plan3.uncompared,
     nodes: plan3.nodes.map(redact2),
     files: plan3.files?.map((file) => redactFile(file, secrets2)),
     digest: plan3.digest.value,
@@ -67146,9 +67296,9 @@ function redactPlan(plan3, secrets2) {
 }
 function redactFile(file, secrets2) {
   const { text: text3 } = secrets2;
-  const { kind, content, lines } = file;
+  const { kind, content, program, lines } = file;
   const notes = file.notes.map((note) => redactNote(note, text3));
-  const facts = { path: text3(file.path), oldPath: redactData(file.oldPath, text3), kind, lines, notes };
+  const facts = { path: text3(file.path), oldPath: redactData(file.oldPath, text3), kind, program, lines, notes };
   try {
     return { ...facts, content, documents: redactFileDocuments(file, secrets2) };
   } catch {
@@ -67212,7 +67362,8 @@ function redactDocument2(document, secrets2) {
       kind: kind2,
       isPending: isPending || void 0,
       path: redactPath({ kind: kind2, path: path5 }, secrets2),
-      origin: origin2 && redactLocation(origin2, secrets2.text)
+      origin: origin2 && redactLocation(origin2, secrets2.text),
+      basis: origin2?.basis
     }))
   };
 }
@@ -67371,6 +67522,7 @@ var likely = [
   /talos|talconfig|talenv|clusterenv|talsecret|topf|tuppr|system-upgrade/i,
   /machine-?config|control-?plane|schematic|(^|\/)(nodes?|workers?|patches)\//i,
   /just|taskfile|makefile|mise/i,
+  /\.(tf|tofu|hcl)$|pulumi|ansible\/(playbooks?|inventory)|(group|host)_vars/i,
   // Whatever is near the root.
   /^[^/]+(\/[^/]+)?$/
 ];
@@ -67542,7 +67694,7 @@ function refuseOddFile(path5, entry, { maxBytes }) {
   }
   if (entry.bytes > maxBytes) {
     throw new UserError(`Cannot read ${path5}: it has ${entry.bytes} bytes, more than ${maxBytes}`, {
-      code: "config_invalid",
+      code: "file_too_large",
       location: { file: path5 },
       hint: "Split it into smaller files."
     });
@@ -67558,373 +67710,12 @@ function refuseTooMuch(files, bytes, { maxFiles, maxBytes }) {
   });
 }
 
-// src/cluster/read-settings.ts
+// src/settings/read-settings.ts
 init_browser();
 init_mini();
-init_errors();
 
-// src/cluster/check-order.ts
-init_nearest_name();
-
-// src/cluster/settings-problem.ts
-init_browser();
-init_errors();
-init_nearest_name();
-init_settings_schema();
-function settingsProblem(source, issues) {
-  const rank = ({ code: code2 }) => code2 === "unrecognized_keys" ? 0 : 1;
-  const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue2) => describe3(source, issue2));
-  const [first, ...others] = problems;
-  if (first === void 0) throw new Error("a refused settings file must have an issue");
-  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
-  return settingsError(source, { ...first, message: `${first.message}${more}` });
-}
-function settingsError(source, problem) {
-  const place = problem.path.length === 0 ? "" : `${formatSettingsPath(problem.path)} `;
-  return new UserError(`Cannot use ${source.path}: ${place}${problem.message}`, {
-    code: "settings_invalid",
-    location: locate(source, problem.path, problem.atKey === true),
-    hint: problem.hint
-  });
-}
-function describe3(source, issue2) {
-  switch (issue2.code) {
-    case "unrecognized_keys":
-      return issue2.keys.map((key) => unknownKey([...issue2.path, key]));
-    case "invalid_key":
-      return [{ path: issue2.path, message: messageOf(issue2.issues[0]) ?? "isn't a valid name", atKey: true }];
-    case "invalid_type":
-      return [wrongType(source, issue2)];
-    case "invalid_value":
-      return [wrongChoice(source, issue2)];
-    default:
-      return [{ path: issue2.path, message: messageOf(issue2) ?? "is not valid" }];
-  }
-}
-function wrongChoice(source, { path: path5, values }) {
-  const choices = values.map(String);
-  const nearest = nearestName(String(source.document.getIn([...path5])), choices);
-  return { path: path5, message: `must be one of ${choices.join(", ")}`, hint: nearest && `Did you mean ${nearest}?` };
-}
-function messageOf(issue2) {
-  return issue2 === void 0 || issue2.message === "Invalid input" ? void 0 : issue2.message;
-}
-function unknownKey(path5) {
-  const known2 = knownKeys(path5.slice(0, -1));
-  const nearest = nearestName(String(path5.at(-1)), known2);
-  const hint = nearest === void 0 ? `Use one of: ${known2.join(", ")}.` : `Did you mean ${nearest}?`;
-  return { path: path5, message: "is an unknown setting", hint, atKey: true };
-}
-var typeNames = {
-  string: "text",
-  object: "a map",
-  record: "a map",
-  array: "a list",
-  boolean: "true or false"
-};
-function wrongType(source, issue2) {
-  const value = source.document.getIn([...issue2.path]);
-  if (value === void 0) return { path: issue2.path, message: "is missing" };
-  const message = `must be ${typeNames[issue2.expected] ?? issue2.expected}`;
-  const needsQuotes2 = issue2.expected === "string" && ["boolean", "number"].includes(typeof value);
-  const hint = needsQuotes2 ? `Write it in quotes: ${JSON.stringify(String(value))}.` : void 0;
-  return { path: issue2.path, message, hint };
-}
-function knownKeys(path5, schema11 = settingsSchema) {
-  const { innerType, shape = {}, valueType, element } = schema11._zod.def;
-  if (innerType) return knownKeys(path5, innerType);
-  const [step, ...rest] = path5;
-  if (step === void 0) return Object.keys(shape);
-  const child = shape[step] ?? valueType ?? element;
-  return child ? knownKeys(rest, child) : [];
-}
-function locate(source, path5, atKey) {
-  const offset = offsetOf(source.document, path5, atKey);
-  if (offset === void 0) return { file: source.path };
-  const { line, col } = source.lines.linePos(offset);
-  return { file: source.path, line, column: col };
-}
-function offsetOf(document, path5, atKey) {
-  const keys = path5.filter((step) => typeof step !== "symbol");
-  const value = document.getIn(keys, true);
-  if (!atKey && isScalar(value) && value.range) return value.range[0];
-  for (let length = keys.length; length > 0; length--) {
-    const range = keyAt(document, keys.slice(0, length))?.range;
-    if (range) return range[0];
-  }
-  return document.contents?.range[0];
-}
-function keyAt(document, path5) {
-  const parent = path5.length === 1 ? document.contents : document.getIn(path5.slice(0, -1), true);
-  const last = path5.at(-1);
-  if (!isMap(parent)) return document.getIn(path5, true);
-  const pair = parent.items.find(
-    (item) => isPair(item) && isScalar(item.key) && item.key.value === last
-  );
-  return pair?.key;
-}
-function formatSettingsPath(path5) {
-  return path5.reduce((text3, step) => {
-    if (typeof step === "number") return `${text3}[${step}]`;
-    return text3 === "" ? String(step) : `${text3}.${String(step)}`;
-  }, "");
-}
-
-// src/cluster/check-order.ts
-var approvalDays = 14;
-function checkOrder(source, clusters) {
-  const refuse3 = ({ name: name3 }, key, problem) => {
-    if (problem) throw settingsError(source, { path: ["clusters", name3, key], ...problem });
-  };
-  for (const cluster3 of clusters) refuse3(cluster3, "after", findWrongAfter(cluster3, clusters));
-  for (const cluster3 of clusters) refuse3(cluster3, "soak", findWrongSoak(cluster3, clusters));
-}
-function findWrongAfter(cluster3, clusters) {
-  const { name: name3, after = [] } = cluster3;
-  const others = clusters.filter((other) => other !== cluster3).map((other) => other.name);
-  if (after.includes(name3)) return { message: "names the cluster itself", hint: "Name the cluster that goes first." };
-  const unknown2 = after.find((earlier) => !others.includes(earlier));
-  if (unknown2 !== void 0) {
-    const nearest = nearestName(unknown2, others);
-    const hint = nearest ? `Did you mean ${nearest}?` : "Name another cluster of this file.";
-    return { message: `names an unknown cluster: ${unknown2}`, hint };
-  }
-  const cycle = findCycle([cluster3], clusters, /* @__PURE__ */ new Set());
-  if (cycle)
-    return { message: `is a cycle: ${cycle.join(" after ")}`, hint: "Remove after from the one that goes first." };
-  const unsynced = [cluster3, ...clustersBefore(cluster3, clusters)].find(({ onMerge }) => onMerge === "plan");
-  if (after.length === 0 || unsynced === void 0) return void 0;
-  return {
-    message: `orders merges, but no merge syncs ${unsynced.name}`,
-    hint: `Set onMerge of ${unsynced.name} to sync or ask.`
-  };
-}
-function findCycle(path5, clusters, seen) {
-  for (const earlier of clustersBefore(path5.at(-1) ?? {}, clusters)) {
-    if (earlier === path5[0]) return [...path5, earlier].map(({ name: name3 }) => name3);
-    if (seen.has(earlier)) continue;
-    seen.add(earlier);
-    const cycle = findCycle([...path5, earlier], clusters, seen);
-    if (cycle) return cycle;
-  }
-  return void 0;
-}
-function findWrongSoak(cluster3, clusters) {
-  if (cluster3.soakSeconds === void 0) return void 0;
-  if (cluster3.after === void 0)
-    return { message: "has no effect without after", hint: "Set after, or remove soak." };
-  const expires = cluster3.onMerge === "sync" && totalSoakSeconds(cluster3, clusters) >= approvalDays * 86400;
-  if (!expires) return void 0;
-  return {
-    message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
-    hint: "Shorten it. The soak times of a chain add up."
-  };
-}
-function totalSoakSeconds(cluster3, clusters) {
-  const earlier = clustersBefore(cluster3, clusters).map((other) => totalSoakSeconds(other, clusters));
-  return (cluster3.soakSeconds ?? 0) + Math.max(0, ...earlier);
-}
-function clustersBefore({ after }, clusters) {
-  return clusters.filter(({ name: name3 }) => after?.includes(name3));
-}
-
-// src/cluster/discover-nodes.ts
-init_errors();
-
-// src/cluster/layouts.ts
-var hasNodeList = ({ topf, talhelper }) => (topf ?? talhelper) !== void 0;
-
-// src/cluster/discover-nodes.ts
-async function discoverNodes(config5, files, options2 = {}) {
-  if (hasNodeList(config5)) {
-    const nodes3 = await readListedNodes(config5, files, options2);
-    if (nodes3 instanceof UserError) return { nodes: [], ambiguous: [], problem: nodes3 };
-    return { nodes: nodes3, ambiguous: [] };
-  }
-  const found = /* @__PURE__ */ new Map();
-  const ambiguous2 = /* @__PURE__ */ new Map();
-  for (const layer of config5.patches.filter((patch) => patch.path.includes("{node}"))) {
-    const match = pathMatcher(layer.path, config5);
-    for (const path5 of await files.list(fixedFolder(layer.path), options2)) {
-      const entry = match(path5);
-      if (entry === void 0) continue;
-      const before = found.get(entry.name);
-      if (before !== void 0 && before.layer === layer) {
-        ambiguous2.set(entry.name, (ambiguous2.get(entry.name) ?? /* @__PURE__ */ new Set([before.path])).add(path5));
-      }
-      if (before === void 0 || before.entry.role === void 0) found.set(entry.name, { entry, path: path5, layer });
-    }
-  }
-  return {
-    nodes: [...found.values()].map(({ entry }) => entry).sort((a, b) => compareNames(a.name, b.name)),
-    ambiguous: [...ambiguous2].map(([name3, paths2]) => ({ name: name3, paths: [...paths2] }))
-  };
-}
-async function readListedNodes(config5, files, options2) {
-  if (config5.talhelper !== void 0) {
-    const { readTalhelperNodes: readTalhelperNodes2 } = await Promise.resolve().then(() => (init_read_talhelper_nodes(), read_talhelper_nodes_exports));
-    return readTalhelperNodes2(config5.talhelper, config5, files, options2);
-  }
-  const { readTopfNodes: readTopfNodes2 } = await Promise.resolve().then(() => (init_read_topf_nodes(), read_topf_nodes_exports));
-  return readTopfNodes2(config5.base, files, options2);
-}
-function fixedFolder(path5) {
-  const fixed = path5.slice(0, path5.indexOf("{"));
-  return fixed.slice(0, Math.max(0, fixed.lastIndexOf("/")));
-}
-function pathMatcher(path5, config5) {
-  const pattern = pathPattern2(path5, config5);
-  const shared = [config5.base, ...config5.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
-  const others = [...shared, config5.schematic ?? ""].map((file) => pathPattern2(file, config5));
-  return (candidate) => {
-    const groups4 = pattern.exec(candidate)?.groups;
-    const name3 = groups4?.["node"];
-    if (name3 === void 0 || others.some((other) => other.test(candidate))) return void 0;
-    if (/(^|[._-])schematic($|[._-])/.test(name3)) return void 0;
-    const role2 = roleNamed(groups4?.["role"], config5);
-    if (role2 === void 0) return { name: name3, variables: {} };
-    return { name: name3, role: role2, variables: {} };
-  };
-}
-function pathPattern2(path5, config5) {
-  const roles2 = Object.values(config5.roleNames).map(escapeRegExp).join("|");
-  const groups4 = /* @__PURE__ */ new Map([
-    ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],
-    ["{role}", roles2]
-  ]);
-  const source = path5.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
-    if (!groups4.has(part)) return escapeRegExp(part);
-    const name3 = part.slice(1, -1);
-    return parts.indexOf(part) === index ? `(?<${name3}>${groups4.get(part)})` : `\\k<${name3}>`;
-  });
-  return new RegExp(`^${source.join("")}$`);
-}
-function roleNamed(text3, config5) {
-  if (text3 === void 0) return void 0;
-  return text3 === config5.roleNames.controlplane ? "controlplane" : "worker";
-}
-function escapeRegExp(text3) {
-  return text3.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-}
-var collator;
-function compareNames(a, b) {
-  collator ??= new Intl.Collator("en", { numeric: true });
-  return collator.compare(a, b);
-}
-
-// src/cluster/find-wrong-rule.ts
-init_command_table();
-
-// src/chatops/decide-permission.ts
-init_command_table();
-init_permission();
-function decidePermission(command2, person, rules, nodeRoles) {
-  const subject = { name: command2.name, risk: riskOf(command2) };
-  if (subject.risk === "none") return decideOpen(person, rules);
-  if (!isRuled(subject)) return needsRequest(subject.name);
-  const decisions = rolesToCheck(subject.name, nodeRoles).map((role2) => decideFor(subject, person, rules, role2));
-  return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
-}
-function needsRequest(name3) {
-  const reason = `${name3} needs permission for the requested command`;
-  return { kind: "denied", rule: void 0, reason };
-}
-var bothRoles = ["controlplane", "worker"];
-function rolesToCheck(name3, nodeRoles) {
-  if (findCommand(name3)?.changesAllNodes) return [void 0, ...bothRoles];
-  if (nodeRoles.length === 0) return [void 0];
-  return [...new Set(nodeRoles.flatMap((role2) => role2 === void 0 ? bothRoles : [role2]))];
-}
-function decideFor(subject, person, rules, nodeRole) {
-  if (subject.name === "join" && subject.risk === "destroy") {
-    const join3 = decideFor({ name: "join", risk: "change" }, person, rules, nodeRole);
-    return join3.kind === "denied" ? join3 : decideFor({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
-  }
-  const index = rules.findIndex((rule2) => ruleMatches(rule2, subject, nodeRole));
-  const rule = rules[index];
-  if (rule === void 0) return noRuleMatches(subject.name);
-  const what = rule.nodes === void 0 ? subject.name : `${subject.name} on ${nodeNames[rule.nodes]}`;
-  const missing2 = unmetCondition(rule, person);
-  const position = index + 1;
-  if (missing2 !== void 0) {
-    return { kind: "denied", rule: position, reason: `Permission rule ${position} applies to ${what} and ${missing2}` };
-  }
-  if (subject.name === "sync") {
-    const isOverridden = (part) => rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
-    const denied = partsOfSync(nodeRole).map(([name3, role2]) => decideFor({ ...subject, name: name3 }, person, rules, role2)).find((part) => part.kind === "denied" && !isOverridden(part));
-    if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
-  }
-  return { kind: "allowed", rule: position, reason: `Permission rule ${position} allows ${what}` };
-}
-function partsOfSync(role2) {
-  const kubernetes = role2 === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
-  return [["apply", role2], ["upgrade", role2], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole])];
-}
-var nodeNames = { controlplane: "control plane nodes", worker: "workers" };
-function noRuleMatches(name3) {
-  return { kind: "denied", rule: void 0, reason: `No permission rule matches ${name3}` };
-}
-var ranks = {
-  none: 0,
-  read: 1,
-  triage: 2,
-  write: 3,
-  maintain: 4,
-  admin: 5
-};
-var defaultRole = "write";
-function minRoleOf({ role: role2, users, userIds, teams }, person) {
-  const isApp = users !== void 0 && person.login.endsWith("[bot]");
-  const isListed = userIds?.includes(person.id) === true;
-  const isDecidedByTeam = teams !== void 0 && (!isListed || teams.some((team) => person.teams.includes(team)));
-  return role2 ?? (isApp || isDecidedByTeam ? void 0 : defaultRole);
-}
-function unmetCondition(rule, person) {
-  const { users, userIds = [], teams } = rule;
-  const namesPeople = users !== void 0 || teams !== void 0;
-  const minRole = minRoleOf(rule, person) ?? "none";
-  if (ranks[person.role] < ranks[minRole]) {
-    return `requires the role ${minRole}. Your role is ${person.role}`;
-  }
-  const isNamed = userIds.includes(person.id) || (teams ?? []).some((team) => person.teams.includes(team));
-  return !namesPeople || isNamed ? void 0 : "doesn't list you or your teams";
-}
-function decideOpen(person, rules) {
-  const allowed = commandTable.filter(isRuled).flatMap((entry) => [void 0, ...bothRoles].map((role2) => decideFor(entry, person, rules, role2))).find(({ kind }) => kind === "allowed");
-  if (allowed === void 0) {
-    return { kind: "denied", rule: void 0, reason: "No permission rule allows you any command" };
-  }
-  return { ...allowed, reason: `Anyone who can run another command can run this one. ${allowed.reason}` };
-}
-
-// src/cluster/find-wrong-rule.ts
-init_permission();
-function findWrongRule(rules) {
-  const reached = reachedRules(rules);
-  for (const [index, rule] of rules.entries()) {
-    if (rule.role === void 0 && rule.users === void 0 && rule.teams === void 0) {
-      return { index, message: "has no role, users or teams", hint: "Add at least one of them." };
-    }
-    if (!reached.has(index)) {
-      return {
-        index,
-        message: "is unreachable: earlier rules match all of its commands",
-        hint: "Move it before them. The first matching rule decides."
-      };
-    }
-  }
-  return void 0;
-}
-function reachedRules(rules) {
-  const commands = commandTable.filter(isRuled);
-  return new Set(
-    commands.flatMap((command2) => {
-      const isForNodes = command2.args.some(({ kind }) => kind === "node" || kind === "nodes");
-      const roles2 = rolesToCheck(command2.name, isForNodes ? ["controlplane", "worker"] : []);
-      return roles2.map((role2) => rules.findIndex((rule) => ruleMatches(rule, command2, role2)));
-    })
-  );
-}
+// src/cluster/cluster.ts
+var defaultSettingsPath = ".github/talos-chatops.yaml";
 
 // src/cluster/neighbors.ts
 function withNeighbors(clusters) {
@@ -68076,9 +67867,415 @@ function findWrongSelector(cluster3, nodes3, selector2) {
   }
 }
 
-// src/cluster/read-settings.ts
+// src/settings/read-settings.ts
 init_settings_schema();
-var defaultSettingsPath = ".github/talos-chatops.yaml";
+
+// src/cluster/node-sources.ts
+var collator;
+function compareNames(a, b) {
+  collator ??= new Intl.Collator("en", { numeric: true });
+  return collator.compare(a, b);
+}
+
+// src/layouts/find-node-files.ts
+async function findNodeFiles(config5, files, options2) {
+  const found = /* @__PURE__ */ new Map();
+  const ambiguous2 = /* @__PURE__ */ new Map();
+  for (const layer of config5.patches.filter((patch) => patch.path.includes("{node}"))) {
+    const match = pathMatcher(layer.path, config5);
+    for (const path5 of await files.list(fixedFolder(layer.path), options2)) {
+      const entry = match(path5);
+      if (entry === void 0) continue;
+      const before = found.get(entry.name);
+      if (before !== void 0 && before.layer === layer) {
+        ambiguous2.set(entry.name, (ambiguous2.get(entry.name) ?? /* @__PURE__ */ new Set([before.path])).add(path5));
+      }
+      if (before === void 0 || before.entry.role === void 0) found.set(entry.name, { entry, path: path5, layer });
+    }
+  }
+  return {
+    nodes: [...found.values()].map(({ entry }) => entry).sort((a, b) => compareNames(a.name, b.name)),
+    ambiguous: [...ambiguous2].map(([name3, paths2]) => ({ name: name3, paths: [...paths2] }))
+  };
+}
+function fixedFolder(path5) {
+  const fixed = path5.slice(0, path5.indexOf("{"));
+  return fixed.slice(0, Math.max(0, fixed.lastIndexOf("/")));
+}
+function pathMatcher(path5, config5) {
+  const pattern = pathPattern2(path5, config5);
+  const shared = [config5.base, ...config5.patches.map((patch) => patch.path)].filter((file) => !file.includes("{node}"));
+  const others = [...shared, config5.schematic ?? ""].map((file) => pathPattern2(file, config5));
+  return (candidate) => {
+    const groups4 = pattern.exec(candidate)?.groups;
+    const name3 = groups4?.["node"];
+    if (name3 === void 0 || others.some((other) => other.test(candidate))) return void 0;
+    if (/(^|[._-])schematic($|[._-])/.test(name3)) return void 0;
+    const role2 = roleNamed(groups4?.["role"], config5);
+    if (role2 === void 0) return { name: name3, variables: {} };
+    return { name: name3, role: role2, variables: {} };
+  };
+}
+function pathPattern2(path5, config5) {
+  const roles2 = Object.values(config5.roleNames).map(escapeRegExp).join("|");
+  const groups4 = /* @__PURE__ */ new Map([
+    ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],
+    ["{role}", roles2]
+  ]);
+  const source = path5.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
+    if (!groups4.has(part)) return escapeRegExp(part);
+    const name3 = part.slice(1, -1);
+    return parts.indexOf(part) === index ? `(?<${name3}>${groups4.get(part)})` : `\\k<${name3}>`;
+  });
+  return new RegExp(`^${source.join("")}$`);
+}
+function roleNamed(text3, config5) {
+  if (text3 === void 0) return void 0;
+  return text3 === config5.roleNames.controlplane ? "controlplane" : "worker";
+}
+function escapeRegExp(text3) {
+  return text3.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+}
+
+// src/layouts/base-and-patches/definition.ts
+var baseAndPatches = {
+  setting: "base",
+  hasNodeList: false,
+  isGenerated: false,
+  detect: async (survey) => (await Promise.resolve().then(() => (init_propose_base_and_patches(), propose_base_and_patches_exports))).proposeBaseAndPatches(survey),
+  listNodes: findNodeFiles,
+  readLayers: async (...args) => (await Promise.resolve().then(() => (init_read_written_layers(), read_written_layers_exports))).readWrittenLayers(...args),
+  listInputs: async () => []
+};
+
+// src/layouts/gen-config/definition.ts
+var genConfig = {
+  setting: "generate",
+  hasNodeList: false,
+  isGenerated: true,
+  detect: async (survey) => (await Promise.resolve().then(() => (init_propose_gen_config(), propose_gen_config_exports))).proposeGenConfig(survey),
+  listNodes: findNodeFiles,
+  readLayers: async (...args) => (await Promise.resolve().then(() => (init_read_generated_layers(), read_generated_layers_exports))).readGeneratedLayers(...args),
+  listInputs: async () => []
+};
+
+// src/layouts/talhelper/definition.ts
+var talhelper = {
+  setting: "talhelper",
+  hasNodeList: true,
+  isGenerated: true,
+  detect: async (survey) => (await Promise.resolve().then(() => (init_propose_talhelper(), propose_talhelper_exports))).proposeTalhelper(survey),
+  listNodes: async (...args) => (await Promise.resolve().then(() => (init_read_talhelper_nodes(), read_talhelper_nodes_exports))).readTalhelperNodes(...args),
+  readLayers: async (...args) => (await Promise.resolve().then(() => (init_read_talhelper_layers(), read_talhelper_layers_exports))).readTalhelperLayers(...args),
+  listInputs: async (...args) => (await Promise.resolve().then(() => (init_list_talhelper_inputs(), list_talhelper_inputs_exports))).listTalhelperInputs(...args)
+};
+
+// src/layouts/topf/definition.ts
+var topf = {
+  setting: "topf",
+  hasNodeList: true,
+  isGenerated: true,
+  detect: async (survey) => (await Promise.resolve().then(() => (init_propose_topf(), propose_topf_exports))).proposeTopf(survey),
+  listNodes: async (...args) => (await Promise.resolve().then(() => (init_read_topf_nodes(), read_topf_nodes_exports))).readTopfNodes(...args),
+  readLayers: async (...args) => (await Promise.resolve().then(() => (init_read_topf_layers(), read_topf_layers_exports))).readTopfLayers(...args),
+  listInputs: async (...args) => (await Promise.resolve().then(() => (init_list_topf_inputs(), list_topf_inputs_exports))).listTopfInputs(...args)
+};
+
+// src/layouts/table.ts
+function layoutOf(config5) {
+  if (config5.topf) return topf;
+  if (config5.talhelper) return talhelper;
+  return config5.generate ? genConfig : baseAndPatches;
+}
+
+// src/layouts/discover-nodes.ts
+function discoverNodes(config5, files, options2 = {}) {
+  return layoutOf(config5).listNodes(config5, files, options2);
+}
+
+// src/settings/read-settings.ts
+init_errors();
+
+// src/settings/check-order.ts
+init_nearest_name();
+
+// src/settings/settings-problem.ts
+init_browser();
+init_settings_schema();
+init_errors();
+init_nearest_name();
+function settingsProblem(source, issues) {
+  const rank = ({ code: code2 }) => code2 === "unrecognized_keys" ? 0 : 1;
+  const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue2) => describe3(source, issue2));
+  const [first, ...others] = problems;
+  if (first === void 0) throw new Error("a refused settings file must have an issue");
+  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
+  return settingsError(source, { ...first, message: `${first.message}${more}` });
+}
+function settingsError(source, problem) {
+  const place = problem.path.length === 0 ? "" : `${formatSettingsPath(problem.path)} `;
+  return new UserError(`Cannot use ${source.path}: ${place}${problem.message}`, {
+    code: "settings_invalid",
+    location: locate(source, problem.path, problem.atKey === true),
+    hint: problem.hint
+  });
+}
+function describe3(source, issue2) {
+  switch (issue2.code) {
+    case "unrecognized_keys":
+      return issue2.keys.map((key) => unknownKey([...issue2.path, key]));
+    case "invalid_key":
+      return [{ path: issue2.path, message: messageOf(issue2.issues[0]) ?? "isn't a valid name", atKey: true }];
+    case "invalid_type":
+      return [wrongType(source, issue2)];
+    case "invalid_value":
+      return [wrongChoice(source, issue2)];
+    default:
+      return [{ path: issue2.path, message: messageOf(issue2) ?? "is not valid" }];
+  }
+}
+function wrongChoice(source, { path: path5, values }) {
+  const choices = values.map(String);
+  const nearest = nearestName(String(source.document.getIn([...path5])), choices);
+  return { path: path5, message: `must be one of ${choices.join(", ")}`, hint: nearest && `Did you mean ${nearest}?` };
+}
+function messageOf(issue2) {
+  return issue2 === void 0 || issue2.message === "Invalid input" ? void 0 : issue2.message;
+}
+function unknownKey(path5) {
+  const known2 = knownKeys(path5.slice(0, -1));
+  const nearest = nearestName(String(path5.at(-1)), known2);
+  const hint = nearest === void 0 ? `Use one of: ${known2.join(", ")}.` : `Did you mean ${nearest}?`;
+  return { path: path5, message: "is an unknown setting", hint, atKey: true };
+}
+var typeNames = {
+  string: "text",
+  object: "a map",
+  record: "a map",
+  array: "a list",
+  boolean: "true or false"
+};
+function wrongType(source, issue2) {
+  const value = source.document.getIn([...issue2.path]);
+  if (value === void 0) return { path: issue2.path, message: "is missing" };
+  const message = `must be ${typeNames[issue2.expected] ?? issue2.expected}`;
+  const needsQuotes2 = issue2.expected === "string" && ["boolean", "number"].includes(typeof value);
+  const hint = needsQuotes2 ? `Write it in quotes: ${JSON.stringify(String(value))}.` : void 0;
+  return { path: issue2.path, message, hint };
+}
+function knownKeys(path5, schema11 = settingsSchema) {
+  const { innerType, shape = {}, valueType, element } = schema11._zod.def;
+  if (innerType) return knownKeys(path5, innerType);
+  const [step, ...rest] = path5;
+  if (step === void 0) return Object.keys(shape);
+  const child = shape[step] ?? valueType ?? element;
+  return child ? knownKeys(rest, child) : [];
+}
+function locate(source, path5, atKey) {
+  const offset = offsetOf(source.document, path5, atKey);
+  if (offset === void 0) return { file: source.path };
+  const { line, col } = source.lines.linePos(offset);
+  return { file: source.path, line, column: col };
+}
+function offsetOf(document, path5, atKey) {
+  const keys = path5.filter((step) => typeof step !== "symbol");
+  const value = document.getIn(keys, true);
+  if (!atKey && isScalar(value) && value.range) return value.range[0];
+  for (let length = keys.length; length > 0; length--) {
+    const range = keyAt(document, keys.slice(0, length))?.range;
+    if (range) return range[0];
+  }
+  return document.contents?.range[0];
+}
+function keyAt(document, path5) {
+  const parent = path5.length === 1 ? document.contents : document.getIn(path5.slice(0, -1), true);
+  const last = path5.at(-1);
+  if (!isMap(parent)) return document.getIn(path5, true);
+  const pair = parent.items.find(
+    (item) => isPair(item) && isScalar(item.key) && item.key.value === last
+  );
+  return pair?.key;
+}
+function formatSettingsPath(path5) {
+  return path5.reduce((text3, step) => {
+    if (typeof step === "number") return `${text3}[${step}]`;
+    return text3 === "" ? String(step) : `${text3}.${String(step)}`;
+  }, "");
+}
+
+// src/settings/check-order.ts
+var approvalDays = 14;
+function checkOrder(source, clusters) {
+  const refuse3 = ({ name: name3 }, key, problem) => {
+    if (problem) throw settingsError(source, { path: ["clusters", name3, key], ...problem });
+  };
+  for (const cluster3 of clusters) refuse3(cluster3, "after", findWrongAfter(cluster3, clusters));
+  for (const cluster3 of clusters) refuse3(cluster3, "soak", findWrongSoak(cluster3, clusters));
+}
+function findWrongAfter(cluster3, clusters) {
+  const { name: name3, after = [] } = cluster3;
+  const others = clusters.filter((other) => other !== cluster3).map((other) => other.name);
+  if (after.includes(name3)) return { message: "names the cluster itself", hint: "Name the cluster that goes first." };
+  const unknown2 = after.find((earlier) => !others.includes(earlier));
+  if (unknown2 !== void 0) {
+    const nearest = nearestName(unknown2, others);
+    const hint = nearest ? `Did you mean ${nearest}?` : "Name another cluster of this file.";
+    return { message: `names an unknown cluster: ${unknown2}`, hint };
+  }
+  const cycle = findCycle([cluster3], clusters, /* @__PURE__ */ new Set());
+  if (cycle)
+    return { message: `is a cycle: ${cycle.join(" after ")}`, hint: "Remove after from the one that goes first." };
+  const unsynced = [cluster3, ...clustersBefore(cluster3, clusters)].find(({ onMerge }) => onMerge === "plan");
+  if (after.length === 0 || unsynced === void 0) return void 0;
+  return {
+    message: `orders merges, but no merge syncs ${unsynced.name}`,
+    hint: `Set onMerge of ${unsynced.name} to sync or ask.`
+  };
+}
+function findCycle(path5, clusters, seen) {
+  for (const earlier of clustersBefore(path5.at(-1) ?? {}, clusters)) {
+    if (earlier === path5[0]) return [...path5, earlier].map(({ name: name3 }) => name3);
+    if (seen.has(earlier)) continue;
+    seen.add(earlier);
+    const cycle = findCycle([...path5, earlier], clusters, seen);
+    if (cycle) return cycle;
+  }
+  return void 0;
+}
+function findWrongSoak(cluster3, clusters) {
+  if (cluster3.soakSeconds === void 0) return void 0;
+  if (cluster3.after === void 0)
+    return { message: "has no effect without after", hint: "Set after, or remove soak." };
+  const expires = cluster3.onMerge === "sync" && totalSoakSeconds(cluster3, clusters) >= approvalDays * 86400;
+  if (!expires) return void 0;
+  return {
+    message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
+    hint: "Shorten it. The soak times of a chain add up."
+  };
+}
+function totalSoakSeconds(cluster3, clusters) {
+  const earlier = clustersBefore(cluster3, clusters).map((other) => totalSoakSeconds(other, clusters));
+  return (cluster3.soakSeconds ?? 0) + Math.max(0, ...earlier);
+}
+function clustersBefore({ after }, clusters) {
+  return clusters.filter(({ name: name3 }) => after?.includes(name3));
+}
+
+// src/settings/find-wrong-rule.ts
+init_command_table();
+
+// src/chatops/decide-permission.ts
+init_command_table();
+init_permission();
+function decidePermission(command2, person, rules, nodeRoles) {
+  const subject = { name: command2.name, risk: riskOf(command2) };
+  if (subject.risk === "none") return decideOpen(person, rules);
+  if (!isRuled(subject)) return needsRequest(subject.name);
+  const decisions = rolesToCheck(subject.name, nodeRoles).map((role2) => decideFor(subject, person, rules, role2));
+  return decisions.find(({ kind }) => kind === "denied") ?? decisions[0] ?? noRuleMatches(subject.name);
+}
+function needsRequest(name3) {
+  const reason = `${name3} needs permission for the requested command`;
+  return { kind: "denied", rule: void 0, reason };
+}
+var bothRoles = ["controlplane", "worker"];
+function rolesToCheck(name3, nodeRoles) {
+  if (findCommand(name3)?.changesAllNodes) return [void 0, ...bothRoles];
+  if (nodeRoles.length === 0) return [void 0];
+  return [...new Set(nodeRoles.flatMap((role2) => role2 === void 0 ? bothRoles : [role2]))];
+}
+function decideFor(subject, person, rules, nodeRole) {
+  if (subject.name === "join" && subject.risk === "destroy") {
+    const join3 = decideFor({ name: "join", risk: "change" }, person, rules, nodeRole);
+    return join3.kind === "denied" ? join3 : decideFor({ name: "replace", risk: "destroy" }, person, rules, nodeRole);
+  }
+  const index = rules.findIndex((rule2) => ruleMatches(rule2, subject, nodeRole));
+  const rule = rules[index];
+  if (rule === void 0) return noRuleMatches(subject.name);
+  const what = rule.nodes === void 0 ? subject.name : `${subject.name} on ${nodeNames[rule.nodes]}`;
+  const missing2 = unmetCondition(rule, person);
+  const position = index + 1;
+  if (missing2 !== void 0) {
+    return { kind: "denied", rule: position, reason: `Permission rule ${position} applies to ${what} and ${missing2}` };
+  }
+  if (subject.name === "sync") {
+    const isOverridden = (part) => rule.commands?.includes("sync") && (part.rule ?? Infinity) > index;
+    const denied = partsOfSync(nodeRole).map(([name3, role2]) => decideFor({ ...subject, name: name3 }, person, rules, role2)).find((part) => part.kind === "denied" && !isOverridden(part));
+    if (denied) return { ...denied, reason: `sync includes apply, upgrade and upgrade-k8s. ${denied.reason}` };
+  }
+  return { kind: "allowed", rule: position, reason: `Permission rule ${position} allows ${what}` };
+}
+function partsOfSync(role2) {
+  const kubernetes = role2 === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
+  return [["apply", role2], ["upgrade", role2], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole])];
+}
+var nodeNames = { controlplane: "control plane nodes", worker: "workers" };
+function noRuleMatches(name3) {
+  return { kind: "denied", rule: void 0, reason: `No permission rule matches ${name3}` };
+}
+var ranks = {
+  none: 0,
+  read: 1,
+  triage: 2,
+  write: 3,
+  maintain: 4,
+  admin: 5
+};
+var defaultRole = "write";
+function minRoleOf({ role: role2, users, userIds, teams }, person) {
+  const isApp = users !== void 0 && person.login.endsWith("[bot]");
+  const isListed = userIds?.includes(person.id) === true;
+  const isDecidedByTeam = teams !== void 0 && (!isListed || teams.some((team) => person.teams.includes(team)));
+  return role2 ?? (isApp || isDecidedByTeam ? void 0 : defaultRole);
+}
+function unmetCondition(rule, person) {
+  const { users, userIds = [], teams } = rule;
+  const namesPeople = users !== void 0 || teams !== void 0;
+  const minRole = minRoleOf(rule, person) ?? "none";
+  if (ranks[person.role] < ranks[minRole]) {
+    return `requires the role ${minRole}. Your role is ${person.role}`;
+  }
+  const isNamed = userIds.includes(person.id) || (teams ?? []).some((team) => person.teams.includes(team));
+  return !namesPeople || isNamed ? void 0 : "doesn't list you or your teams";
+}
+function decideOpen(person, rules) {
+  const allowed = commandTable.filter(isRuled).flatMap((entry) => [void 0, ...bothRoles].map((role2) => decideFor(entry, person, rules, role2))).find(({ kind }) => kind === "allowed");
+  if (allowed === void 0) {
+    return { kind: "denied", rule: void 0, reason: "No permission rule allows you any command" };
+  }
+  return { ...allowed, reason: `Anyone who can run another command can run this one. ${allowed.reason}` };
+}
+
+// src/settings/find-wrong-rule.ts
+init_permission();
+function findWrongRule(rules) {
+  const reached = reachedRules(rules);
+  for (const [index, rule] of rules.entries()) {
+    if (rule.role === void 0 && rule.users === void 0 && rule.teams === void 0) {
+      return { index, message: "has no role, users or teams", hint: "Add at least one of them." };
+    }
+    if (!reached.has(index)) {
+      return {
+        index,
+        message: "is unreachable: earlier rules match all of its commands",
+        hint: "Move it before them. The first matching rule decides."
+      };
+    }
+  }
+  return void 0;
+}
+function reachedRules(rules) {
+  const commands = commandTable.filter(isRuled);
+  return new Set(
+    commands.flatMap((command2) => {
+      const isForNodes = command2.args.some(({ kind }) => kind === "node" || kind === "nodes");
+      const roles2 = rolesToCheck(command2.name, isForNodes ? ["controlplane", "worker"] : []);
+      return roles2.map((role2) => rules.findIndex((rule) => ruleMatches(rule, command2, role2)));
+    })
+  );
+}
+
+// src/settings/read-settings.ts
 var maxCharacters2 = 256 * 1024;
 var maxAliases = 100;
 async function readSettings(files, options2 = {}) {
@@ -68166,7 +68363,7 @@ async function completeCluster(source, name3, raw, files, options2) {
   if (nodes3.length === 0) throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "names no node" });
   if (raw.nodes !== void 0) checkOptionalWorkers(source, name3, raw.operations, nodes3);
   const patched = nodes3.find(({ patches: patches2 }) => patches2 !== void 0);
-  const layout = layoutOf(raw.config);
+  const layout = layoutOf(raw.config).setting;
   if (patched !== void 0 && !isUsedBy(layout, "patches")) {
     const path5 = ["clusters", name3, "nodes", patched.name, "patches"];
     throw settingsError(source, { path: path5, message: `can't be used together with ${layout}`, atKey: true });
@@ -68208,7 +68405,7 @@ function checkOptionalWorkers(source, cluster3, operations2, nodes3) {
 }
 var settingsWithNodeList = ["secretsBundle", "variables", "todo"];
 function toSources(source, path5, raw) {
-  const { patches: patches2 = [], topf, talhelper, generate: generate2, base: base2 = topf ?? talhelper ?? generate2?.secretsBundle } = raw;
+  const { patches: patches2 = [], topf: topf2, talhelper: talhelper2, generate: generate2, base: base2 = topf2 ?? talhelper2 ?? generate2?.secretsBundle } = raw;
   if (base2 === void 0) {
     throw settingsError(source, {
       path: [...path5, "base"],
@@ -68216,7 +68413,7 @@ function toSources(source, path5, raw) {
       hint: "Set base, topf, talhelper or generate."
     });
   }
-  const layout = layoutOf(raw);
+  const layout = layoutOf(raw).setting;
   const unused = Object.keys(raw).find((key) => !isUsedBy(layout, key));
   if (unused !== void 0) {
     const message = `can't be used together with ${layout}`;
@@ -68231,11 +68428,6 @@ function toSources(source, path5, raw) {
     roleNames,
     patches: patches2.map((patch) => toLayer(patch, source))
   };
-}
-function layoutOf({ topf, talhelper, generate: generate2 }) {
-  if (topf) return "topf";
-  if (talhelper) return "talhelper";
-  return generate2 ? "generate" : "base";
 }
 function isUsedBy(layout, key) {
   if (key === "envFiles") return layout === "talhelper";
@@ -68257,7 +68449,7 @@ function listNodes(raw, source) {
 async function findNodes(source, cluster3, config5, files, options2) {
   const place = ["clusters", cluster3, "config", "patches"];
   const patterns = config5.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
-  if (patterns.length === 0 && !hasNodeList(config5)) {
+  if (patterns.length === 0 && !layoutOf(config5).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster3],
       message: "names no nodes",
@@ -68624,6 +68816,38 @@ function textOf2(flag) {
 // src/report/complete-hint.ts
 init_command_table();
 
+// src/shared/publisher.ts
+var publisher = new URL(package_default.repository.url).pathname.replace(/^\/|\.git$/g, "");
+
+// src/report/help-entries.ts
+var symptoms = {
+  "A node didn't come back": ["node_timeout", "node_rolled_back", "node_failed", "rollback_failed"],
+  "The drain is stuck": ["drain_blocked"],
+  "A check never passes": ["job_failed"],
+  "The operation is paused": ["waiting"],
+  "The runner died": ["runner_lost", "interrupted", "cancelled", "run_deleted", "next_run_missing"],
+  "Nothing happens after my comment": ["not_dispatched", "request_expired", "request_unknown", "workflow_outdated"],
+  "The API is down": ["kubernetes_unreachable", "kubernetes_failed", "unreachable", "timeout"],
+  "A change was reverted": ["canary_failed", "canary_not_reverted"],
+  "The cluster is locked": ["lock_held"],
+  "The certificate has expired": ["credential_invalid"],
+  "My command was refused": [
+    "gate_refused",
+    "permission_denied",
+    "approval_missing",
+    "plan_changed",
+    "branch_outdated"
+  ]
+};
+function findSymptom(code2) {
+  const title = Object.keys(symptoms).find((symptom) => symptoms[symptom]?.includes(code2));
+  const anchor2 = title?.toLowerCase().replaceAll("'", "").replaceAll(" ", "-");
+  return title === void 0 ? void 0 : { title, path: `troubleshooting.md#${anchor2}` };
+}
+function findHelp(code2) {
+  return findSymptom(code2) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code2)}` };
+}
+
 // src/report/text/plain-text.ts
 function visibleText(text3) {
   return text3.replaceAll("\r\n", "\n").toWellFormed().replace(hidden, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
@@ -68741,6 +68965,10 @@ function tableText(header, rows) {
 function rowText(cells) {
   return `| ${cells.map((cell) => cell.replace(/\\?\|/g, "\\|")).join(" | ")} |`;
 }
+function helpText(code2, { docsUrl }) {
+  const { title, path: path5 } = findHelp(code2);
+  return docsUrl === void 0 ? void 0 : `For more help, see ${link2(title, `${docsUrl}/${path5}`)}.`;
+}
 function footerLine(facts, { runUrl }) {
   const all = runUrl === void 0 ? facts : [...facts, link2("workflow run", runUrl)];
   return all.length === 0 ? "" : `<sub>${all.join(" \xB7 ")}</sub>
@@ -68845,7 +69073,7 @@ function renderErrorComment(error, context, subject = {}) {
 `;
   const place = error.location && `In ${codeSpan(formatLocation(error.location))}`;
   const hint = completeHint(error.hint ?? "", subject, inComment);
-  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(hint));
+  const alert = alertBlock("CAUTION", bold(error.message), place, hintText(hint), helpText(error.code, context));
   return `${alert}
 
 ${footerLine([codeSpan(error.code)], context)}`;
@@ -68906,7 +69134,7 @@ var titles = {
   approval: "Approval by comment (needs the bot)",
   none: "Help"
 };
-function helpText(topic) {
+function helpText2(topic) {
   const entry = topic === void 0 ? void 0 : findCommand(topic);
   return entry === void 0 ? listText() : entryText(entry);
 }
@@ -69002,7 +69230,7 @@ function composeAnswer(answer3, command2, context) {
     case "schematic":
       return [paragraph(schematicText(answer3), "a schematic")];
     case "help":
-      return [paragraph(helpText(answer3.topic), "help")];
+      return [paragraph(helpText2(answer3.topic), "help")];
     case "said":
       return [
         paragraph(
@@ -69319,7 +69547,7 @@ function findTarget({ command: { plan: plan3, name: name3, cluster: cluster3 }, 
     if (waiting.length === 0) {
       return refusal("nothing_to_decide", `There is nothing to ${name3}: this commit has no pending plan`);
     }
-    return refusal("plan_changed", "No pending plan has this digest", `Choose a pending plan: ${list3(waiting)}.`);
+    return refusal("plan_changed", "No pending plan has this id", `Choose a pending plan: ${list3(waiting)}.`);
   }
   if (second === void 0 || open.length === 0) return first;
   if (open.every(({ digest }) => digest === first.digest)) {
@@ -84256,7 +84484,7 @@ var reasons = {
   credential_invalid: { text: "the runner's credential is invalid", next: log },
   drain_blocked: { text: "a node's drain is blocked", next: answer },
   fork_refused: { text: "a fork can't change the cluster", next: "Push the change to a branch of this repository." },
-  gate_refused: { text: "a gate blocks the operation", next: gate },
+  gate_refused: { text: "a built-in check blocks the operation", next: gate },
   github_failed: { text: "GitHub's API failed", next: retryHint, again: true },
   head_moved: {
     text: "the pull request has new commits",
@@ -84314,7 +84542,7 @@ var gateTexts = {
   bootstrap_step_missing: "a recipe has a step that bootstrap doesn't do",
   bootstrap_variable_unset: "a helmfile uses a variable that isn't set",
   budget_blocks_drain: "a PodDisruptionBudget blocks the drain",
-  canary_unusable: "the node can't be the canary",
+  canary_unusable: "the chosen node can't be changed first",
   check_error: "a health check can't be evaluated",
   check_false: "a health check failed",
   check_matches_nothing: "a health check matches no objects",
@@ -84355,8 +84583,8 @@ var gateTexts = {
   helm_unusable: "helm or helmfile is missing or too old",
   image_missing: "the installer image doesn't exist",
   image_unverified: "the installer image couldn't be verified",
-  journal_invalid: "the journal is invalid",
-  journal_too_large: "the operation has too many nodes for its journal",
+  journal_invalid: "the stored progress of the last operation is invalid",
+  journal_too_large: "the operation has too many nodes to store its progress",
   kubernetes_api_restart: "the only API server restarts",
   kubernetes_change: "the config changes a Kubernetes version",
   kubernetes_nodes_differ: "the Kubernetes nodes don't match the settings",
@@ -84379,7 +84607,7 @@ var gateTexts = {
   node_still_running: "the old machine still runs",
   node_unreachable: "a node cannot be reached",
   operation_unfinished: "an earlier operation is unfinished",
-  order_skipped: "the clusters that go first haven't passed this commit",
+  order_skipped: "an earlier cluster hasn't been healthy with this commit yet",
   outside_window: "no maintenance window is open",
   partition_unknown: "the node has no such partition",
   platform_unsupported: "Talos can't do this in a container",
