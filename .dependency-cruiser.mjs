@@ -37,7 +37,7 @@ const allowed = {
 };
 
 const shared =
-  "^src/shared/(blob-id|consents|diff-budget|errors|likely-files|managed-by|memoize|nearest-name|renewal)\\.ts$";
+  "^src/shared/(blob-id|consents|diff-budget|errors|likely-files|managed-by|memoize|nearest-name|publisher|renewal)\\.ts$";
 
 const folder = (names) => `^src/(${names.join("|")})/`;
 
