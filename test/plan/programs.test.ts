@@ -80,6 +80,8 @@ describe("a repository in which a program builds the configs", () => {
     ["website/index.ts", pulumi, "1"],
     ["ansible/roles/printer/tasks/main.yml", ansible, "1"],
     ["kubernetes/apps/web/release.yaml", terraform, "1.30.1"],
+    ["infra/apps/web.yaml", { ...terraform, "infra/apps/web.yaml": "replicas: 1\n" }, "1"],
+    ["infra/renovate.json", { ...terraform, "infra/renovate.json": "[1]\n" }, "1"],
     ["README.md", talm, "Garden"],
   ])("has nothing to say about %s", async (path, files, value) => {
     const base = { ...files, ...app };

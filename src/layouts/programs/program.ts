@@ -36,18 +36,21 @@ export function namedBy(files: readonly string[], texts: Texts): IsInput {
     return [posix.join(posix.dirname(file), path), posix.join(".", path)];
   });
   const named = new Set(paths.map((path) => path.replace(/[^/]*\*.*/, "")));
-  const patterns = new Set([
-    ...paths.filter((path) => /^[^*]+\/[^/*]*\*[^/*]*\.\w+$/.test(path)),
-    // The folder is a variable, so a file with this name can be anywhere.
-    ...words.flatMap(({ word }) => (/^\*\/[^*]+\.\w+$/.test(word) && !commonName.test(word) ? `*${word}` : [])),
-  ]);
-
   const isNamedFolder = (folder: string) => configFolder.test(folder) && (named.has(folder) || named.has(`${folder}/`));
+
+  // `sites/$SITE.yaml` is any YAML file in that folder, and `$SITE/hosts.csv` is that file in any folder.
+  const kinds = new Set(paths.filter((path) => /^[^*]+\/[^/]*\*[^/]*$/.test(path)).map(kindOf));
+  const movable = words.filter(({ word }) => /^\*\/[^*]+\.\w+$/.test(word) && !commonName.test(word));
+  const names = new Set(movable.map(({ word }) => posix.basename(word)));
+
   return (path) =>
     named.has(path) ||
     foldersOf(path).some(isNamedFolder) ||
-    [...patterns].some((pattern) => posix.matchesGlob(path, pattern));
+    kinds.has(kindOf(path)) ||
+    names.has(posix.basename(path));
 }
+
+const kindOf = (path: string) => `${posix.dirname(path)}/*${posix.extname(path)}`;
 
 /** Lists the words that may be paths. A variable becomes `*`. */
 function listPaths(source: string | undefined): readonly string[] {
@@ -61,9 +64,13 @@ function listPaths(source: string | undefined): readonly string[] {
   return words.filter((word) => /^(\*\/)?[^*]*[./]|^\*\/\w/.test(word));
 }
 
-/** Checks whether a file is in one of these folders, at any depth. Of the root, which has all apps too, only its own files count. */
+const appFolder = /(^|\/)(apps|kubernetes|k8s|flux|argocd|gitops)\//;
+const toolFile = /^(\.(?!env)|renovate|mise|aqua|devbox|flake|taskfile|justfile|makefile)/i;
+
+/** Checks whether a file is in one of a program's folders, and isn't an app or a tool's. Of the root, no subfolder counts. */
 export function isInProject(folders: ReadonlySet<string | undefined>, path: string): boolean {
-  return foldersOf(path).some((folder, depth) => folders.has(folder) && (folder !== "." || depth === 0));
+  const folder = foldersOf(path).find((one, depth) => folders.has(one) && (one !== "." || depth === 0));
+  return folder !== undefined && !appFolder.test(path.slice(folder.length)) && !toolFile.test(posix.basename(path));
 }
 
 /** Lists the folders around a path, nearest first. The root is `.`. */

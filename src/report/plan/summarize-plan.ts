@@ -163,10 +163,10 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   const hasRoles = plan.nodes.some((node) => "address" in node && standsForRole(node));
   const edits = hasRoles ? nodesDo("change", edited, plan) : changesText(edited.length, nodes + uncompared);
   const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
-  if (edited.length === 0 && moved > 0) presences.push(`${plural(moved, "node")} with a new address`);
+  const addresses = moved === 0 ? [] : [`${plural(moved, "node")} with a new address`];
   return [
     ...presences,
-    ...(edited.length === 0 ? [] : [edits]),
+    ...(edited.length === 0 ? addresses : [edits]),
     ...rebootParts(changed, plan),
     ...(nodes > 0 && uncompared > 0 ? [`${plural(uncompared, "node")} not compared`] : []),
   ];
