@@ -38,7 +38,7 @@ export async function verifyMerge(
 
   const names = (await findUnapproved(plan, { merge, approval }, context)).map(({ name }) => name);
   if (names.length === 0) return approval;
-  return `The sync would also make changes on ${names.join(", ")} that this pull request's plan didn't show. Those changes may come from a rejected, aborted or failed sync, a direct push, a rotated secret or a manual change`;
+  return `The sync would also make changes on ${names.join(", ")} that no merge has approved. Those changes may come from a rejected, aborted or failed sync, a direct push, a rotated secret or a manual change`;
 }
 
 interface ApprovingMerge {

@@ -125,7 +125,7 @@ function gateMembers(members: readonly EtcdMemberView[], missing: readonly Obser
   if (evidence.length === 0) return [];
 
   const message = "etcd's members don't match the control plane nodes";
-  const hint = "Wait for new nodes to join, one at a time. Remove members whose nodes no longer exist.";
+  const hint = "Wait until new nodes have joined. If a node was wiped or is gone, see docs/guides/recovery.md.";
   return [{ code: "etcd_members_unexpected", severity: "error", message, evidence, hint }];
 }
 

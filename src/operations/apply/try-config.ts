@@ -44,7 +44,7 @@ export async function tryConfig(
   context.noteTry(revertsAt);
   await context.write("apply", async (detail) => {
     const warnings = await sendTry(context, config, revertAfterSeconds);
-    detail([`reverts after ${revertAfterSeconds} seconds unless confirmed`, ...warnings].join("; "));
+    detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
   });
 
   // The repair of an unhealthy node may be partial. It stays, as long as the next run can reach the node.
