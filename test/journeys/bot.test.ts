@@ -44,7 +44,7 @@ describe.concurrent("the bot", () => {
 
     const help = await answer("/talos help");
     expect(help).toContain("/talos upgrade");
-    expect(await answer("/talos whoami")).toContain("**alice**, write in this repository");
+    expect(await answer("/talos whoami")).toContain("**alice** (role: write");
     const typo = await answer("/talos upgade talos-m02");
     expect(typo).toContain("/talos upgade talos-m02\n       ^^^^^^");
     expect(typo).toContain("upgrade");

@@ -107,7 +107,7 @@ describe.concurrent("a command in a comment", () => {
     const locked = await scene.answer(scene.say('/talos lock --reason "new switch"\n/talos whoami\n/talos abort'));
     expect(states(locked)).toEqual(["plan done", "operate skipped"]);
     expect(shown(locked)).toMatch(/The cluster is locked.* `\/talos unlock`/);
-    expect(shown(locked)).toContain("**alice**, write in this repository");
+    expect(shown(locked)).toContain("**alice** (role: write");
     expect(shown(locked)).toContain("No operation is running");
     const held = await scene.answer(scene.say("/talos reboot talos-m02"));
     expect(shown(held)).toContain("lock_held");

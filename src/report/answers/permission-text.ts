@@ -31,18 +31,18 @@ export function rightsText({ rights, ...person }: RightsAnswer): string {
   const rows = Object.entries(scopes).flatMap(([scope, names]) =>
     names.length === 0 ? [] : [[scope, names.map(codeSpan).join(", ")]],
   );
-  if (rows.length === 0) return `${personText(person)}, can't run any commands on ${codeSpan(person.cluster)}.`;
+  if (rows.length === 0) return `${personText(person)} can't run any commands in cluster ${codeSpan(person.cluster)}.`;
   const approvals = rights.approvals.map(({ risk, approval }) => `${risks[risk]}: ${approvalText(approval)}`);
   return [
-    `${personText(person)}, can run these commands on ${codeSpan(person.cluster)}:`,
+    `${personText(person)} can run these commands in cluster ${codeSpan(person.cluster)}:`,
     tableText(["Nodes", "Commands"], rows),
     ...(approvals.length === 0 ? [] : ["Approval:", bulletList(approvals)]),
   ].join("\n\n");
 }
 
 function personText({ login, role, teams }: PersonInCluster): string {
-  const text = `${bold(login)}, ${role === "none" ? "no role" : role} in this repository`;
-  return teams.length === 0 ? text : `${text}, in ${listNames(teams)}`;
+  const access = role === "none" ? "no role" : `role: ${role}`;
+  return `${bold(login)} (${access}${teams.length === 0 ? "" : `; teams: ${listNames(teams)}`})`;
 }
 
 function approvalText(approval: Safe<NeededApproval>): string {

@@ -23,7 +23,7 @@ function planSection({ progress, snapshot: { plan, run } }: RequestState): strin
   if (progress.kind !== "awaits-approval") return undefined;
 
   const fits = plan !== undefined && Buffer.byteLength(plan) <= maxPlanBytes;
-  const elsewhere = `Read it in ${safeLink("the job summary", run?.url)}. It is too long for this page, or its comment was changed.`;
+  const elsewhere = `Read the plan in ${safeLink("the job summary", run?.url)}. The plan is too long for this check, or somebody has edited the comment that shows it.`;
   return `## Plan\n\n${fits ? plan.trim() : elsewhere}`;
 }
 

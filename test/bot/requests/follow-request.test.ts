@@ -216,7 +216,11 @@ describe("Follower.follow()", () => {
 
   it.each([
     { name: "shows the plan that waits for a comment", text: "+ planted: yes", shown: "## Plan\n\n+ planted: yes" },
-    { name: "never shows a plan that a writer has edited", text: "No changes", shown: "Read it in [the job summary](" },
+    {
+      name: "never shows a plan that a writer has edited",
+      text: "No changes",
+      shown: "Read the plan in [the job summary](",
+    },
   ])("$name", async ({ text, shown }) => {
     const scene = await startFollowScene();
     const { request, checkRun } = await scene.ask();
