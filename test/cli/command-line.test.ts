@@ -12,7 +12,7 @@ describe("talos-chatops", () => {
   test("groups the commands in its help", async () => {
     const { stdout } = await runCli(["--help"]);
     expect(stdout).toMatch(/^Change a cluster:\n {2}sync /m);
-    expect(stdout).toMatch(/^Other commands:\n {2}completion .*\n {2}version .*\n {2}help /m);
+    expect(stdout).toMatch(/^Other commands:\n {2}completion .*\n {2}help /m);
   });
 
   test("shows help on stdout", async () => {
