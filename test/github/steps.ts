@@ -67,7 +67,7 @@ async function getOfflineDiff(trial: Trial): Promise<void> {
 
 /** It replaces the offline diff, in the same comment. */
 function getLiveDiff(trial: Trial): Promise<void> {
-  return waitForReply(trial, new RegExp(`^(?!.*Compared offline).*${secondVersion}`, "s"));
+  return waitForReply(trial, new RegExp(`^(?!.*Compared with the base).*${secondVersion}`, "s"));
 }
 
 async function reject(trial: Trial): Promise<void> {

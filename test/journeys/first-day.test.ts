@@ -131,7 +131,7 @@ test("the live diff replaces the offline one, a merge syncs it, and the night br
   expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
   expect(issue.comments).toHaveLength(1);
   expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
-  expect(textOf(issue)).not.toContain("Compared offline");
+  expect(textOf(issue)).not.toContain("Compared with the base");
 
   const before = repository.branches.get("main") ?? "";
   world.mergePullRequest(issue, "alice");

@@ -46,9 +46,9 @@ describe("under act, the workflows that setup writes", () => {
 
     const issue = openPull(day);
     expect(await day.check(issue), logOf(day)).toEqual(["diff done", ...admitted]);
-    expect(day.server.requests.map(({ body }) => body).join()).toContain("Compared offline");
+    expect(day.server.requests.map(({ body }) => body).join()).toContain("Compared with the base");
     expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
-    expect(textOf(issue)).not.toContain("Compared offline");
+    expect(textOf(issue)).not.toContain("Compared with the base");
     expect(cluster.writes()).toEqual([]);
 
     const before = repository.branches.get("main") ?? "";
