@@ -15,8 +15,8 @@ export async function findChangedFiles(
   options: ChangeOptions,
 ): Promise<readonly string[]> {
   const [before, after] = await Promise.all([idsOf(base, options), idsOf(head, options)]);
-  const paths = [...new Set([...before.keys(), ...after.keys()])].filter(options.includes);
-  return paths.filter((path) => before.get(path) !== after.get(path)).sort();
+  const paths = [...new Set([...before.keys(), ...after.keys()])];
+  return paths.filter((path) => before.get(path) !== after.get(path) && options.includes(path)).sort();
 }
 
 async function idsOf(files: RepositoryFiles, { includes, signal }: ChangeOptions) {

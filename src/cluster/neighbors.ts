@@ -1,5 +1,7 @@
 /** In a repository with several clusters, a file that no node reads belongs to the cluster whose files are nearest. */
+
 import type { Cluster } from "./cluster.ts";
+import { listPatches } from "./node-sources.ts";
 
 /** Tells each cluster where the others keep their configs. */
 export function withNeighbors(clusters: readonly Cluster[]): readonly Cluster[] {
@@ -30,7 +32,7 @@ export function ownerOf(cluster: Cluster, path: string): "own" | "shared" | "nei
 
 /** Lists the files and patterns that a cluster's settings name. */
 export function configPaths({ config, nodes }: Cluster): readonly string[] {
-  const patches = [...config.patches, ...nodes.flatMap((node) => node.patches ?? [])];
+  const patches = listPatches({ config, nodes });
   const patterns = [config.base, config.schematic ?? [], ...patches.map(({ path }) => path)].flat();
   const paths = patterns.flatMap((pattern) =>
     nodes.map(({ name, fileName = name }) => pattern.replaceAll("{node}", fileName)),

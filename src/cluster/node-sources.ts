@@ -1,5 +1,5 @@
 /** The files and values of one node, by the settings. */
-import type { Cluster, ConfigSources, Role } from "./cluster.ts";
+import type { Cluster, ConfigSources, PatchLayer, Role } from "./cluster.ts";
 
 export type NodeSources = ConfigSources & { readonly fileName: string };
 
@@ -31,4 +31,9 @@ export function compareNames(a: string, b: string): number {
   // Creating a collator takes several milliseconds.
   collator ??= new Intl.Collator("en", { numeric: true });
   return collator.compare(a, b);
+}
+
+/** Lists the patches of a cluster, and then those that single nodes have instead. */
+export function listPatches({ config, nodes }: Pick<Cluster, "config" | "nodes">): readonly PatchLayer[] {
+  return [...config.patches, ...nodes.flatMap((node) => node.patches ?? [])];
 }

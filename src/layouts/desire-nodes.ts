@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import type { Cluster } from "../cluster/cluster.ts";
+import { listPatches } from "../cluster/node-sources.ts";
 import type { DesiredNode } from "../config/desired-node.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { resolveSecrets } from "../config/secrets/resolve-secrets.ts";
@@ -77,7 +78,7 @@ export function templateNotes(
   { config, nodes, detected }: Cluster,
   { templates }: RenderContext,
 ): RenderContext["templates"]["notes"] {
-  const patches = [...config.patches, ...nodes.flatMap((node) => node.patches ?? [])];
+  const patches = listPatches({ config, nodes });
   const usesJinja = !layoutOf(config).isGenerated || patches.some(({ path }) => /\.(j2|jinja2?)$/.test(path));
   return usesJinja && !detected ? templates.notes : [];
 }

@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import type { Cluster } from "../cluster/cluster.ts";
+import { listPatches } from "../cluster/node-sources.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import { valueFiles } from "../config/node-variables.ts";
 import { layoutOf } from "./table.ts";
@@ -15,8 +16,8 @@ export async function watchedPaths(
   settingsPath: string,
 ): Promise<readonly string[]> {
   const { config, nodes } = cluster;
-  const { base, patches, schematic, secretsBundle, envFiles = [], definitionFiles = [] } = config;
-  const layers = [...patches, ...nodes.flatMap((node) => node.patches ?? [])].filter(({ inline }) => !inline);
+  const { base, schematic, secretsBundle, envFiles = [], definitionFiles = [] } = config;
+  const layers = listPatches(cluster).filter(({ inline }) => !inline);
   const templates = [base, schematic, ...layers.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
   const values = [config.variables, config.definitions, { ...config.generate }, ...nodes.map((node) => node.variables)];
 

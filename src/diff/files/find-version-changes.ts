@@ -50,9 +50,8 @@ export function findNewVersions(file: string, base: string, head: string): reado
     const changes = pairMentions(before, after).map(([from, { version: to, line }]) => {
       return { product, from, to, location: { file, line } };
     });
-    return changes.filter(
-      (change) => change === changes.find(({ from, to }) => from === change.from && to === change.to),
-    );
+    const alike = Map.groupBy(changes, ({ from, to }) => `${from} ${to}`);
+    return [...alike.values()].flatMap((group) => group.slice(0, 1));
   });
 }
 

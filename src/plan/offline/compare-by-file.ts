@@ -68,11 +68,12 @@ export async function compareByFile(
   const isOwn = (path: string) => used.has(path) || !belongsToNeighbor(cluster, path);
   const own = changes.filter((change) => pathsOf(change).some(isOwn));
 
+  const encryption = new Map(own.map((change) => [change, noteEncryption(change)]));
   const diffs: FileDiff[] = [];
-  for (const change of own) {
+  for (const [change, remarks] of encryption) {
     const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
     const isProven = isCovered && !mayBeHidden(change, cluster, built);
-    const isReencrypted = noteEncryption(change).length > 0;
+    const isReencrypted = remarks.length > 0;
     if (isProven && !isReencrypted) continue;
 
     const diff = await compareFile(change);
@@ -82,14 +83,12 @@ export async function compareByFile(
   }
 
   const shown = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];
+  const warnings = [...encryption.values()].flat();
   const isUnchanged =
-    shown.length === 0 &&
-    own.every((change) => noteEncryption(change).length === 0) &&
-    !isPartial &&
-    nodes.every(({ kind }) => kind === "unchanged");
-  const notes = own.flatMap((change) => [noteEncryption(change), isUnchanged ? noteSame(change, covered) : []]);
+    shown.length + warnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
+  const notes = isUnchanged ? own.map((change) => noteSame(change, covered)) : warnings;
   const upgrades = await noteUpgrades(own, { cluster, nodes: built, diffs: nodes, files: head }, signal);
-  return { files: shown, notes: [...notes.flat(), ...upgrades] };
+  return { files: shown, notes: [...notes, ...upgrades] };
 }
 
 const pathsOf = ({ head, base }: FileChange) => [head, base].flatMap((version) => version?.path ?? []);

@@ -6,7 +6,7 @@ import { needsUpgrade } from "../plan/plan-facts.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { shortList } from "../text/plain-text.ts";
+import { shortId, shortList } from "../text/plain-text.ts";
 import type { OperationPlanView } from "./operation-plan.ts";
 
 /**
@@ -41,5 +41,5 @@ export function composeUpgrades({ plan, nodes: rows }: OperationPlanView, contex
 }
 
 function shortenIds(image: string): string {
-  return image.replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, "$1…");
+  return image.replace(/\b[0-9a-f]{64}\b/g, shortId);
 }
