@@ -49,7 +49,8 @@ interface BranchState {
 
 const behindText =
   "⛔ **This branch is behind the default branch, and lacks its config changes.** Update the branch to get a plan that can be approved.";
-const pendingText = "Unless earlier merges have approved the pending changes, the sync asks for approval first.";
+const pendingText =
+  "The nodes also lack changes from other commits. If no earlier merge has approved those changes, a reviewer has to approve the sync before it starts.";
 
 /** Says what a sync of the pull request would do, and how it starts. */
 export function composeForecast(
@@ -82,7 +83,7 @@ function approverText({ onMerge, approver }: SyncForecast, runUrl: string | unde
   if (onMerge !== "sync" || approver === undefined) return undefined;
 
   const rule = `The merge counts only if ${escapeMarkdown(approver)} approves or merges this commit.`;
-  return `${rule} Every writer can edit this comment, so compare it with *Files changed* or ${link("the job summary", runUrl)}.`;
+  return `${rule} Anyone with write access can edit this comment, so compare it with *Files changed* or ${link("the job summary", runUrl)}.`;
 }
 
 /** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
