@@ -67717,6 +67717,16 @@ init_mini();
 // src/cluster/cluster.ts
 var defaultSettingsPath = ".github/talos-chatops.yaml";
 
+// src/cluster/node-sources.ts
+var collator;
+function compareNames(a, b) {
+  collator ??= new Intl.Collator("en", { numeric: true });
+  return collator.compare(a, b);
+}
+function listPatches({ config: config5, nodes: nodes3 }) {
+  return [...config5.patches, ...nodes3.flatMap((node3) => node3.patches ?? [])];
+}
+
 // src/cluster/neighbors.ts
 function withNeighbors(clusters) {
   return clusters.map(({ neighborPaths: _, ...cluster3 }, index) => {
@@ -67725,7 +67735,7 @@ function withNeighbors(clusters) {
   });
 }
 function configPaths({ config: config5, nodes: nodes3 }) {
-  const patches2 = [...config5.patches, ...nodes3.flatMap((node3) => node3.patches ?? [])];
+  const patches2 = listPatches({ config: config5, nodes: nodes3 });
   const patterns = [config5.base, config5.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
   const paths2 = patterns.flatMap(
     (pattern) => nodes3.map(({ name: name3, fileName = name3 }) => pattern.replaceAll("{node}", fileName))
@@ -67869,13 +67879,6 @@ function findWrongSelector(cluster3, nodes3, selector2) {
 
 // src/settings/read-settings.ts
 init_settings_schema();
-
-// src/cluster/node-sources.ts
-var collator;
-function compareNames(a, b) {
-  collator ??= new Intl.Collator("en", { numeric: true });
-  return collator.compare(a, b);
-}
 
 // src/layouts/find-node-files.ts
 async function findNodeFiles(config5, files, options2) {
@@ -69181,17 +69184,17 @@ function rightsText({ rights, ...person }) {
   const rows = Object.entries(scopes).flatMap(
     ([scope, names3]) => names3.length === 0 ? [] : [[scope, names3.map(codeSpan).join(", ")]]
   );
-  if (rows.length === 0) return `${personText(person)}, can't run any commands on ${codeSpan(person.cluster)}.`;
+  if (rows.length === 0) return `${personText(person)} can't run any commands in cluster ${codeSpan(person.cluster)}.`;
   const approvals2 = rights.approvals.map(({ risk, approval }) => `${risks2[risk]}: ${approvalText(approval)}`);
   return [
-    `${personText(person)}, can run these commands on ${codeSpan(person.cluster)}:`,
+    `${personText(person)} can run these commands in cluster ${codeSpan(person.cluster)}:`,
     tableText(["Nodes", "Commands"], rows),
     ...approvals2.length === 0 ? [] : ["Approval:", bulletList(approvals2)]
   ].join("\n\n");
 }
 function personText({ login, role: role2, teams }) {
-  const text3 = `${bold(login)}, ${role2 === "none" ? "no role" : role2} in this repository`;
-  return teams.length === 0 ? text3 : `${text3}, in ${listNames2(teams)}`;
+  const access = role2 === "none" ? "no role" : `role: ${role2}`;
+  return `${bold(login)} (${access}${teams.length === 0 ? "" : `; teams: ${listNames2(teams)}`})`;
 }
 function approvalText(approval) {
   switch (approval.kind) {
@@ -84718,7 +84721,7 @@ var maxPlanBytes = 6e4;
 function planSection({ progress, snapshot: { plan: plan3, run: run3 } }) {
   if (progress.kind !== "awaits-approval") return void 0;
   const fits2 = plan3 !== void 0 && Buffer.byteLength(plan3) <= maxPlanBytes;
-  const elsewhere = `Read it in ${safeLink("the job summary", run3?.url)}. It is too long for this page, or its comment was changed.`;
+  const elsewhere = `Read the plan in ${safeLink("the job summary", run3?.url)}. The plan is too long for this check, or somebody has edited the comment that shows it.`;
   return `## Plan
 
 ${fits2 ? plan3.trim() : elsewhere}`;
