@@ -33,7 +33,7 @@ async function runSuite(cluster: SimulatedCluster, ...args: string[]) {
 
   const flags = ["--talosconfig", talosconfig, "--cli", cliBundle, "--operations", operations];
   const environment = { NODE_OPTIONS: loopbackFlag };
-  const child = spawnNode(["test/talos/run.ts", ...flags, ...args], { environment });
+  const child = spawnNode(["test/real-talos/run.ts", ...flags, ...args], { environment });
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   return { code, output: stdout + stderr };
 }

@@ -10,8 +10,8 @@ import { runnerVersion } from "../../simulators/runner/runner-pool.ts";
 import { startWorkflows } from "../../simulators/runner/start-workflows.ts";
 import { startArtifactService } from "../../simulators/services/start-artifact-service.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
-import { startNodes } from "../github/lab.ts";
-import { steps } from "../github/steps.ts";
+import { startNodes } from "../real-github/lab.ts";
+import { steps } from "../real-github/steps.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
@@ -35,7 +35,7 @@ async function start({ scopes = ["repo", "workflow", "delete_repo"] } = {}) {
   ) {
     const flags = ["--action=tools/talos-chatops@main", `--bundles=${bundles}`, `--ports=${await findFreePorts()}`];
     const environment = { GITHUB_API_URL: server.url, GITHUB_TOKEN: token, PATH: process.env["PATH"] ?? "" };
-    const child = spawnNode(["test/github/run.ts", name, ...flags], { environment });
+    const child = spawnNode(["test/real-github/run.ts", name, ...flags], { environment });
     atEnd(async () => void child.kill());
     child.stdin.end(`${answer}\n`);
 
