@@ -84,21 +84,21 @@ export default {
     {
       name: "jinja-has-one-entry-point",
       severity: "error",
-      from: { path: "^src/", pathNot: "^src/templates/jinja/" },
-      to: { path: "^src/templates/jinja/(?!index)" },
+      from: { path: "^src/", pathNot: "^src/desired/templates/jinja/" },
+      to: { path: "^src/desired/templates/jinja/(?!index)" },
     },
     {
       name: "redaction-imports-only-types",
       comment:
         "redaction/ may import types of earlier stages, and code only of itself, errors.ts and the files that define what is secret and what is equal",
       severity: "error",
-      from: { path: "^src/redaction/" },
+      from: { path: "^src/diff/redaction/" },
       to: {
         path: "^src/",
         pathNot: [
           "^src/shared/errors\\.ts$",
-          "^src/redaction/",
-          "^src/config/(fields/find-field|secrets/find-references|tree/(config-node|secret|subtree-cache))\\.ts$",
+          "^src/diff/redaction/",
+          "^src/desired/config/(fields/find-field|secrets/find-references|tree/(config-node|secret|subtree-cache))\\.ts$",
           "^src/diff/compare-(configs|trees)\\.ts$",
         ],
         dependencyTypesNot: ["type-only"],
@@ -107,7 +107,7 @@ export default {
     {
       name: "redaction-imports-only-earlier-stages",
       severity: "error",
-      from: { path: "^src/redaction/" },
+      from: { path: "^src/diff/redaction/" },
       to: {
         path: "^src/",
         pathNot: [
@@ -165,7 +165,7 @@ export default {
       name: "inspect-never-writes",
       comment: "It needs only the lock's type",
       severity: "error",
-      from: { path: "^src/inspect/" },
+      from: { path: "^src/report/inspect/" },
       to: { path: "^src/operations/", dependencyTypesNot: ["type-only"] },
     },
     {

@@ -1,10 +1,10 @@
-import type { Cluster } from "../src/cluster/cluster.ts";
-import type { RepositoryFiles } from "../src/cluster/repository-files.ts";
-import { openRenderContext } from "../src/config/open-render-context.ts";
-import type { SecretStore } from "../src/config/secrets/secret-store.ts";
-import { encodeMachineConfig } from "../src/config/tree/machine-config.ts";
-import { desireNodes, resolveDesired } from "../src/layouts/desire-nodes.ts";
-import { identifyNodes } from "../src/layouts/identify-nodes.ts";
+import type { Cluster } from "../src/desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../src/desired/cluster/repository-files.ts";
+import { openRenderContext } from "../src/desired/config/open-render-context.ts";
+import { desireNodes, resolveDesired } from "../src/desired/layouts/desire-nodes.ts";
+import { identifyNodes } from "../src/desired/layouts/identify-nodes.ts";
+import type { SecretStore } from "../src/desired/secrets/secret-store.ts";
+import { encodeMachineConfig } from "../src/talos/tree/machine-config.ts";
 
 /** The first node's config with one value changed. */
 export async function liveConfig(

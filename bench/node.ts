@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { parseAllDocuments, stringify } from "yaml";
 import { createFileStore } from "../src/adapters/secret-stores/file.ts";
 import { openWorkspace } from "../src/adapters/workspace/open-workspace.ts";
-import { chooseCluster } from "../src/cluster/choose-cluster.ts";
+import { chooseCluster } from "../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../src/desired/settings/read-settings.ts";
 import type { LiveNodes } from "../src/diff/live-nodes.ts";
 import { planChanges } from "../src/plan/plan-changes.ts";
 import { renderComment } from "../src/report/plan/render-comment.ts";
-import { readSettings } from "../src/settings/read-settings.ts";
 import { liveConfig } from "./live-config.ts";
 import { report, type Summary, summarise } from "./measure.ts";
 

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { connectKubernetes } from "../src/adapters/kubernetes/connect-kubernetes.ts";
 import { connectTalos } from "../src/adapters/talos/connect-talos.ts";
 import { openWorkspace } from "../src/adapters/workspace/open-workspace.ts";
-import { chooseCluster } from "../src/cluster/choose-cluster.ts";
-import type { Node } from "../src/cluster/cluster.ts";
+import { chooseCluster } from "../src/desired/cluster/choose-cluster.ts";
+import type { Node } from "../src/desired/cluster/cluster.ts";
+import { readSettings } from "../src/desired/settings/read-settings.ts";
 import { gateOperation } from "../src/health/gates/gate-operation.ts";
 import type { ClusterObservation } from "../src/health/observation.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
 import { rebootOperation } from "../src/operations/reboot/definition.ts";
-import { readSettings } from "../src/settings/read-settings.ts";
 import { measureBareNode, report, summarise } from "./measure.ts";
 import { startFleet } from "./start-fleet.ts";
 

@@ -8,18 +8,18 @@ import {
 } from "../simulators/talos/start-simulated-cluster.ts";
 import { createFileStore } from "../src/adapters/secret-stores/file.ts";
 import { openWorkspace } from "../src/adapters/workspace/open-workspace.ts";
-import { chooseCluster } from "../src/cluster/choose-cluster.ts";
-import type { Cluster } from "../src/cluster/cluster.ts";
-import type { RepositoryFiles } from "../src/cluster/repository-files.ts";
-import type { DesiredNode } from "../src/config/desired-node.ts";
-import { readInstallImage } from "../src/config/images/image-reference.ts";
-import { openRenderContext } from "../src/config/open-render-context.ts";
-import type { SecretStore } from "../src/config/secrets/secret-store.ts";
-import { encodeMachineConfig } from "../src/config/tree/machine-config.ts";
-import { desireNodes, resolveDesired } from "../src/layouts/desire-nodes.ts";
-import { identifyNodes } from "../src/layouts/identify-nodes.ts";
+import { chooseCluster } from "../src/desired/cluster/choose-cluster.ts";
+import type { Cluster } from "../src/desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../src/desired/cluster/repository-files.ts";
+import type { DesiredNode } from "../src/desired/config/desired-node.ts";
+import { openRenderContext } from "../src/desired/config/open-render-context.ts";
+import { desireNodes, resolveDesired } from "../src/desired/layouts/desire-nodes.ts";
+import { identifyNodes } from "../src/desired/layouts/identify-nodes.ts";
+import type { SecretStore } from "../src/desired/secrets/secret-store.ts";
+import { readSettings } from "../src/desired/settings/read-settings.ts";
 import { openSopsStore } from "../src/open-cluster.ts";
-import { readSettings } from "../src/settings/read-settings.ts";
+import { readInstallImage } from "../src/talos/images/image-reference.ts";
+import { encodeMachineConfig } from "../src/talos/tree/machine-config.ts";
 
 /** How the cluster differs from the repository. */
 export interface Drift {

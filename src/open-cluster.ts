@@ -8,24 +8,24 @@ import type { SecretStoresOptions } from "./adapters/secret-stores/create-secret
 import type { SnapshotOptions } from "./adapters/snapshots/open-snapshots.ts";
 import type { TalosConnection, TalosOptions } from "./adapters/talos/connect-talos.ts";
 import type { TalosconfigRequest } from "./adapters/talos/writing/issue-talosconfig.ts";
-import type { Cluster, Node } from "./cluster/cluster.ts";
-import type { RepositoryFiles } from "./cluster/repository-files.ts";
-import { openRenderContext } from "./config/open-render-context.ts";
-import type { ImageFactory } from "./config/schematic/image-factory.ts";
-import type { SecretStore } from "./config/secrets/secret-store.ts";
+import type { Cluster, Node } from "./desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "./desired/cluster/repository-files.ts";
+import { openRenderContext } from "./desired/config/open-render-context.ts";
+import { identifyNodes } from "./desired/layouts/identify-nodes.ts";
+import { refuseOpenQuestions } from "./desired/layouts/render-node.ts";
+import { layoutOf } from "./desired/layouts/table.ts";
+import type { SecretStore } from "./desired/secrets/secret-store.ts";
+import { isNamedSecret } from "./diff/redaction/looks-secret.ts";
 import type { ImageRegistry } from "./health/probes.ts";
-import type { HistoryAccess } from "./inspect/read-history.ts";
-import { identifyNodes } from "./layouts/identify-nodes.ts";
-import { refuseOpenQuestions } from "./layouts/render-node.ts";
-import { layoutOf } from "./layouts/table.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
 import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
 import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
-import { isNamedSecret } from "./redaction/looks-secret.ts";
+import type { HistoryAccess } from "./report/inspect/read-history.ts";
 import { UserError } from "./shared/errors.ts";
+import type { ImageFactory } from "./talos/schematic/image-factory.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
   readonly talosconfig: TalosOptions["talosconfig"];
@@ -192,7 +192,7 @@ export function openSopsStore(planned: RepositoryFiles, environment: ClusterOpti
     scheme: "ref+sops",
     async read(references, { signal, files = planned }) {
       const { readAgeKeys } = await import("./adapters/secret-stores/read-age-keys.ts");
-      const { lookUpSops } = await import("./config/sops/look-up-sops.ts");
+      const { lookUpSops } = await import("./desired/sops/look-up-sops.ts");
       return lookUpSops(references, { files, keys: await readAgeKeys(environment), signal });
     },
   };

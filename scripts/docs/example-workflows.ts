@@ -1,8 +1,4 @@
-import {
-  defaultDiffName,
-  renderWorkflow,
-  type WorkflowValues,
-} from "../../src/onboarding/setup/workflows/render-workflow.ts";
+import { defaultDiffName, renderWorkflow, type WorkflowValues } from "../../src/cli/setup/workflows/render-workflow.ts";
 import { publisher } from "../../src/shared/publisher.ts";
 
 /** A repository that uses everything. A commit can't contain its own id, so the pin is all zeros. */

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { settingsSchema } from "../../src/cluster/settings-schema.ts";
+import { settingsSchema } from "../../src/desired/cluster/settings-schema.ts";
 
 /** The text of docs/settings.schema.json. Draft 7 is what YAML editors understand. */
 export function settingsJsonSchema(): string {

@@ -35,7 +35,7 @@ function rowsOf(parent: Schema, prefix = ""): readonly string[][] {
 
 function describeField(parent: Schema, key: string): readonly string[] {
   const { description, enum: choices } = fieldsOf(parent)[key] ?? {};
-  if (description === undefined) throw new Error(`Describe ${key} in src/cluster/settings-schema.ts`);
+  if (description === undefined) throw new Error(`Describe ${key} in src/desired/cluster/settings-schema.ts`);
   const isRequired = objectOf(parent)?.required?.includes(key);
   const { meaning, fallback = isRequired ? "**required**" : "none" } = splitDefault(description.replaceAll("*", "\\*"));
   return [choices ? `${meaning} One of \`${choices.join("`, `")}\`.` : meaning, fallback];

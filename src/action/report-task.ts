@@ -1,6 +1,6 @@
 /** Nobody watches a scheduled run. Its failure opens an issue, and the next success closes that. */
 
-import type { SafeText } from "../redaction/redacted.ts";
+import type { SafeText } from "../diff/redaction/redacted.ts";
 import { describeTask, type TaskTopic } from "../report/notice/describe-task.ts";
 import type { Task } from "./choose-task.ts";
 import { findClusters } from "./job/find-clusters.ts";

@@ -3,8 +3,8 @@
 import { setFailed } from "@actions/core";
 import { realClock } from "../adapters/clock/real-clock.ts";
 import { renderErrorComment } from "../report/render-error.ts";
-import { visibleText } from "../report/text/plain-text.ts";
 import { ignoreUserError } from "../shared/errors.ts";
+import { visibleText } from "../shared/plain-text.ts";
 import type { Task } from "./choose-task.ts";
 import type { CommandEvent, RequestTask } from "./command/command-event.ts";
 import type { RefusedRequest } from "./command/verify-request.ts";

@@ -1,6 +1,7 @@
 /** All CLI commands and options. A command's module is loaded only when it runs. */
-import type { CliCommandSpec, OptionSpec } from "../terminal/command.ts";
+
 import { operationCommands } from "./operation-commands.ts";
+import type { CliCommandSpec, OptionSpec } from "./terminal/command.ts";
 
 export const globalOptions: readonly OptionSpec[] = [
   { flags: "--root <folder>", description: "repository root (default: nearest parent folder with a settings file)" },

@@ -1,7 +1,7 @@
 import type { HintSubject, Reader } from "../report/complete-hint.ts";
-import type { CommandOptions } from "../terminal/command.ts";
-import { commandLine } from "../terminal/read-command.ts";
 import type { Invocation } from "./program.ts";
+import type { CommandOptions } from "./terminal/command.ts";
+import { commandLine } from "./terminal/read-command.ts";
 
 /** They decide which cluster a command reaches. `--yes` and `--trust-branch` are consents, so no hint repeats them. */
 const clusterOptions = ["root", "config", "talosconfig", "context"];

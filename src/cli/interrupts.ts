@@ -1,5 +1,5 @@
 /** Ctrl-C stops at once. During an operation, the first Ctrl-C stops after the current nodes. */
-import type { CommandCall } from "../terminal/command.ts";
+import type { CommandCall } from "./terminal/command.ts";
 
 /** 128 plus the signal's number, as in shells. */
 const signalCodes = { SIGINT: 130, SIGTERM: 143 } as const;

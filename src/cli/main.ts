@@ -1,10 +1,10 @@
 import { useProxy } from "../shared/proxy/use-proxy.ts";
-import { type CommandOptions, commandOptions, type ExitCode } from "../terminal/command.ts";
-import { createOutput, type Output } from "../terminal/output.ts";
-import { showError } from "../terminal/show-error.ts";
 import { describeCall } from "./describe-call.ts";
 import { type Interrupts, listenForInterrupts } from "./interrupts.ts";
 import { readCommandLine } from "./program.ts";
+import { type CommandOptions, commandOptions, type ExitCode } from "./terminal/command.ts";
+import { createOutput, type Output } from "./terminal/output.ts";
+import { showError } from "./terminal/show-error.ts";
 
 /** The exit code for SIGPIPE. A closed pipe needs no error message. */
 const brokenPipe = 141;

@@ -9,7 +9,7 @@ import {
 import type { ArgumentSpec, CommandSpec as ChatCommandSpec, FlagSpec } from "../chatops/command-spec.ts";
 import { commandTable } from "../chatops/command-table.ts";
 import { argumentForm, fallbackOf, flagForm } from "../chatops/format-command.ts";
-import type { CliCommandSpec, CommandModule, OptionSpec } from "../terminal/command.ts";
+import type { CliCommandSpec, CommandModule, OptionSpec } from "./terminal/command.ts";
 
 const yes: OptionSpec = { flags: "-y, --yes", description: "skip the confirmation prompt" };
 const yesToDestroy: OptionSpec = { ...yes, description: `${yes.description}; also needs --confirm` };

@@ -6,9 +6,9 @@ import { guessCommand } from "../chatops/guess-command.ts";
 import { translateRecipe } from "../chatops/translate-recipe.ts";
 import { shellLine } from "../report/complete-hint.ts";
 import { UserError } from "../shared/errors.ts";
-import { type CliCommandSpec, type CommandCall, commandOptions, type OptionSpec } from "../terminal/command.ts";
 import { commandGroups } from "./command-groups.ts";
 import { cliCommandTable, globalOptions } from "./command-table.ts";
+import { type CliCommandSpec, type CommandCall, commandOptions, type OptionSpec } from "./terminal/command.ts";
 
 export type Invocation =
   | ({ readonly kind: "run"; readonly command: CliCommandSpec } & Pick<CommandCall, "args" | "options">)

@@ -1,8 +1,8 @@
-import { canonicalSpelling, zeroSpelling } from "../config/fields/canonical-spelling.ts";
-import type { Field } from "../config/fields/field.ts";
-import { childField, findField } from "../config/fields/find-field.ts";
-import { parseNumber } from "../config/fields/parse-scalar.ts";
-import { atLeast } from "../config/images/talos-version.ts";
+import { canonicalSpelling, zeroSpelling } from "../talos/fields/canonical-spelling.ts";
+import type { Field } from "../talos/fields/field.ts";
+import { childField, findField } from "../talos/fields/find-field.ts";
+import { parseNumber } from "../talos/fields/parse-scalar.ts";
+import { atLeast } from "../talos/images/talos-version.ts";
 import {
   type ConfigNode,
   type ConfigPath,
@@ -13,11 +13,11 @@ import {
   type MapNode,
   mapChildren,
   type ScalarNode,
-} from "../config/tree/config-node.ts";
-import { isPlainSecret } from "../config/tree/encode-yaml.ts";
-import { type ConfigDocument, type MachineConfig, resolvedKey } from "../config/tree/machine-config.ts";
-import { Secret } from "../config/tree/secret.ts";
-import { SubtreeCache } from "../config/tree/subtree-cache.ts";
+} from "../talos/tree/config-node.ts";
+import { isPlainSecret } from "../talos/tree/encode-yaml.ts";
+import { type ConfigDocument, type MachineConfig, resolvedKey } from "../talos/tree/machine-config.ts";
+import { Secret } from "../talos/tree/secret.ts";
+import { SubtreeCache } from "../talos/tree/subtree-cache.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
 import { findDelays } from "./delayed-changes.ts";
 import { hasProposal, matchItems } from "./limit-guesses.ts";

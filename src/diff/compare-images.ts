@@ -1,10 +1,10 @@
-import type { DesiredNode } from "../config/desired-node.ts";
-import { isSecureBootInstaller, readInstallImage } from "../config/images/image-reference.ts";
-import { atLeast, checkVersionPath } from "../config/images/talos-version.ts";
-import { compareSchematics } from "../config/schematic/compare-schematics.ts";
-import { nodeAt } from "../config/tree/config-node.ts";
-import { rootDocument } from "../config/tree/machine-config.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
+import { isSecureBootInstaller, readInstallImage } from "../talos/images/image-reference.ts";
+import { atLeast, checkVersionPath } from "../talos/images/talos-version.ts";
+import { compareSchematics } from "../talos/schematic/compare-schematics.ts";
+import { nodeAt } from "../talos/tree/config-node.ts";
+import { rootDocument } from "../talos/tree/machine-config.ts";
 import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";

@@ -1,17 +1,17 @@
 /** Finds the Kubernetes components whose version differs between a node's desired and live config. */
-import type { DesiredNode } from "../config/desired-node.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { Note } from "../shared/errors.ts";
 import {
   type Component,
   components,
   imagePlace,
   isProxyDisabled,
   versionOf,
-} from "../config/images/kubernetes-images.ts";
-import { atLeast, parseTalosVersion } from "../config/images/talos-version.ts";
-import type { Origin, ScalarNode } from "../config/tree/config-node.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
-import { Secret } from "../config/tree/secret.ts";
-import type { Note } from "../shared/errors.ts";
+} from "../talos/images/kubernetes-images.ts";
+import { atLeast, parseTalosVersion } from "../talos/images/talos-version.ts";
+import type { Origin, ScalarNode } from "../talos/tree/config-node.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
+import { Secret } from "../talos/tree/secret.ts";
 
 /** A version is undefined if the config names no image. Talos then uses its default. */
 export interface KubernetesChange {

@@ -1,11 +1,11 @@
 /** Compares one node's desired and live state, and forecasts the effect of applying the changes. */
 
-import type { Node } from "../cluster/cluster.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import type { SchematicFacts } from "../config/schematic/create-schematic-lookup.ts";
-import { nodeAt } from "../config/tree/config-node.ts";
-import { type MachineConfig, parseSimilarConfig, rootDocument } from "../config/tree/machine-config.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
+import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
+import { nodeAt } from "../talos/tree/config-node.ts";
+import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";

@@ -1,7 +1,7 @@
 import { diffArrays } from "diff";
-import { parseNumber } from "../config/fields/parse-scalar.ts";
-import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../config/tree/config-node.ts";
-import { SubtreeCache } from "../config/tree/subtree-cache.ts";
+import { parseNumber } from "../talos/fields/parse-scalar.ts";
+import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../talos/tree/config-node.ts";
+import { SubtreeCache } from "../talos/tree/subtree-cache.ts";
 import { hasProposal } from "./limit-guesses.ts";
 import type { Change } from "./node-diff.ts";
 

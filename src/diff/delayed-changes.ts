@@ -1,6 +1,6 @@
 /** The changes that Talos accepts at once, but that take effect only after something else has happened. */
-import { atLeast } from "../config/images/talos-version.ts";
-import type { ConfigNode, ConfigPath } from "../config/tree/config-node.ts";
+import { atLeast } from "../talos/images/talos-version.ts";
+import type { ConfigNode, ConfigPath } from "../talos/tree/config-node.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
 export type Trigger = "reboot" | "restart" | "manifests" | "upgrade" | "schematic" | "first-install" | "new-volume";

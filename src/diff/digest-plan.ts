@@ -1,7 +1,7 @@
 import { createHash, createHmac } from "node:crypto";
-import type { DesiredNode } from "../config/desired-node.ts";
-import type { ConfigNode } from "../config/tree/config-node.ts";
-import { documentKey } from "../config/tree/machine-config.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { ConfigNode } from "../talos/tree/config-node.ts";
+import { documentKey } from "../talos/tree/machine-config.ts";
 import { canonicalText } from "./compare-trees.ts";
 import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";

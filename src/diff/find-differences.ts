@@ -1,6 +1,6 @@
 /** Lists where a node differs from a desired state, so that its differences from two commits can be compared. */
-import type { DesiredNode } from "../config/desired-node.ts";
-import { documentKey, type MachineConfig } from "../config/tree/machine-config.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
+import { documentKey, type MachineConfig } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { compareImages } from "./compare-images.ts";
 import { parseLiveConfig } from "./compare-node.ts";

@@ -1,6 +1,6 @@
 /** Talos' ingress firewall, as its NfTablesChainConfigController builds it from a config. */
-import { isInPrefix } from "../config/fields/parse-scalar.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
+import { isInPrefix } from "../talos/fields/parse-scalar.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow } from "./dangers/watched-value.ts";
 
 export interface Connection {

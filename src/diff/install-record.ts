@@ -1,6 +1,6 @@
 /** Talos doesn't show its boot entries, so each install leaves a record in the node's META partition. */
 import { createHash } from "node:crypto";
-import { releaseOf } from "../config/images/talos-version.ts";
+import { releaseOf } from "../talos/images/talos-version.ts";
 
 export interface TalosSystem {
   /** `v1.13.8` */

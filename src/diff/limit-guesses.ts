@@ -2,8 +2,8 @@
  * Any text that a pull request adds may be a guess at a secret, and a comparison with a live value would confirm it.
  * So such text is only compared with a value that it replaces. It is never searched for.
  */
-import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf } from "../config/tree/config-node.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
+import { type ConfigNode, mapScalars, type ScalarNode, scalarsOf } from "../talos/tree/config-node.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
 
 /** Returns a function that marks the values which no trusted config has. All configs must be unresolved. */
 export function createProposalMarker(trusted: readonly MachineConfig[]): (config: MachineConfig) => MachineConfig {

@@ -1,6 +1,6 @@
 /** Read-only access to the nodes. */
 
-import type { Node } from "../cluster/cluster.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import type { BootFacts } from "./install-record.ts";
 
 export interface LiveExtension {

@@ -1,6 +1,6 @@
 /** Finds the changes of a live diff that the default branch would make too. In doubt, a change is the pull request's. */
-import type { DesiredNode } from "../config/desired-node.ts";
-import { documentKey } from "../config/tree/machine-config.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
+import { documentKey } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { canonicalText } from "./compare-trees.ts";
 import type { Change, DocumentDiff, NodeDiff } from "./node-diff.ts";

@@ -1,7 +1,7 @@
-import type { Node } from "../cluster/cluster.ts";
-import type { ConfigNode, ConfigPath, MapNode, Origin } from "../config/tree/config-node.ts";
-import type { DocumentId } from "../config/tree/machine-config.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import type { Note, UserError } from "../shared/errors.ts";
+import type { ConfigNode, ConfigPath, MapNode, Origin } from "../talos/tree/config-node.ts";
+import type { DocumentId } from "../talos/tree/machine-config.ts";
 import type { KubernetesChange } from "./compare-kubernetes.ts";
 import type { NodeProblem } from "./live-nodes.ts";
 

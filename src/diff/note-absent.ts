@@ -1,10 +1,10 @@
 /** Notes in a live diff which workers a sync does without, and whether a merge can approve what they get later. */
 
-import type { OptionalWorkers } from "../cluster/optional-workers.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import type { ConfigNode } from "../config/tree/config-node.ts";
-import { documentKey } from "../config/tree/machine-config.ts";
+import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
+import type { ConfigNode } from "../talos/tree/config-node.ts";
+import { documentKey } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { canonicalText } from "./compare-trees.ts";
 import type { NodeDiff } from "./node-diff.ts";

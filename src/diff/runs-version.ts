@@ -1,5 +1,5 @@
-import { isCustomInstaller } from "../config/images/image-reference.ts";
-import { releaseOf } from "../config/images/talos-version.ts";
+import { isCustomInstaller } from "../talos/images/image-reference.ts";
+import { releaseOf } from "../talos/images/talos-version.ts";
 import { type BootFacts, isInstallOf } from "./install-record.ts";
 
 /**

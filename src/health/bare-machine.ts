@@ -1,5 +1,5 @@
 /** A machine in maintenance mode. It isn't authenticated, so everything that it reports is untrusted. */
-import type { Node } from "../cluster/cluster.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import type { Abortable } from "./probes.ts";
 
 export interface MachineProbe {

@@ -1,5 +1,5 @@
 /** Decides which pods a drain evicts. The plan and the drain share these rules. */
-import type { OperationSettings } from "../cluster/cluster.ts";
+import type { OperationSettings } from "../desired/cluster/cluster.ts";
 import type { DrainPolicy } from "./intent.ts";
 import { matchesLabels } from "./kubernetes-objects.ts";
 import type { DisruptionBudget, KubernetesPod } from "./observation.ts";

@@ -1,5 +1,5 @@
 /** Combines what the control plane nodes report about etcd into one list of members. */
-import type { Node } from "../cluster/cluster.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import type { EtcdFacts, EtcdMember, ObservedNode, ServiceFacts } from "./observation.ts";
 
 export interface EtcdMemberView {

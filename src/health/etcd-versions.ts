@@ -1,5 +1,5 @@
 /** A Talos upgrade can bring a new minor version of etcd. Once all members run it, an older etcd refuses their data. */
-import { atLeast } from "../config/images/talos-version.ts";
+import { atLeast } from "../talos/images/talos-version.ts";
 import type { NodeFacts } from "./observation.ts";
 
 /** The first Talos with each minor version of etcd 3, newest first. Source: Talos' `DefaultEtcdVersion`. */

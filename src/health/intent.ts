@@ -1,11 +1,11 @@
 /** What the gates need to know about an operation. */
 
-import type { Node, WorkerLimit } from "../cluster/cluster.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import { readInstallImage } from "../config/images/image-reference.ts";
-import type { SchematicFacts } from "../config/schematic/create-schematic-lookup.ts";
+import type { Node, WorkerLimit } from "../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
 import type { ConsentName } from "../shared/consents.ts";
 import { UserError } from "../shared/errors.ts";
+import { readInstallImage } from "../talos/images/image-reference.ts";
+import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import type { GateFinding } from "./gate.ts";
 import type { ClusterObservation } from "./observation.ts";
 

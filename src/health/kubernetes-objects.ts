@@ -1,4 +1,4 @@
-import { type Component, staticPods, versionOf } from "../config/images/kubernetes-images.ts";
+import { type Component, staticPods, versionOf } from "../talos/images/kubernetes-images.ts";
 import type {
   KubernetesFacts,
   KubernetesNode,

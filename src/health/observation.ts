@@ -1,9 +1,9 @@
 /** The state of a cluster at one moment, as the nodes, etcd and Kubernetes report it. */
 
-import type { Node, Role } from "../cluster/cluster.ts";
-import type { StaticPod } from "../config/images/kubernetes-images.ts";
+import type { Node, Role } from "../desired/cluster/cluster.ts";
 import type { BootFacts } from "../diff/install-record.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
+import type { StaticPod } from "../talos/images/kubernetes-images.ts";
 
 export interface ClusterObservation {
   readonly nodes: readonly ObservedNode[];

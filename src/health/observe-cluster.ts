@@ -1,5 +1,5 @@
 import pMap from "p-map";
-import type { Node } from "../cluster/cluster.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "./etcd-outage.ts";
 import type { NodeTarget } from "./intent.ts";
 import type { ClusterObservation, KubernetesReading, NodeFacts, ObservedNode } from "./observation.ts";

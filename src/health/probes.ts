@@ -1,6 +1,6 @@
 /** The read-only ports for observing a cluster. */
-import type { Node } from "../cluster/cluster.ts";
-import type { StaticPod } from "../config/images/kubernetes-images.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
+import type { StaticPod } from "../talos/images/kubernetes-images.ts";
 import type { KubernetesReading, NodeReading, TalosAccess } from "./observation.ts";
 
 export interface Abortable {

@@ -1,6 +1,6 @@
 /** A repair is a change to a damaged node. It goes first, and the damage doesn't block it. */
 
-import type { Node } from "../cluster/cluster.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import { presentIn } from "./absent-workers.ts";
 import { isApiDown } from "./api-outage.ts";
 import { etcdSources } from "./etcd-members.ts";

@@ -1,6 +1,6 @@
 /** Counts the workers that are down, and tells how many more may change at the same time. */
 
-import type { WorkerLimit } from "../cluster/cluster.ts";
+import type { WorkerLimit } from "../desired/cluster/cluster.ts";
 import { errorsOf } from "./gate.ts";
 import { gateNodeHealth } from "./gates/gate-node-health.ts";
 import type { OperationIntent } from "./intent.ts";

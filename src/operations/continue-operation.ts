@@ -2,15 +2,15 @@
 
 import type { OperationCommand } from "../chatops/command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
-import type { Cluster } from "../cluster/cluster.ts";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import { clusterAt } from "../desired/layouts/discover-nodes.ts";
+import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
 import { extendDigest } from "../diff/digest-plan.ts";
 import { leaderIndex } from "../health/etcd-members.ts";
 import { asWarning } from "../health/gate.ts";
 import { isSettled } from "../health/node-state.ts";
 import type { Abortable } from "../health/probes.ts";
-import { clusterAt } from "../layouts/discover-nodes.ts";
-import type { IdentifiedNode } from "../layouts/identify-nodes.ts";
 import { definitionOf } from "../operations/table.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { UserError } from "../shared/errors.ts";

@@ -1,26 +1,26 @@
 /** Renders and reads the nodes in parallel, resolves the secrets, then compares each node. */
 
 import pMap from "p-map";
-import type { Node } from "../cluster/cluster.ts";
-import type { OptionalWorkers } from "../cluster/optional-workers.ts";
-import { isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
-import {
-  createSchematicLookup,
-  type SchematicFacts,
-  type SchematicLookup,
-} from "../config/schematic/create-schematic-lookup.ts";
-import { markReferences } from "../config/secrets/resolve-secrets.ts";
-import { type SecretStore, storesAt } from "../config/secrets/secret-store.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
+import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
+import { type Desired, desireNodes, resolveDesired } from "../desired/layouts/desire-nodes.ts";
+import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
+import { markReferences } from "../desired/secrets/resolve-secrets.ts";
+import { type SecretStore, storesAt } from "../desired/secrets/secret-store.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
 import { isUnseen, noteAbsent, noteUnseen } from "../diff/note-absent.ts";
-import { type Desired, desireNodes, resolveDesired } from "../layouts/desire-nodes.ts";
-import type { IdentifiedNode } from "../layouts/identify-nodes.ts";
-import type { Redactor } from "../redaction/create-redactor.ts";
+import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { checkBudget } from "../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../shared/errors.ts";
+import { isSchematicId, parseImageReference } from "../talos/images/image-reference.ts";
+import {
+  createSchematicLookup,
+  type SchematicFacts,
+  type SchematicLookup,
+} from "../talos/schematic/create-schematic-lookup.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, concurrencyOf, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";

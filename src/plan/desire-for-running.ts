@@ -3,9 +3,9 @@
  * A talhelper layout does so until the node has been upgraded, because an older Talos rejects a newer form.
  */
 
+import { type Desired, desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { layoutOf } from "../desired/layouts/table.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
-import { type Desired, desireNodes } from "../layouts/desire-nodes.ts";
-import { layoutOf } from "../layouts/table.ts";
 import type { Note } from "../shared/errors.ts";
 import type { Revision } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";

@@ -1,16 +1,16 @@
 /** Finds the Image Factory's boot images that match the nodes' install images. */
 import type { DownloadCommand } from "../chatops/command.ts";
 import { selectNodes } from "../chatops/select-nodes.ts";
-import type { Cluster } from "../cluster/cluster.ts";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import { emptySchematic, isSchematicId, parseImageReference } from "../config/images/image-reference.ts";
-import { openRenderContext } from "../config/open-render-context.ts";
-import type { ImageFactory } from "../config/schematic/image-factory.ts";
-import { parseSchematic } from "../config/schematic/parse-schematic.ts";
-import { desireNodes } from "../layouts/desire-nodes.ts";
-import { identifyNodes } from "../layouts/identify-nodes.ts";
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
+import { openRenderContext } from "../desired/config/open-render-context.ts";
+import { desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import { UserError } from "../shared/errors.ts";
+import { emptySchematic, isSchematicId, parseImageReference } from "../talos/images/image-reference.ts";
+import type { ImageFactory } from "../talos/schematic/image-factory.ts";
+import { parseSchematic } from "../talos/schematic/parse-schematic.ts";
 
 export interface BootImage {
   readonly url: string;

@@ -1,5 +1,5 @@
-import { belongsToNeighbor } from "../cluster/neighbors.ts";
-import { mayBeTalosFile, talosFileKind } from "../config/talos-files.ts";
+import { belongsToNeighbor } from "../desired/cluster/neighbors.ts";
+import { mayBeTalosFile, talosFileKind } from "../desired/config/talos-files.ts";
 import { versionsOf } from "../diff/files/compare-file.ts";
 import { noteVersionChange } from "../diff/note-version-change.ts";
 import { ignoreUserError, type Note } from "../shared/errors.ts";

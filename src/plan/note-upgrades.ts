@@ -1,23 +1,23 @@
 /** Says what a new version means if it isn't in the configs: tuppr, or some program, takes it to the nodes. */
 import { posix } from "node:path";
-import type { Cluster } from "../cluster/cluster.ts";
-import { ownerOf } from "../cluster/neighbors.ts";
-import { standsForRole } from "../cluster/node-group.ts";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
-import { imagePlace } from "../config/images/kubernetes-images.ts";
-import { atLeast, parseTalosVersion } from "../config/images/talos-version.ts";
-import { templateEnding } from "../config/talos-files.ts";
-import { kubernetesRange } from "../config/validation/kubernetes-matrix.ts";
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import { ownerOf } from "../desired/cluster/neighbors.ts";
+import { standsForRole } from "../desired/cluster/node-group.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import type { DesiredNode } from "../desired/config/desired-node.ts";
+import { templateEnding } from "../desired/config/talos-files.ts";
+import { findPrograms } from "../desired/layouts/programs/find-programs.ts";
+import { codeOf } from "../desired/layouts/programs/program.ts";
+import { findTupprFiles, kustomizationOf } from "../desired/layouts/programs/tuppr.ts";
 import { readVersion } from "../diff/compare-kubernetes.ts";
 import type { FileChange } from "../diff/files/compare-file.ts";
 import { findNewVersions, type NewVersion, type Product } from "../diff/files/find-version-changes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { talosVersionOf } from "../diff/offline/compare-desired-images.ts";
-import { findPrograms } from "../layouts/programs/find-programs.ts";
-import { codeOf } from "../layouts/programs/program.ts";
-import { findTupprFiles, kustomizationOf } from "../layouts/programs/tuppr.ts";
 import { ignoreUserError, type Note } from "../shared/errors.ts";
+import { imagePlace } from "../talos/images/kubernetes-images.ts";
+import { atLeast, parseTalosVersion } from "../talos/images/talos-version.ts";
+import { kubernetesRange } from "../talos/validation/kubernetes-matrix.ts";
 
 /** The head, and the nodes that were built from it. */
 export interface BuiltCluster {

@@ -1,14 +1,14 @@
 import { selectNodes } from "../chatops/select-nodes.ts";
-import type { Cluster } from "../cluster/cluster.ts";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import { openRenderContext, type RenderContext } from "../config/open-render-context.ts";
-import type { ImageFactory } from "../config/schematic/image-factory.ts";
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import { openRenderContext, type RenderContext } from "../desired/config/open-render-context.ts";
+import { builtOf, type Desired, type DesireOptions, desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { clusterAt } from "../desired/layouts/discover-nodes.ts";
+import { type IdentifiedNode, identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
-import { builtOf, type Desired, type DesireOptions, desireNodes } from "../layouts/desire-nodes.ts";
-import { clusterAt } from "../layouts/discover-nodes.ts";
-import { type IdentifiedNode, identifyNodes } from "../layouts/identify-nodes.ts";
 import { isAboutFiles, UserError } from "../shared/errors.ts";
+import type { ImageFactory } from "../talos/schematic/image-factory.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
 
 export interface Revision {

@@ -1,12 +1,12 @@
 /** The plan journey is read-only. It compares desired and live state, and returns a redacted plan with a digest. */
 
-import { findOptionalWorkers } from "../cluster/optional-workers.ts";
-import { type RepositoryFiles, recordReads } from "../cluster/repository-files.ts";
+import { findOptionalWorkers } from "../desired/cluster/optional-workers.ts";
+import { type RepositoryFiles, recordReads } from "../desired/cluster/repository-files.ts";
+import { templateNotes } from "../desired/layouts/desire-nodes.ts";
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { Plan } from "../diff/plan.ts";
-import { templateNotes } from "../layouts/desire-nodes.ts";
-import { createRedactor, type Redactor } from "../redaction/create-redactor.ts";
+import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
 import { budgetForNodes } from "../shared/diff-budget.ts";
 import { UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";

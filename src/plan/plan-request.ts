@@ -1,13 +1,13 @@
-import type { Cluster } from "../cluster/cluster.ts";
-import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import type { ImageFactory } from "../config/schematic/image-factory.ts";
-import type { SecretStore } from "../config/secrets/secret-store.ts";
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import type { SecretStore } from "../desired/secrets/secret-store.ts";
 import type { NodeEvidence } from "../diff/digest-plan.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import type { Plan } from "../diff/plan.ts";
+import type { Redactor } from "../diff/redaction/create-redactor.ts";
+import type { SafePlan } from "../diff/redaction/redacted.ts";
 import type { EffectProbe, NodeProbe } from "../health/probes.ts";
-import type { Redactor } from "../redaction/create-redactor.ts";
-import type { SafePlan } from "../redaction/redacted.ts";
+import type { ImageFactory } from "../talos/schematic/image-factory.ts";
 
 export interface PlanRequest {
   readonly cluster: Cluster;

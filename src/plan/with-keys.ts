@@ -1,14 +1,14 @@
 /** Tells each node what the other configs say about the cluster's secrets, so that its diff can find them. */
 
-import type { Cluster, Node } from "../cluster/cluster.ts";
-import type { RenderContext } from "../config/open-render-context.ts";
-import type { MachineConfig } from "../config/tree/machine-config.ts";
+import type { Cluster, Node } from "../desired/cluster/cluster.ts";
+import type { RenderContext } from "../desired/config/open-render-context.ts";
+import { builtOf, type Desired, desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { collectKeys } from "../diff/dangers/secret-rules.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
-import { builtOf, type Desired, desireNodes } from "../layouts/desire-nodes.ts";
-import { identifyNodes } from "../layouts/identify-nodes.ts";
 import { ignoreUserError } from "../shared/errors.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
 
 interface KeySources {
   /** More configs from Git. For a pull request, those of the default branch. */

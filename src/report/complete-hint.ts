@@ -7,8 +7,8 @@ import { findCommandOfLine, selectorsOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
-import type { Cluster } from "../cluster/cluster.ts";
-import { hasNeighbors } from "../cluster/neighbors.ts";
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import { hasNeighbors } from "../desired/cluster/neighbors.ts";
 import { codeBlock } from "./text/markdown.ts";
 import { shellQuote } from "./text/shell-quote.ts";
 

@@ -1,7 +1,7 @@
 /** Says how long a plan is expected to take. */
 
 import type { TimeEstimate } from "../operations/state/durations.ts";
-import { durationText } from "./text/plain-text.ts";
+import { durationText } from "../shared/plain-text.ts";
 
 /** Writes `about 14 min`, and marks a time that is only assumed. */
 export function estimateText({ minutes, isAssumed }: TimeEstimate): string {

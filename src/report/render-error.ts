@@ -1,9 +1,9 @@
-import type { SafeError, SafeText } from "../redaction/redacted.ts";
+import type { SafeError, SafeText } from "../diff/redaction/redacted.ts";
 import { formatLocation } from "../shared/errors.ts";
+import { logText } from "../shared/plain-text.ts";
 import { completeHint, type HintSubject, inComment } from "./complete-hint.ts";
 import { bold, codeSpan, hintText } from "./text/escape-markdown.ts";
 import { alertBlock, footerLine, helpText, link, type ReportContext } from "./text/markdown.ts";
-import { logText } from "./text/plain-text.ts";
 import { paint } from "./text/terminal.ts";
 
 /** Renders an error as Markdown. For a bug, only links to the log: an unknown message may contain a secret. */

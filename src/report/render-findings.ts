@@ -1,14 +1,14 @@
 /** Gate findings with their evidence, errors first. */
 
+import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import type { GateFinding } from "../health/gate.ts";
-import type { Safe } from "../redaction/redact-data.ts";
+import { logText } from "../shared/plain-text.ts";
 import { isGrant } from "./render-grants.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
 import { alertBlock, bulletList, foldedList, paragraph } from "./text/markdown.ts";
 import { isLarge, listNames } from "./text/node-tables.ts";
 import type { Piece } from "./text/pack-pieces.ts";
-import { logText } from "./text/plain-text.ts";
 import { hintLine, logLine, paint, type TerminalOptions, wrapText } from "./text/terminal.ts";
 
 type Findings = readonly Safe<GateFinding>[];

@@ -1,6 +1,7 @@
 /** The Kubernetes objects that a plan writes or keeps. */
+
+import type { Safe } from "../diff/redaction/redact-data.ts";
 import { type ObjectChange, objectTitle } from "../operations/state/object-change.ts";
-import type { Safe } from "../redaction/redact-data.ts";
 import { codeSpan, escapeMarkdown } from "./text/escape-markdown.ts";
 import { tablePieces } from "./text/markdown.ts";
 import type { Piece } from "./text/pack-pieces.ts";

@@ -4,8 +4,8 @@ import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { relayAbort } from "../../src/action/operate-phase/relay-abort.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { startTestGitHub } from "../support/github.ts";
 import { quietJob } from "../support/quiet-job.ts";
 

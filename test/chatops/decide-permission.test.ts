@@ -6,7 +6,7 @@ import { commandTable } from "../../src/chatops/command-table.ts";
 import { decidePermission } from "../../src/chatops/decide-permission.ts";
 import { describeRights } from "../../src/chatops/explain-permission.ts";
 import { isRuled, type People, type Person, permissionNames, type ResolvedRule } from "../../src/chatops/permission.ts";
-import { toPermissions } from "../../src/cluster/operation-settings.ts";
+import { toPermissions } from "../../src/desired/cluster/operation-settings.ts";
 
 const usual = toPermissions(undefined);
 const person = (role: Person["role"], more: Partial<Person> = {}): Person => ({

@@ -2,10 +2,10 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Note } from "../../src/shared/errors.ts";
-import { configWith } from "../config/validation/cases.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
+import { configWith } from "../talos/validation/cases.ts";
 
 describe("talos-chatops validate", () => {
   test.each(["talos-v1.11", "talos-v1.13"] as const)("finds nothing wrong with examples/%s", async (example) => {

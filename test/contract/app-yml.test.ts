@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { isScalar, parse, parseDocument, visit } from "yaml";
-import { appManifest } from "../../src/onboarding/setup/app-pages.ts";
+import { appManifest } from "../../src/cli/setup/app-pages.ts";
 import { botApp, eventNeeds, permissionNeeds } from "../../src/shared/app-needs.ts";
 import { botHandlers } from "../support/start-bot.ts";
 

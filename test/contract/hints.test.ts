@@ -104,7 +104,7 @@ it.each([
 });
 
 it("every hint about an operation names a whole command", { timeout: 120_000 }, () => {
-  const problems = globSync("src/{health,on-merge,operations}/**/*.ts").flatMap((file) =>
+  const problems = globSync("src/{health,operations}/**/*.ts").flatMap((file) =>
     textsIn(file).flatMap((text) => partialCommands(text).map((problem) => `${file}: ${problem} in: ${text}`)),
   );
   expect(problems).toEqual([]);

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { settingsSchema } from "../../src/cluster/settings-schema.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
+import { settingsSchema } from "../../src/desired/cluster/settings-schema.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { docPages } from "../support/doc-pages.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { checkIdentity } from "../../src/diff/compare-node.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 const legacy = "machine: { network: { hostname: talos-m01 } }\n";
 const modern = "machine: {}\n---\napiVersion: v1alpha1\nkind: HostnameConfig\nhostname: talos-m01\n";

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type ConfigNode, formatPath } from "../../src/config/tree/config-node.ts";
-import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
+import { type ConfigNode, formatPath } from "../../src/talos/tree/config-node.ts";
+import { type MachineConfig, parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { Secret } from "../../src/talos/tree/secret.ts";
 
 const config = (text: string, file = "x.yaml"): MachineConfig => parseMachineConfig(text, { file });
 

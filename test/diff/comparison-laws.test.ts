@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { encodeConfig } from "../../simulators/talos/state/encode-config.ts";
 import { readConfig } from "../../simulators/talos/state/parse-config.ts";
-import type { Field } from "../../src/config/fields/field.ts";
-import { documentFields } from "../../src/config/fields/find-field.ts";
-import type { ConfigNode, MapNode } from "../../src/config/tree/config-node.ts";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
+import type { Field } from "../../src/talos/fields/field.ts";
+import { documentFields } from "../../src/talos/fields/find-field.ts";
+import type { ConfigNode, MapNode } from "../../src/talos/tree/config-node.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { Secret } from "../../src/talos/tree/secret.ts";
 
 /** YAML as a person writes it, and the same value as Talos writes it. */
 type Spellings = readonly [written: string, rewritten: string];

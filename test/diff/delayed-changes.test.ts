@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { findField } from "../../src/config/fields/find-field.ts";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { delayRules, findDelays } from "../../src/diff/delayed-changes.ts";
+import { findField } from "../../src/talos/fields/find-field.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 test("delayRules names only fields that Talos has", () => {
   const isUnknown = (field: string) => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { DesiredNode } from "../../src/config/desired-node.ts";
-import type { MapNode } from "../../src/config/tree/config-node.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
+import type { DesiredNode } from "../../src/desired/config/desired-node.ts";
 import { digestPlan, type NodeEvidence } from "../../src/diff/digest-plan.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
+import type { MapNode } from "../../src/talos/tree/config-node.ts";
+import { Secret } from "../../src/talos/tree/secret.ts";
 
 function desired(pin: string, label = "a"): DesiredNode {
   const scalar = (value: string | Secret) => ({ kind: "scalar", value, text: String(value), quoted: false }) as const;

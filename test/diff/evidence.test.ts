@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { Field } from "../../src/config/fields/field.ts";
-import { documentFields, findField } from "../../src/config/fields/find-field.ts";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { evidenceTable, expectEffects } from "../../src/diff/evidence.ts";
+import type { Field } from "../../src/talos/fields/field.ts";
+import { documentFields, findField } from "../../src/talos/fields/find-field.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 const listed = Object.values(evidenceTable).flatMap(({ fields }) => fields);
 

@@ -1,11 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Role } from "../../src/cluster/cluster.ts";
-import { generateConfig } from "../../src/config/generate/generate-config.ts";
-import { parseSecretsBundle } from "../../src/config/generate/secrets-bundle.ts";
-import { buildMap, buildScalar } from "../../src/config/tree/build-map.ts";
-import { mapScalars, type ScalarNode } from "../../src/config/tree/config-node.ts";
-import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
+import type { Role } from "../../src/desired/cluster/cluster.ts";
+import { parseSecretsBundle } from "../../src/desired/layouts/read-secrets-bundle.ts";
 import {
   type CurrentNode,
   dangerRules,
@@ -15,6 +10,11 @@ import {
 } from "../../src/diff/dangers/find-dangers.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { compareRevisions } from "../../src/diff/offline/compare-revisions.ts";
+import { generateConfig } from "../../src/talos/generate/generate-config.ts";
+import { buildMap, buildScalar } from "../../src/talos/tree/build-map.ts";
+import { mapScalars, type ScalarNode } from "../../src/talos/tree/config-node.ts";
+import { type MachineConfig, parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { Secret } from "../../src/talos/tree/secret.ts";
 
 const node = { name: "m1", role: "controlplane", address: "192.0.2.1" } as const;
 const origin = { file: "base.yaml" };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { compareConfigs, forecastReboot } from "../../src/diff/compare-configs.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 function forecast(desired: string, live: string, version: string) {
   const parse = (text: string) => parseMachineConfig(text, { file: "x.yaml" });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { Role } from "../../src/cluster/cluster.ts";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
+import type { Role } from "../../src/desired/cluster/cluster.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { forecastRestarts } from "../../src/diff/forecast-restarts.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 const parse = (text: string) => parseMachineConfig(`version: v1alpha1\n${text}\n`, { file: "config.yaml" });
 

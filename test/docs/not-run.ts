@@ -13,7 +13,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm run test:talos\b/, "it needs a throw-away cluster; test/journeys/talos-suite.test.ts runs it"],
   [/^npm run test:(coverage|mutations)$/, "they run the tests again, for minutes or hours"],
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
-  [/^node \.\.\/\S+ setup\b/, "they wait for a terminal or a browser; test/onboarding/setup/ plays both"],
+  [/^node \.\.\/\S+ setup\b/, "they wait for a terminal or a browser; test/cli/setup/ plays both"],
   [/^talos-chatops setup --bot new /, "it waits for a browser; test/journeys/tutorial.test.ts plays one"],
   [/^git clone /, "it needs the network"],
   [/^(\w+=\S+ )?(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],

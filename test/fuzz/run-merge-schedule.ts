@@ -1,6 +1,6 @@
 /** Random merges, pushes, kills and window edges, against the real on-merge journey and engine. */
 import fc from "fast-check";
-import { cancelOpenMerge } from "../../src/on-merge/on-merge.ts";
+import { cancelOpenMerge } from "../../src/operations/on-merge/on-merge.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
 import type { Process } from "../support/world/world.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import type { HealthCheck } from "../../src/cluster/cluster.ts";
+import type { HealthCheck } from "../../src/desired/cluster/cluster.ts";
 import { runChecks, skippedChecks } from "../../src/health/gates/run-checks.ts";
 import { UserError } from "../../src/shared/errors.ts";
 

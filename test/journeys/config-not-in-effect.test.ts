@@ -2,8 +2,8 @@
 import { expect, it, onTestFinished } from "vitest";
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
 import { evidenceNames } from "../../src/diff/evidence.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../../src/health/effects/describe-mismatches.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { start } from "../support/cli-scene.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";

@@ -1,12 +1,12 @@
 /** If the repository has or had a secret reference in a field, the live value is redacted, whatever it looks like. */
 import { describe, expect, it } from "vitest";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
-import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
+import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const settings = `

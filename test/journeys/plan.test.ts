@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import type { NodeOptions, SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
-import type { Cluster } from "../../src/cluster/cluster.ts";
-import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
-import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
+import type { Cluster } from "../../src/desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
+import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { type PlanProgress, planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { startCluster } from "../support/start-cluster.ts";
 

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 import { loopbackFlag, spawnNode } from "../../simulators/process/spawn-node.ts";
 import type { NodeOptions, SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { emptySchematic } from "../../src/config/images/image-reference.ts";
+import { emptySchematic } from "../../src/talos/images/image-reference.ts";
 import { cliBundle } from "../support/bundles.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -19,7 +19,7 @@ const failingSoon = ["--operations", "{ stabilization: 0s, restartTimeout: 20s }
 /** A node with the config that `talosctl gen config` writes. */
 function nodeOf(name: string, version: string, clusterName = "throwaway"): NodeOptions {
   const role = name.startsWith("m") ? "controlplane" : "worker";
-  const config = readFileSync(`test/config/generate/by-talos/${version.slice(1, 5)}-${role}.yaml`, "utf8")
+  const config = readFileSync(`test/talos/generate/by-talos/${version.slice(1, 5)}-${role}.yaml`, "utf8")
     .replace("clusterName: lab", `clusterName: ${clusterName}`)
     .replace("example.com/installer:latest", `factory.talos.dev/metal-installer/${emptySchematic}:${version}`);
   const userDisks = [{ device: "/dev/sdb", model: "Spare", serial: name, bytes: 10_000_000_000n }];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { errorsOf } from "../../src/health/gate.ts";
-import { inspectCluster } from "../../src/inspect/inspect-cluster.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { inspectCluster } from "../../src/report/inspect/inspect-cluster.ts";
 import { operateScene, portsOf, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import { threeAndOne } from "../support/world/world.ts";

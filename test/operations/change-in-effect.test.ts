@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeNotice } from "../../src/report/operation/render-merge-notice.ts";
 import { mergeScene } from "../support/world/merge-scene.ts";
 import { operateScene } from "../support/world/operate-scene.ts";

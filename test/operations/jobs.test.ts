@@ -1,8 +1,8 @@
 /** Kubernetes Jobs as checks, and before and after an operation. */
 import { describe, expect, it } from "vitest";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { errorsOf } from "../../src/health/gate.ts";
 import { hasWork } from "../../src/report/operation/operation-plan.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { jobManifest } from "../support/job-manifest.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { sampleRange } from "../support/sample-in-fast-run.ts";

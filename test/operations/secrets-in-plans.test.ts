@@ -1,6 +1,6 @@
 /** A pull request gets the plan of its sync before anyone has approved it, so planning must never parse a secret. */
 import { describe, expect, it } from "vitest";
-import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
+import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
 import { prepareOperation } from "../../src/operations/operate.ts";
 import { operateScene, portsOf, type SceneOptions } from "../support/world/operate-scene.ts";
 import { syncing } from "../support/world/sync-configs.ts";

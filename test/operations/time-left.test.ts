@@ -1,7 +1,7 @@
 /** The time that a plan expects, and the time left that its progress shows. */
 import { describe, expect, it } from "vitest";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { describePreparation } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
+import { pairClusters } from "../../src/desired/settings/pair-clusters.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment, renderSummary } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
-import { pairClusters } from "../../src/settings/pair-clusters.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 

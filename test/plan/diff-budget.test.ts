@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { parseDocuments } from "../../src/cluster/parse-documents.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { createDiffBudget, type Usage } from "../../src/shared/diff-budget.ts";
+import { parseDocuments } from "../../src/talos/tree/parse-documents.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 const settings = "clusters:\n  main:\n    config: { base: talos/base.yaml, patches: ['talos/{role}/{node}.yaml'] }\n";

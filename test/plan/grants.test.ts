@@ -1,19 +1,19 @@
 /** The section "Grants access", in live and offline plans. */
 import { describe, expect, test } from "vitest";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
-import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
-import { encodeMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
+import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { compareFile } from "../../src/diff/files/compare-file.ts";
 import type { LiveNodes } from "../../src/diff/live-nodes.ts";
+import type { SafePlan } from "../../src/diff/redaction/redacted.ts";
 import { type PlanRequest, planChanges } from "../../src/plan/plan-changes.ts";
-import type { SafePlan } from "../../src/redaction/redacted.ts";
 import { collectNotes } from "../../src/report/plan/plan-facts.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
+import { encodeMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Readonly<Record<string, string>>;

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { placeholder } from "../../src/config/placeholder.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { resultJson } from "../../src/report/plan/result-json.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
+import { placeholder } from "../../src/talos/tree/placeholder.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 
 type Files = Readonly<Record<string, string | undefined>>;

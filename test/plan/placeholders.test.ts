@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import { placeholder } from "../../src/config/placeholder.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { placeholder } from "../../src/talos/tree/placeholder.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { readFolder, renderFirstNode } from "../support/render-repository.ts";
 

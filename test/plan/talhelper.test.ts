@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { formatPath } from "../../src/config/tree/config-node.ts";
-import { formatDocumentId } from "../../src/config/tree/machine-config.ts";
+import { pairClusters } from "../../src/desired/settings/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
-import { pairClusters } from "../../src/settings/pair-clusters.ts";
 import { formatLocation } from "../../src/shared/errors.ts";
+import { formatPath } from "../../src/talos/tree/config-node.ts";
+import { formatDocumentId } from "../../src/talos/tree/machine-config.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import {
   encryptedEnv,

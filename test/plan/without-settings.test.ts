@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { pairClusters } from "../../src/desired/settings/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
-import { pairClusters } from "../../src/settings/pair-clusters.ts";
 import { diff, diffAll, edit, type Files } from "../support/diff-without-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { copyExample } from "../../playground/copy-example.ts";
 import { playgroundStore } from "../../playground/start-playground.ts";
-import type { Finding } from "../../src/onboarding/doctor/finding.ts";
+import type { Finding } from "../../src/cli/doctor/finding.ts";
 import { apiUrl, project, type Trial, waitUntil } from "./trial.ts";
 
 /** What `doctor` rightly finds in the lab: its runner lives for all jobs, and holds the only talosconfig. */

@@ -4,7 +4,7 @@ import * as z from "zod";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
 import { parseEndpoint } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
-import type { Node } from "../../src/cluster/cluster.ts";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
 import type { KubernetesProbe, TalosResource } from "../../src/health/probes.ts";
 import { UserError } from "../../src/shared/errors.ts";

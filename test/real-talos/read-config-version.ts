@@ -4,7 +4,7 @@ import { createChannel } from "../../src/adapters/talos/connection/channel.ts";
 import { type ApiCall, getResource } from "../../src/adapters/talos/reading/query-node.ts";
 import { parseEndpoint, parseTalosconfig } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
 import { readCredential } from "../../src/adapters/talos/talosconfig/read-credential.ts";
-import type { Node } from "../../src/cluster/cluster.ts";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { Abortable } from "../../src/health/probes.ts";
 
 const versionCall: ApiCall<string | undefined> = {

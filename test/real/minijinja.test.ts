@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { UserError } from "../../src/shared/errors.ts";
-import { definitions, environment, table } from "../templates/jinja/conformance-table.ts";
-import { generatedTemplate } from "../templates/jinja/generated-template.ts";
-import { plainSettings, renderText } from "../templates/jinja/render-text.ts";
+import { definitions, environment, table } from "../desired/templates/jinja/conformance-table.ts";
+import { generatedTemplate } from "../desired/templates/jinja/generated-template.ts";
+import { plainSettings, renderText } from "../desired/templates/jinja/render-text.ts";
 import { renderMinijinja, type TemplateJob } from "./support/render-minijinja.ts";
 
 /** Lists the templates for which we don't give minijinja's text, or don't fail when it fails. */

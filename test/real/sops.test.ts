@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decryptSops } from "../../src/config/sops/decrypt-sops.ts";
-import { parseSopsFile } from "../../src/config/sops/sops-file.ts";
-import { parseYaml } from "../../src/config/tree/parse-yaml.ts";
+import { decryptSops } from "../../src/desired/sops/decrypt-sops.ts";
+import { parseSopsFile } from "../../src/desired/sops/sops-file.ts";
+import { parseYaml } from "../../src/talos/tree/parse-yaml.ts";
 import { awkwardText } from "../support/arbitrary-config.ts";
 import { plainNode } from "../support/plain-config.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -12,7 +12,7 @@ import { generateAgeKey } from "./support/generate-age-key.ts";
 import { quoteInAscii } from "./support/quote-in-ascii.ts";
 import { outputOf } from "./support/run-program.ts";
 
-const plain = readFileSync("test/config/sops/plain.yaml", "utf8");
+const plain = readFileSync("test/desired/sops/plain.yaml", "utf8");
 const asYaml = ["--input-type", "yaml", "--output-type", "yaml"];
 
 const encrypt = async (text: string, flags: readonly string[]) =>

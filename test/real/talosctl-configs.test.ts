@@ -4,14 +4,14 @@ import { basename, join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { applyPatches } from "../../src/config/merge/apply-patches.ts";
-import { parsePatch } from "../../src/config/merge/parse-patch.ts";
-import { encodeMachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { validateConfig } from "../../src/config/validation/validate-config.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { UserError } from "../../src/shared/errors.ts";
-import { accepted, configWith, refused } from "../config/validation/cases.ts";
+import { applyPatches } from "../../src/talos/merge/apply-patches.ts";
+import { parsePatch } from "../../src/talos/merge/parse-patch.ts";
+import { encodeMachineConfig, parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { validateConfig } from "../../src/talos/validation/validate-config.ts";
 import { awkwardText } from "../support/arbitrary-config.ts";
+import { accepted, configWith, refused } from "../talos/validation/cases.ts";
 import { mutateConfigs } from "./support/mutate-config.ts";
 import { quoteInAscii } from "./support/quote-in-ascii.ts";
 import {
@@ -47,11 +47,11 @@ test.for(mutateConfigs(examples.map(complete), { count: 100, seed: 1 }))(
   ({ text, change }) => expectSameVerdict(text, bentValue.test(change) ? ["type_wrong"] : []),
 );
 
-test.for(globSync("test/config/merge/cases/*").map((folder) => basename(folder)))(
+test.for(globSync("test/talos/merge/cases/*").map((folder) => basename(folder)))(
   "applyPatches() agrees with talosctl on %s",
   (name) => {
     const texts = (pattern: string) =>
-      globSync(join("test/config/merge/cases", name, pattern))
+      globSync(join("test/talos/merge/cases", name, pattern))
         .toSorted()
         .map((file) => readFileSync(file, "utf8"));
     return expectSameMerge(texts("config.yaml").join(), texts("patch-*"));

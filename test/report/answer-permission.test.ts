@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { Person } from "../../src/chatops/permission.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { answerRights } from "../../src/report/answers/answer-permission.ts";
 import { renderAnswers } from "../../src/report/answers/render-answers.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { expectGolden } from "./expect-golden.ts";
 

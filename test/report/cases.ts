@@ -1,7 +1,7 @@
 /** Example plans. Each has a golden file per output format. */
 import type { Plan } from "../../src/diff/plan.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
-import type { SafePlan } from "../../src/redaction/redacted.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import type { SafePlan } from "../../src/diff/redaction/redacted.ts";
 import { changedNode, invalidNode, plan, unchangedNode, unreachableNode } from "../support/plans.ts";
 
 const schematicA = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";

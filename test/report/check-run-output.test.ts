@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { changedNode, plan } from "../support/plans.ts";
 import { cases, safePlan } from "./cases.ts";

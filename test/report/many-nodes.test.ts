@@ -1,9 +1,9 @@
 /** What people read about a large cluster. */
 import { describe, expect, test } from "vitest";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeAbsence } from "../../src/health/absent-workers.ts";
 import { describeCluster } from "../../src/health/describe-cluster.ts";
 import type { NodeProgress } from "../../src/operations/state/operation.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
 import { composeStatus } from "../../src/report/health/compose-health.ts";
 import { renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";

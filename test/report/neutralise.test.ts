@@ -2,7 +2,7 @@ import fc from "fast-check";
 import MarkdownIt from "markdown-it";
 import { describe, expect, it } from "vitest";
 import { backticksAround, codeSpan, escapeMarkdown, htmlText } from "../../src/report/text/escape-markdown.ts";
-import { logText, visibleText } from "../../src/report/text/plain-text.ts";
+import { logText, visibleText } from "../../src/shared/plain-text.ts";
 
 const markdown = new MarkdownIt({ html: true, linkify: true });
 

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from "yaml";
-import type { ConfigNode, ConfigPath } from "../../src/config/tree/config-node.ts";
-import { encodeYaml } from "../../src/config/tree/encode-yaml.ts";
 import { outlineYaml } from "../../src/report/changes/outline-yaml.ts";
+import type { ConfigNode, ConfigPath } from "../../src/talos/tree/config-node.ts";
+import { encodeYaml } from "../../src/talos/tree/encode-yaml.ts";
 
 const text = fc.oneof(
   fc.constantFrom(

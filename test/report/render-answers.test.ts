@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { type AnsweredCommand, renderAnswers } from "../../src/report/answers/render-answers.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { expectGolden } from "./expect-golden.ts";
 
 const redactor = createRedactor();

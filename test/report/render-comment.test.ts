@@ -1,7 +1,7 @@
 // The goldens are whole comments: read their diff as a reviewer would. UPDATE_GOLDENS=1 vitest run test/report rewrites them.
 import MarkdownIt from "markdown-it";
 import { describe, expect, it } from "vitest";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { changedNode, invalidNode, plan, unreachableNode } from "../support/plans.ts";
 import { cases, safePlan } from "./cases.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { renderErrorComment, renderErrorText } from "../../src/report/render-error.ts";
 import { UserError } from "../../src/shared/errors.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { renderSummary } from "../../src/report/plan/render-comment.ts";
 import { changedNode, plan } from "../support/plans.ts";
 import { safePlan } from "./cases.ts";

@@ -1,6 +1,6 @@
 // UPDATE_GOLDENS=1 vitest run test/report rewrites the golden files.
 import { describe, expect, it } from "vitest";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
 import { invalidNode, plan, unchangedNode } from "../support/plans.ts";
 import { cases, safePlan } from "./cases.ts";

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { parseMachineConfig } from "../../src/config/tree/machine-config.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { markPending } from "../../src/diff/mark-pending.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
-import type { SafePlan } from "../../src/redaction/redacted.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import type { SafePlan } from "../../src/diff/redaction/redacted.ts";
 import { groupChanges } from "../../src/report/changes/group-changes.ts";
 import { splitPlan } from "../../src/report/plan/split-plan.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { plan } from "../support/plans.ts";
 
 const node = { name: "w1", role: "worker", address: "192.0.2.1" } as const;

@@ -9,7 +9,7 @@ import { createHelmfile } from "../../src/adapters/helmfile/create-helmfile.ts";
 import { connectKubernetes } from "../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { createKustomize } from "../../src/adapters/kustomize/create-kustomize.ts";
 import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
-import type { BootstrapSettings } from "../../src/cluster/cluster.ts";
+import type { BootstrapSettings } from "../../src/desired/cluster/cluster.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
 import { type ApprovedPlan, type OperatePorts, operate, prepareOperation } from "../../src/operations/operate.ts";
 import { patientLimits } from "../adapters/kubernetes/contract/open-scene.ts";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { ConfigNode, MapNode, ScalarNode } from "../../src/config/tree/config-node.ts";
+import type { ConfigNode, MapNode, ScalarNode } from "../../src/talos/tree/config-node.ts";
 
 /** Texts that YAML readers disagree on, or that break careless writers. */
 export const awkwardText = fc.oneof(

@@ -3,7 +3,7 @@ import type { Fault } from "../../simulators/talos/server/faults.ts";
 import type { SimulatedCluster, TalosconfigOptions } from "../../simulators/talos/start-simulated-cluster.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
 import type { CallLimits } from "../../src/adapters/talos/connection/call-limits.ts";
-import type { Node } from "../../src/cluster/cluster.ts";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
 
 /** Only faults that end in a timeout get short limits. On a busy machine, those also fail calls to healthy nodes. */
 export const limitsFor = ({ kind }: Fault): Partial<CallLimits> =>

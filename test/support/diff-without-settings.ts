@@ -1,11 +1,11 @@
 import { expect } from "vitest";
-import { formatPath } from "../../src/config/tree/config-node.ts";
+import { pairClusters } from "../../src/desired/settings/pair-clusters.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../src/report/plan/check-run-output.ts";
 import { collectNotes } from "../../src/report/plan/plan-facts.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { isBroken, saysMoreThanGit, summarizePlan } from "../../src/report/plan/summarize-plan.ts";
-import { pairClusters } from "../../src/settings/pair-clusters.ts";
+import { formatPath } from "../../src/talos/tree/config-node.ts";
 import { memoryFiles } from "./memory-files.ts";
 
 export type Files = Readonly<Record<string, string>>;

@@ -19,10 +19,10 @@ export const journeyFiles = [
   "bot/commands/{on-comment,on-label,on-rerequest,record-approval}",
   "bot/requests/{any-order,dispatching,follow-request,poll}",
   "cli/!(interrupts)",
-  "layouts/topf/read-topf-layers",
+  "desired/layouts/topf/read-topf-layers",
   "contract/app-yml",
-  "on-merge/on-merge",
-  "onboarding/{doctor/doctor,init/init,setup/*,uninstall/uninstall}",
+  "operations/on-merge/on-merge",
+  "cli/{doctor/doctor,init/init,setup/*,uninstall/uninstall}",
   "operations/bootstrap/{helmfile,objects}",
   "operations/{engine/early-refusals,reset/reset}",
 ].map((pattern) => `test/${pattern}.test.ts`);

@@ -1,4 +1,4 @@
-import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
 
 /** A repository held in memory: path → text. */
 export function memoryFiles(texts: Readonly<Record<string, string>>, revision = "0".repeat(40)): RepositoryFiles {

@@ -1,7 +1,7 @@
 /** Builds observations of a healthy cluster, with optional faults. */
 
 import type { OperationName } from "../../src/chatops/command.ts";
-import type { Node, Role } from "../../src/cluster/cluster.ts";
+import type { Node, Role } from "../../src/desired/cluster/cluster.ts";
 import type { GateFinding } from "../../src/health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../src/health/intent.ts";
 import type {

@@ -7,10 +7,10 @@ import { openSnapshots } from "../../src/adapters/snapshots/open-snapshots.ts";
 import { connectTalos, type TalosConnection } from "../../src/adapters/talos/connect-talos.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
-import type { Cluster, Node } from "../../src/cluster/cluster.ts";
+import type { Cluster, Node } from "../../src/desired/cluster/cluster.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import type { OperatePorts, OperationSpec } from "../../src/operations/operate.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
 import { memoryFiles } from "./memory-files.ts";
 
 /** The machines' addresses, as serializable data. */

@@ -1,6 +1,6 @@
-import type { ConfigNode } from "../../src/config/tree/config-node.ts";
-import type { MachineConfig } from "../../src/config/tree/machine-config.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
+import type { ConfigNode } from "../../src/talos/tree/config-node.ts";
+import type { MachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { Secret } from "../../src/talos/tree/secret.ts";
 
 /** Strips origins and quotes for comparisons. Maps become entry lists, so that order matters. */
 export function plainNode(node: ConfigNode): unknown {

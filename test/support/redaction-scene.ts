@@ -1,11 +1,11 @@
 /** Teaches a redactor the configs of one pull request, in the same order as a live plan. */
-import { markReferences, resolveSecrets } from "../../src/config/secrets/resolve-secrets.ts";
-import type { SecretStore } from "../../src/config/secrets/secret-store.ts";
-import { encodeYaml } from "../../src/config/tree/encode-yaml.ts";
-import { type MachineConfig, parseMachineConfig } from "../../src/config/tree/machine-config.ts";
+import { markReferences, resolveSecrets } from "../../src/desired/secrets/resolve-secrets.ts";
+import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
 import { compareConfigs, forecastReboot } from "../../src/diff/compare-configs.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
-import { createRedactor } from "../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import { encodeYaml } from "../../src/talos/tree/encode-yaml.ts";
+import { type MachineConfig, parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { node, plan } from "./plans.ts";
 
 /** Each config is its `machine` section. */

@@ -1,14 +1,14 @@
 import { globSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { createSecretStores } from "../../src/adapters/secret-stores/create-secret-stores.ts";
-import { chooseCluster } from "../../src/cluster/choose-cluster.ts";
-import type { RepositoryFiles } from "../../src/cluster/repository-files.ts";
-import { openRenderContext } from "../../src/config/open-render-context.ts";
-import { encodeMachineConfig } from "../../src/config/tree/machine-config.ts";
-import { desireNodes, resolveDesired } from "../../src/layouts/desire-nodes.ts";
-import { identifyNodes } from "../../src/layouts/identify-nodes.ts";
+import { chooseCluster } from "../../src/desired/cluster/choose-cluster.ts";
+import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
+import { openRenderContext } from "../../src/desired/config/open-render-context.ts";
+import { desireNodes, resolveDesired } from "../../src/desired/layouts/desire-nodes.ts";
+import { identifyNodes } from "../../src/desired/layouts/identify-nodes.ts";
+import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import { openSopsStore } from "../../src/open-cluster.ts";
-import { readSettings } from "../../src/settings/read-settings.ts";
+import { encodeMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { memoryFiles } from "./memory-files.ts";
 
 /** Path → text, without hidden files. */

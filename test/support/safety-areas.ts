@@ -21,12 +21,15 @@ const areas: Readonly<Record<string, SafetyArea>> = {
   },
   approvals: {
     guards: ["src/{action,bot}/**/*{approval,verify}*.ts"],
-    sources: ["src/chatops/{authorize-command,decide-approval,decide-permission}.ts", "src/on-merge/verify-merge.ts"],
-    tests: ["test/{action/command,action/operate-phase,bot/commands,chatops,on-merge}/**/*.test.ts"],
+    sources: [
+      "src/chatops/{authorize-command,decide-approval,decide-permission}.ts",
+      "src/operations/on-merge/verify-merge.ts",
+    ],
+    tests: ["test/{action/command,action/operate-phase,bot/commands,chatops,operations/on-merge}/**/*.test.ts"],
   },
   redaction: {
-    sources: ["src/redaction/**/*.ts"],
-    tests: ["test/redaction/**/*.test.ts", "test/report/{neutralise,render-comment,render-error}.test.ts"],
+    sources: ["src/diff/redaction/**/*.ts"],
+    tests: ["test/diff/redaction/**/*.test.ts", "test/report/{neutralise,render-comment,render-error}.test.ts"],
   },
 };
 
@@ -36,7 +39,7 @@ export const slowSafetyTests = [
   "test/operations/bootstrap/{helmfile,objects}.test.ts",
   "test/operations/reset/reset.test.ts",
   "test/operations/upgrade-kubernetes/{manifests,upgrade-kubernetes}.test.ts",
-  "test/redaction/{independent-of-secrets,no-secret-survives,operations-and-secrets}.test.ts",
+  "test/diff/redaction/{independent-of-secrets,no-secret-survives,operations-and-secrets}.test.ts",
 ];
 
 /** Returns the globs of the area that `$AREA` names, or of all areas. `$TESTS`, a glob, replaces their tests. */

@@ -1,11 +1,11 @@
 /** Generates plans with secrets in all of Talos' secret fields, and in ordinary text. */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
-import type { ConfigNode, ConfigPath, MapNode } from "../../src/config/tree/config-node.ts";
-import { documentId, type MachineConfig } from "../../src/config/tree/machine-config.ts";
-import { Secret } from "../../src/config/tree/secret.ts";
 import type { Change, DocumentDiff } from "../../src/diff/node-diff.ts";
 import type { Plan } from "../../src/diff/plan.ts";
+import type { ConfigNode, ConfigPath, MapNode } from "../../src/talos/tree/config-node.ts";
+import { documentId, type MachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { Secret } from "../../src/talos/tree/secret.ts";
 import { invalidNode, node, plan, unreachableNode } from "./plans.ts";
 
 /** The secret fields, by kind (`""` is the root document) and path. `*` is any key, and `0` is any item. */

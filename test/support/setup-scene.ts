@@ -6,7 +6,7 @@ import type { Repository, TokenPermissions } from "../../simulators/github/state
 import { openWorkspace } from "../../src/adapters/workspace/open-workspace.ts";
 import { writeFileAtomically } from "../../src/adapters/workspace/write-file.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
-import { createOutput } from "../../src/terminal/output.ts";
+import { createOutput } from "../../src/cli/terminal/output.ts";
 import { calm, startTestGitHub, type TestGitHub } from "./github.ts";
 import { findSetupPage, registerInBrowser } from "./register-in-browser.ts";
 import { temporaryFolder } from "./temporary-folder.ts";

@@ -1,7 +1,7 @@
 import { buffer } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { openSnapshots, type SnapshotOptions } from "../../src/adapters/snapshots/open-snapshots.ts";
-import type { SnapshotSettings } from "../../src/cluster/cluster.ts";
+import type { SnapshotSettings } from "../../src/desired/cluster/cluster.ts";
 import { signer } from "./signer.ts";
 import { inChunks, makeSnapshot } from "./snapshot.ts";
 import { temporaryFolder } from "./temporary-folder.ts";

@@ -1,5 +1,5 @@
 /** Runs a machine's controllers for one boot, and restarts the failed ones as COSI's runtime does. */
-import { canonicalSpelling } from "../../../src/config/fields/canonical-spelling.ts";
+import { canonicalSpelling } from "../../../src/talos/fields/canonical-spelling.ts";
 import { viewConfig } from "../../config-view.ts";
 import type { Machine } from "../state/machine.ts";
 import type { Controller } from "./controller.ts";

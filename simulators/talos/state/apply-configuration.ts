@@ -1,8 +1,8 @@
 /** ApplyConfiguration for each Talos version: decode, validate, resolve the mode, then preview or store. */
 import { Code, ConnectError } from "@connectrpc/connect";
 import { isMap, type YAMLMap } from "yaml";
-import { canonicalSpelling } from "../../../src/config/fields/canonical-spelling.ts";
-import { findField } from "../../../src/config/fields/find-field.ts";
+import { canonicalSpelling } from "../../../src/talos/fields/canonical-spelling.ts";
+import { findField } from "../../../src/talos/fields/find-field.ts";
 import { applyInMaintenance } from "./apply-in-maintenance.ts";
 import type { ApplyMode, ApplyRequest, ApplyResult } from "./apply-request.ts";
 import { diffConfigs } from "./config-diff.ts";

@@ -1,9 +1,9 @@
 /** A config as Talos writes it: no comments, fields in Go's order, zero values added or dropped by the field table. */
 import { isMap, isScalar, isSeq, parse, stringify, YAMLMap, YAMLSeq } from "yaml";
-import { canonicalSpelling, zeroSpelling } from "../../../src/config/fields/canonical-spelling.ts";
-import type { Field } from "../../../src/config/fields/field.ts";
-import { childField } from "../../../src/config/fields/find-field.ts";
-import { parseNumber } from "../../../src/config/fields/parse-scalar.ts";
+import { canonicalSpelling, zeroSpelling } from "../../../src/talos/fields/canonical-spelling.ts";
+import type { Field } from "../../../src/talos/fields/field.ts";
+import { childField } from "../../../src/talos/fields/find-field.ts";
+import { parseNumber } from "../../../src/talos/fields/parse-scalar.ts";
 import { fieldsOf, type ParsedConfig } from "./parse-config.ts";
 
 export function encodeConfig({ documents }: Pick<ParsedConfig, "documents">): string {

@@ -11,8 +11,8 @@ import {
   visit,
   type YAMLMap,
 } from "yaml";
-import { type Field, object } from "../../../src/config/fields/field.ts";
-import { childField, existsIn, findField } from "../../../src/config/fields/find-field.ts";
+import { type Field, object } from "../../../src/talos/fields/field.ts";
+import { childField, existsIn, findField } from "../../../src/talos/fields/find-field.ts";
 import { isAtLeast, type VersionProfile } from "../version-profile.ts";
 
 export interface ParsedConfig {

@@ -2,7 +2,7 @@
 
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import type { Risk } from "../../chatops/command.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { CommandEvent } from "./command-event.ts";

@@ -2,11 +2,11 @@
  * Gets the reports that `after` needs. A job makes them itself, or takes them from the outputs of an earlier job.
  * Only the run's own workflow can set those, and that comes from the default branch.
  */
-import { type Cluster, clustersAfter, type Settings } from "../../cluster/cluster.ts";
-import type { ClusterReport, OnMergeContext, ReadReport } from "../../on-merge/merge-ports.ts";
-import { seemsOpen } from "../../on-merge/on-merge.ts";
-import { reportOnCluster } from "../../on-merge/report-on-cluster.ts";
-import { findLatestMerge } from "../../on-merge/verify-merge.ts";
+import { type Cluster, clustersAfter, type Settings } from "../../desired/cluster/cluster.ts";
+import type { ClusterReport, OnMergeContext, ReadReport } from "../../operations/on-merge/merge-ports.ts";
+import { seemsOpen } from "../../operations/on-merge/on-merge.ts";
+import { reportOnCluster } from "../../operations/on-merge/report-on-cluster.ts";
+import { findLatestMerge } from "../../operations/on-merge/verify-merge.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { openMergeHistory, withMergeContext } from "./merge-history.ts";

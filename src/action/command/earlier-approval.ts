@@ -9,13 +9,13 @@ import { readRun } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { installsMachines, riskOf } from "../../chatops/command-table.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { approvalMs, findWithdrawal, isAborted } from "../../on-merge/read-approval.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { approvalDays } from "../../desired/settings/check-order.ts";
+import { approvalMs, findWithdrawal, isAborted } from "../../operations/on-merge/read-approval.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import type { JournalApproval, OperationRecord } from "../../operations/state/operation-record.ts";
-import { shortList } from "../../report/text/plain-text.ts";
-import { approvalDays } from "../../settings/check-order.ts";
 import { UserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { CommandContext } from "./command-context.ts";
 import { findChangedFiles, findMissingChanges } from "./refuse-outdated.ts";
 

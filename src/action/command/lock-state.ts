@@ -1,7 +1,7 @@
 /** What `unlock` and `continue` act on. Both phases read it from the cluster lock. */
 import { createHash } from "node:crypto";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { clusterAt } from "../../layouts/discover-nodes.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { type ContinueRequest, noJournal, recordedCommand } from "../../operations/continue-operation.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { isBetweenJobs, type OperationRecord } from "../../operations/state/operation-record.ts";

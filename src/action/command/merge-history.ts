@@ -10,9 +10,15 @@ import { connectPeople } from "../../adapters/github/people.ts";
 import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { listApprovingReviews } from "../../adapters/github/reviews.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { watchedPaths } from "../../layouts/watched-paths.ts";
-import type { Merge, MergeHistory, MergeOutcome, OnMergeContext, Reviewers } from "../../on-merge/merge-ports.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
+import type {
+  Merge,
+  MergeHistory,
+  MergeOutcome,
+  OnMergeContext,
+  Reviewers,
+} from "../../operations/on-merge/merge-ports.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";

@@ -3,9 +3,9 @@
 import type { OperationCommand } from "../../chatops/command.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { hashPlan } from "../../chatops/run-note.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { OperationSpec } from "../../operations/engine/planning/operation-spec.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import { planIn } from "../../report/operation/command-status.ts";
 import type { OperationPlanView } from "../../report/operation/operation-plan.ts";
 import { renderOperationPlan, renderOperationPlanSummary } from "../../report/operation/render-operation-plan.ts";

@@ -1,6 +1,6 @@
 /** What the plan phase passes to the operate phase: an element of the output `operations`. */
 import * as z from "zod/mini";
-import type { ClusterReport } from "../../on-merge/merge-ports.ts";
+import type { ClusterReport } from "../../operations/on-merge/merge-ports.ts";
 import { UserError } from "../../shared/errors.ts";
 
 const subject = { cluster: z.string(), sha: z.string(), at: z.number() };

@@ -4,10 +4,10 @@ import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { hasNeighbors } from "../../cluster/neighbors.ts";
-import type { Merge } from "../../on-merge/merge-ports.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
+import type { Merge } from "../../operations/on-merge/merge-ports.ts";
 import { withConsents } from "../../report/complete-hint.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import {

@@ -2,13 +2,13 @@
 
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import { listFileIds } from "../../adapters/github/repository-files.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { recordReads } from "../../cluster/repository-files.ts";
-import { clusterAt } from "../../layouts/discover-nodes.ts";
-import { watchedPaths } from "../../layouts/watched-paths.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { recordReads } from "../../desired/cluster/repository-files.ts";
+import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
-import { shortList } from "../../report/text/plain-text.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { JobRepository, Target } from "../job/repository.ts";
 
 /**

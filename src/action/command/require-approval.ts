@@ -6,7 +6,7 @@ import type { ApprovalRecord } from "../../chatops/approval-record.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command, Risk } from "../../chatops/command.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ApprovalPolicy } from "./approval-policy.ts";

@@ -7,7 +7,7 @@ import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { listRequests, readRequest } from "../../adapters/github/request-store.ts";
 import { retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
-import type { Settings } from "../../cluster/cluster.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CurrentRun, JobRepository } from "../job/repository.ts";

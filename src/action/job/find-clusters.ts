@@ -1,7 +1,7 @@
 /** Reads clusters for a notice, which has to go out even if the settings are what has failed. */
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "./open-job.ts";
 

@@ -3,9 +3,9 @@
 import { notice, saveState, setOutput, summary } from "@actions/core";
 import type { RunNote } from "../../chatops/run-note.ts";
 import { formatRunNote, runNoteTitle } from "../../chatops/run-note.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Reason } from "../../operations/state/operation.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { UserError } from "../../shared/errors.ts";
 
 export const outputNames = [

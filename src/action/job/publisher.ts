@@ -4,13 +4,13 @@ import { setFailed } from "@actions/core";
 import { reactToComment } from "../../adapters/github/comments.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { SafeText } from "../../diff/redaction/redacted.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import type { SafeText } from "../../redaction/redacted.ts";
-import { visibleText } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
+import { visibleText } from "../../shared/plain-text.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Publisher {

@@ -6,11 +6,11 @@ import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { PullRequest } from "../../adapters/github/pull-request.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
-import { chooseClusters } from "../../cluster/choose-cluster.ts";
-import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { defaultSettingsPath } from "../../cluster/cluster.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { readSettings } from "../../settings/read-settings.ts";
+import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
 import { createDiffBudget, type WithinBudget } from "../../shared/diff-budget.ts";
 import type { Inputs } from "./inputs.ts";
 
@@ -108,7 +108,7 @@ export function openJobRepository(
       // Such as the pull request of `setup`.
       const addsSettings = isDetected && target.trusted && (await files.read(path, { signal })) !== undefined;
       if (isDetected && !addsSettings) {
-        const { pairClusters } = await import("../../settings/pair-clusters.ts");
+        const { pairClusters } = await import("../../desired/settings/pair-clusters.ts");
         const base = filesAt((await target.readBase()) ?? target.settingsSha);
         const pairs = await pairClusters({ base, head: files }, { name: cluster, selectors, signal });
         const baseClusters = new Map(pairs.map((pair) => [pair.cluster.name, pair.baseCluster]));

@@ -2,11 +2,11 @@
 
 import { randomUUID } from "node:crypto";
 import { setSecret, warning } from "@actions/core";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import { createRedactor } from "../../redaction/create-redactor.ts";
-import { looksRandom } from "../../redaction/looks-secret.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
+import { looksRandom } from "../../diff/redaction/looks-secret.ts";
 import { renderErrorText } from "../../report/render-error.ts";
-import { visibleText } from "../../report/text/plain-text.ts";
+import { visibleText } from "../../shared/plain-text.ts";
 
 export interface RunLog {
   /** Knows every secret that this run has read, except those of a `SecretScope`. */

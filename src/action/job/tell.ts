@@ -6,7 +6,7 @@ import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { needsPerson } from "../../report/notice/describe-ending.ts";

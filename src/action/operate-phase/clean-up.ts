@@ -1,8 +1,8 @@
 /** After a cancelled or killed main step: tells the bot, releases the lock, shows how far the operation got, and tells people. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import { describeDeliveries } from "../../report/notice/describe-deliveries.ts";
 import { resumesByRerun } from "../../report/operation/progress-events.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";

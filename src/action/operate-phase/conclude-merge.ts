@@ -1,6 +1,6 @@
 /** `continue` can finish the sync of a merge. That merge then gets its outcome, as it does from the sync workflow. */
 
-import { concludeSync } from "../../on-merge/on-merge.ts";
+import { concludeSync } from "../../operations/on-merge/on-merge.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openMergeHistory, withMergeContext } from "../command/merge-history.ts";
 import type { Job } from "../job/open-job.ts";

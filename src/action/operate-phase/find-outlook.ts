@@ -1,9 +1,9 @@
 /** Finds out how an operation goes on after it has paused for a check, a drain or a node. */
 
 import { riskOf } from "../../chatops/command-table.ts";
-import { type Cluster, usesSyncWorkflow } from "../../cluster/cluster.ts";
-import { approvalMs } from "../../on-merge/read-approval.ts";
+import { type Cluster, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
+import { approvalMs } from "../../operations/on-merge/read-approval.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import { isScheduled, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";

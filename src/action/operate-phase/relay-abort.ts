@@ -5,7 +5,7 @@ import { listJobs } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";

@@ -1,13 +1,12 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
-import { announceOperation } from "../../announce/announce-operation.ts";
-import type { Announcer } from "../../announce/announcer.ts";
-import { reasonToYield } from "../../on-merge/on-merge.ts";
-import { rulesOf } from "../../on-merge/read-approval.ts";
-import { withDesired } from "../../on-merge/signatures.ts";
+import type { SecretScope } from "../../diff/redaction/secret-scope.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
 import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
+import { reasonToYield } from "../../operations/on-merge/on-merge.ts";
+import { rulesOf } from "../../operations/on-merge/read-approval.ts";
+import { withDesired } from "../../operations/on-merge/signatures.ts";
 import { operate } from "../../operations/operate.ts";
 import type { ClusterLock, LockHolder, LockState } from "../../operations/ports/cluster-lock.ts";
 import {
@@ -16,7 +15,8 @@ import {
   type JournalApproval,
   type OperationRecord,
 } from "../../operations/state/operation-record.ts";
-import type { SecretScope } from "../../redaction/secret-scope.ts";
+import { announceOperation } from "../../report/announce/announce-operation.ts";
+import type { Announcer } from "../../report/announce/announcer.ts";
 import { inComment } from "../../report/complete-hint.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";

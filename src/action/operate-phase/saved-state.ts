@@ -3,8 +3,8 @@
 import { appendFileSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getState, saveState } from "@actions/core";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { temporaryFolder } from "../job/connector.ts";
 import type { NoteSubject } from "../job/outputs.ts";
 import type { Audience } from "../job/tell.ts";

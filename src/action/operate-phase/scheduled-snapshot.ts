@@ -2,8 +2,8 @@
 
 import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
-import { chooseClusters } from "../../cluster/choose-cluster.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { operate } from "../../operations/operate.ts";
 import { completeHint, inComment } from "../../report/complete-hint.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";

@@ -5,9 +5,9 @@ import { createDeployment, setDeploymentStatus } from "../../adapters/github/dep
 import type { DispatchedRun } from "../../adapters/github/dispatch-workflow.ts";
 import type { LiveComment } from "../../adapters/github/sticky-comment.ts";
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { LockHolder } from "../../operations/ports/cluster-lock.ts";
 import type { OperationState } from "../../operations/state/operation.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import { keepFailure, replaceStatus } from "../../report/operation/command-status.ts";
 import { progressEvents } from "../../report/operation/progress-events.ts";
 import type { ProgressContext } from "../../report/operation/render-progress.ts";

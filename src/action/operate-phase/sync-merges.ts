@@ -4,13 +4,19 @@
  */
 
 import { dispatchWorkflow } from "../../adapters/github/dispatch-workflow.ts";
-import { chooseCluster } from "../../cluster/choose-cluster.ts";
-import { clustersAfter } from "../../cluster/cluster.ts";
-import type { ApprovedSync } from "../../on-merge/decide-sync.ts";
-import { isCurrent } from "../../on-merge/find-hold.ts";
-import { type Branch, concludeSync, findApprovedSync, findLatestMerge, syncPorts } from "../../on-merge/on-merge.ts";
-import { rulesOf } from "../../on-merge/read-approval.ts";
+import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
+import { clustersAfter } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
+import type { ApprovedSync } from "../../operations/on-merge/decide-sync.ts";
+import { isCurrent } from "../../operations/on-merge/find-hold.ts";
+import {
+  type Branch,
+  concludeSync,
+  findApprovedSync,
+  findLatestMerge,
+  syncPorts,
+} from "../../operations/on-merge/on-merge.ts";
+import { rulesOf } from "../../operations/on-merge/read-approval.ts";
 import { UserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openCommand } from "../command/command-context.ts";

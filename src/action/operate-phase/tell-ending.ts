@@ -1,7 +1,7 @@
 /** Tells people how an operation has ended, from the job that has executed it. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
-import { hasNeighbors } from "../../cluster/neighbors.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { inComment } from "../../report/complete-hint.ts";
 import { describeEnding, type Ending } from "../../report/notice/describe-ending.ts";
 import { audienceOfPlanned } from "../command/audience.ts";

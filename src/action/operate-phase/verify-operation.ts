@@ -5,7 +5,7 @@ import type { Command, Risk } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { headMoved } from "../../chatops/refusals.ts";
 import { requireOwnComment } from "../../chatops/require-own-comment.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";

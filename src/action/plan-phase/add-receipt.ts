@@ -1,6 +1,6 @@
 import { coveredCode } from "../../diff/note-absent.ts";
-import { formatReceipt, openSigner } from "../../on-merge/signatures.ts";
-import type { SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
+import type { SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
+import { formatReceipt, openSigner } from "../../operations/on-merge/signatures.ts";
 import { isInvalid } from "../../report/plan/plan-facts.ts";
 import { isCutOff } from "../../report/text/pack-pieces.ts";
 import type { Target } from "../job/repository.ts";

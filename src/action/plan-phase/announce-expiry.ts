@@ -2,7 +2,7 @@
 
 import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { ClientCertificate } from "../../adapters/talos/talosconfig/read-credential.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { readClientCertificate } from "../../open-cluster.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";

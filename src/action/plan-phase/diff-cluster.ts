@@ -1,10 +1,10 @@
 /** Compares one cluster with its nodes if the run can reach them, otherwise with the base commit. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { withSecretScope } from "../../diff/redaction/secret-scope.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import type { PlanProgress, PlanResult } from "../../plan/plan-request.ts";
-import { withSecretScope } from "../../redaction/secret-scope.ts";
 import type { Connector } from "../job/connector.ts";
 import { talosconfigMissing } from "../job/connector.ts";
 import type { JobRepository, Selection } from "../job/repository.ts";

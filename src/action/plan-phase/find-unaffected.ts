@@ -1,18 +1,18 @@
 /** Decides whether changed files can matter to a cluster. It builds the configs and watches what they read. */
 
 import { isDeepStrictEqual } from "node:util";
-import { chooseClusters } from "../../cluster/choose-cluster.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { unknownLayoutName } from "../../cluster/cluster.ts";
-import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
-import { editsCommands, mayBuildConfigs } from "../../config/talos-files.ts";
+import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { unknownLayoutName } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
+import { editsCommands, mayBuildConfigs } from "../../desired/config/talos-files.ts";
+import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
 import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
-import { desireNodes } from "../../layouts/desire-nodes.ts";
-import { clusterAt } from "../../layouts/discover-nodes.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { findUnevaluated } from "../../plan/offline/find-unevaluated.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
-import { readSettings } from "../../settings/read-settings.ts";
 import { budgetForNodes } from "../../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
@@ -125,8 +125,8 @@ async function buildFromSettings({ base, head, settings }: Changes, used: Used, 
 async function buildDetected(changes: Changes, used: Used, choice: Choice, signal: AbortSignal) {
   const { base, head } = changes;
   const { settingsPath: path, cluster: name, selectors } = choice;
-  const { detectClusters } = await import("../../settings/detect-clusters.ts");
-  const { changesTalosRecipe } = await import("../../recipes/changes-talos-recipe.ts");
+  const { detectClusters } = await import("../../desired/settings/detect-clusters.ts");
+  const { changesTalosRecipe } = await import("../../desired/recipes/changes-talos-recipe.ts");
 
   for (const file of new Set([...changes.before, ...changes.after])) {
     if (await changesTalosRecipe(file, changes, signal)) return undefined;

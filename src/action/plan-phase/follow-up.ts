@@ -1,8 +1,8 @@
 /** The nightly run keeps the issue and the alert about a cluster's last operation true. */
 
-import { type Review, reviewLastOperation } from "../../announce/review-last-operation.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { hasNeighbors } from "../../cluster/neighbors.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
+import { type Review, reviewLastOperation } from "../../report/announce/review-last-operation.ts";
 import { inComment } from "../../report/complete-hint.ts";
 import { describeEnding } from "../../report/notice/describe-ending.ts";
 import { UserError } from "../../shared/errors.ts";

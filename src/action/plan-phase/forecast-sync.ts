@@ -1,14 +1,14 @@
 /** Plans the sync of a pull request's diff, to tell reviewers what it would do. Read-only. */
 
 import { formatCommand } from "../../chatops/format-command.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { followsRunningVersion } from "../../plan/desire-for-running.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { withConsents } from "../../report/complete-hint.ts";
 import type { SyncForecast } from "../../report/plan/compose-forecast.ts";
 import { isBlocking } from "../../report/render-findings.ts";

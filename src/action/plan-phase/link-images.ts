@@ -1,11 +1,11 @@
 import type { DownloadCommand } from "../../chatops/command.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { openFactory } from "../../open-cluster.ts";
 import { findBootImages } from "../../plan/find-boot-images.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { safeLink, tablePieces } from "../../report/text/markdown.ts";
-import { shortList } from "../../report/text/plain-text.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";
 
 /** Answers `download-image` with links, because a file on the runner would help nobody. */

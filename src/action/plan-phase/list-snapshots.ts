@@ -1,6 +1,6 @@
 import type { Command } from "../../chatops/command.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { openSnapshotSource } from "../../open-cluster.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { SafeAnswer } from "../../report/answers/render-answers.ts";
 import { composeSnapshots } from "../../report/answers/snapshot-list.ts";
 import { type CommandContext, requirePermission } from "../command/command-context.ts";

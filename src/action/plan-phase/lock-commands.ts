@@ -3,8 +3,8 @@
 import type { Command, LockCommand } from "../../chatops/command.ts";
 import { riskOf } from "../../chatops/command-table.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
-import type { StoredBranch } from "../../on-merge/merge-ports.ts";
 import { abortOperation, watchLock } from "../../operations/engine/watch-lock.ts";
+import type { StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
 import { commentApprovalText, planMarker, reviewText } from "../../report/operation/command-status.ts";
@@ -98,7 +98,7 @@ async function proposeUnlock(
 async function cancelMerge(own: Pick<StoredBranch, "cluster" | "lock">, context: CommandContext, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");
-  const { cancelOpenMerge } = await import("../../on-merge/on-merge.ts");
+  const { cancelOpenMerge } = await import("../../operations/on-merge/on-merge.ts");
   const history = openMergeHistory(own.cluster, context.repository, publisher);
   return cancelOpenMerge(context.event.author.login, { ...own, sha, history, signal: context.repository.signal });
 }

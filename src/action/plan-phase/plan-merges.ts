@@ -2,10 +2,10 @@
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
-import { chooseClusters } from "../../cluster/choose-cluster.ts";
-import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../cluster/cluster.ts";
-import type { ClusterReport, ReadReport } from "../../on-merge/merge-ports.ts";
-import { followMerges } from "../../on-merge/on-merge.ts";
+import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
+import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
+import type { ClusterReport, ReadReport } from "../../operations/on-merge/merge-ports.ts";
+import { followMerges } from "../../operations/on-merge/on-merge.ts";
 import { UserError } from "../../shared/errors.ts";
 import { audienceOfApproval } from "../command/audience.ts";
 import { givenReports, type Head, openReports, reportForOthers } from "../command/cluster-reports.ts";

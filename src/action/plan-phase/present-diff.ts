@@ -2,8 +2,8 @@
 
 import type { CheckResult } from "../../adapters/github/check-run.ts";
 import { absentCode } from "../../diff/note-absent.ts";
+import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { PlanResult } from "../../plan/plan-request.ts";
-import type { SafeNodeDiff } from "../../redaction/redacted.ts";
 import { checkRunOutput } from "../../report/plan/check-run-output.ts";
 import {
   type ReviewContext,

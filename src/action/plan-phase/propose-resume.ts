@@ -1,7 +1,7 @@
 /** Plans the rest of an interrupted operation, and posts that plan for approval. */
 
 import { riskOf } from "../../chatops/command-table.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { prepareResume } from "../../operations/continue-operation.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { choosePolicy } from "../command/approval-policy.ts";

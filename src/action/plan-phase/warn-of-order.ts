@@ -2,7 +2,7 @@
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { OperationCommand } from "../../chatops/command.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { CommandContext } from "../command/command-context.ts";
 import type { Job } from "../job/open-job.ts";
@@ -35,7 +35,7 @@ async function describeHold(cluster: Cluster, context: CommandContext, access: A
   if (sha !== settingsSha) return `${order}, where only the head of the default branch is tested`;
 
   const { openReports } = await import("../command/cluster-reports.ts");
-  const { findHold } = await import("../../on-merge/find-hold.ts");
+  const { findHold } = await import("../../operations/on-merge/find-hold.ts");
   const timeout = AbortSignal.timeout(timeoutMs);
   const repository = { ...context.repository, signal: AbortSignal.any([context.repository.signal, timeout]) };
   const readReport = openReports((await context.settings()).clusters, sha, { ...access, repository });

@@ -1,5 +1,5 @@
 /** Reads the files of one commit through the API. There is no checkout, so a pull request's code never runs. */
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { GitHub, GitHubCallOptions } from "./connect-github.ts";
 import { openTree, type TreeEntry } from "./list-tree.ts";

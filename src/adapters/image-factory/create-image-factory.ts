@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { isIP } from "node:net";
 import * as z from "zod/mini";
-import type { ImageFactory } from "../../config/schematic/image-factory.ts";
 import { UserError } from "../../shared/errors.ts";
 import { describeFailure, type Fetch, fetchRetrying, type RetryOptions, readText } from "../../shared/network.ts";
 import { parseJson, textField } from "../../shared/untrusted-json.ts";
+import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 
 export interface ImageFactoryOptions {
   /** `https://factory.talos.dev` */

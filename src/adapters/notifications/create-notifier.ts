@@ -1,6 +1,6 @@
 /** Sends notices to the targets in a cluster's settings. A target that fails doesn't hold up the others. */
 
-import type { Cluster, NotificationTarget } from "../../cluster/cluster.ts";
+import type { Cluster, NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { CallService, Delivery, Notice, Notifier, ReachService } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";

@@ -1,6 +1,6 @@
 /** Puts a notice into the format of each service. Text from a cluster can't become a mention or a disguised link there. */
 
-import type { NotificationTarget } from "../../cluster/cluster.ts";
+import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { UrlRequest } from "./secret-url.ts";
 

@@ -1,5 +1,5 @@
 import pMap from "p-map";
-import type { SecretLookup, SecretStore } from "../../config/secrets/secret-store.ts";
+import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import { findValues, missing, plainValue } from "./find-values.ts";

@@ -1,5 +1,5 @@
 import { isAbsolute } from "node:path";
-import type { SecretLookup, SecretReference, SecretStore } from "../../config/secrets/secret-store.ts";
+import type { SecretLookup, SecretReference, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInside, pathOutside } from "../../shared/search-path.ts";
 import { exchangeReferences } from "./exchange-references.ts";

@@ -1,7 +1,7 @@
 /** Creates the secret stores in the settings. Add a new store here. */
 import { join, resolve, sep } from "node:path";
-import type { SecretSettings } from "../../cluster/cluster.ts";
-import type { SecretLookup, SecretStore } from "../../config/secrets/secret-store.ts";
+import type { SecretSettings } from "../../desired/cluster/cluster.ts";
+import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Fetch } from "../../shared/network.ts";
 import { type AkeylessLogin, createAkeylessStore } from "./akeyless.ts";

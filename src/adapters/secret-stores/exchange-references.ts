@@ -1,7 +1,7 @@
 /** Formats references as a program's input, and reads their values from its output. */
 import { randomBytes } from "node:crypto";
 import { parse } from "yaml";
-import type { SecretLookup, SecretReference } from "../../config/secrets/secret-store.ts";
+import type { SecretLookup, SecretReference } from "../../desired/secrets/secret-store.ts";
 import { field, parseJson } from "../../shared/untrusted-json.ts";
 import { missing, plainValue } from "./find-values.ts";
 

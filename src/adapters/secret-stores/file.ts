@@ -1,6 +1,6 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { join, resolve, sep } from "node:path";
-import type { SecretLookup, SecretStore } from "../../config/secrets/secret-store.ts";
+import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { findValues, missing } from "./find-values.ts";
 

@@ -1,4 +1,4 @@
-import type { SecretLookup, SecretReference } from "../../config/secrets/secret-store.ts";
+import type { SecretLookup, SecretReference } from "../../desired/secrets/secret-store.ts";
 import { field, parseJson } from "../../shared/untrusted-json.ts";
 
 /** The result has an entry for every name. */

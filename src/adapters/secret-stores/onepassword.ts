@@ -1,4 +1,4 @@
-import type { SecretLookup, SecretReference, SecretStore } from "../../config/secrets/secret-store.ts";
+import type { SecretLookup, SecretReference, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import { missing } from "./find-values.ts";

@@ -2,7 +2,7 @@
 import { openAsBlob } from "node:fs";
 import { basename } from "node:path";
 import { S3mini, S3ServiceError } from "s3mini";
-import type { BucketSettings } from "../../cluster/cluster.ts";
+import type { BucketSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";

@@ -1,5 +1,5 @@
 /** Finds out, without writing anything, why a snapshot couldn't be saved or restored. */
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SnapshotChecks, SnapshotProblem, SnapshotSource } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Environment, readIdentities } from "./decrypt-age.ts";

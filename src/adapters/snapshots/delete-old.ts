@@ -1,5 +1,5 @@
 /** Retention. It counts and deletes only snapshots that this cluster has signed. */
-import type { SnapshotSettings } from "../../cluster/cluster.ts";
+import type { SnapshotSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";

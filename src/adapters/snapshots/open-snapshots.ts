@@ -2,7 +2,7 @@
 
 import { rm } from "node:fs/promises";
 import { resolve, sep } from "node:path";
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { ClusterSigner } from "../../operations/ports/cluster-signer.ts";
 import type {

@@ -1,7 +1,7 @@
 /** Turns a talosconfig into the interfaces that read and change the nodes of a cluster. */
 
 import { setImmediate } from "node:timers/promises";
-import type { Cluster, Node } from "../../cluster/cluster.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { Abortable, ComponentProbe, NodeProbe } from "../../health/probes.ts";

@@ -1,7 +1,7 @@
 /** Calls a machine in maintenance mode. No CA vouches for it, so its key's fingerprint is its only identity. */
 import { createHash, X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { MachineReading } from "../../health/bare-machine.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { FirstConfig } from "../../operations/ports/node-control.ts";

@@ -1,6 +1,6 @@
 /** Everything that can write to a node. Loaded on first use. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { NodeControl } from "../../operations/ports/node-control.ts";
 import type { CallLimits } from "./connection/call-limits.ts";

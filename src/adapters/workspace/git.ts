@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, posix, resolve } from "node:path";
 import { promisify } from "node:util";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { pathOutside } from "../../shared/search-path.ts";
 

@@ -1,7 +1,7 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
-import type { ListOptions, RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { ListOptions, RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 export interface WorkspaceOptions {

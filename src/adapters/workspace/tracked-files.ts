@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { blobId } from "../../shared/blob-id.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInRepository, runGit } from "./git.ts";

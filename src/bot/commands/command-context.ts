@@ -8,7 +8,7 @@ import {
   type Rights,
   resolvePermissions,
 } from "../../chatops/authorize-command.ts";
-import type { Cluster, Settings } from "../../cluster/cluster.ts";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import type { BotRepository, SettingsCache } from "../github/repository.ts";
 import type { BotCommandEvent } from "./command-event.ts";

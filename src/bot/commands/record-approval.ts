@@ -17,7 +17,7 @@ import { parseCommand } from "../../chatops/parse-command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import { requestProgress } from "../../chatops/request-progress.ts";
 import type { BotRequest, RequestRecord } from "../../chatops/request-record.ts";
-import type { Settings } from "../../cluster/cluster.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";

@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { readRequest } from "../../adapters/github/request-store.ts";
 import { retryHint } from "../../chatops/refusals.ts";
-import { createRedactor } from "../../redaction/create-redactor.ts";
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotRepository, SettingsCache } from "../github/repository.ts";
 import type { RequestMetrics } from "../telemetry/create-metrics.ts";

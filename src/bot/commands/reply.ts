@@ -1,5 +1,5 @@
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { renderAnswers, type SafeAnswer } from "../../report/answers/render-answers.ts";
 import type { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";

@@ -2,8 +2,8 @@ import { LruMap } from "toad-cache";
 import { type Reaction, reactToComment } from "../../adapters/github/comments.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
-import type { Settings } from "../../cluster/cluster.ts";
-import { readSettings } from "../../settings/read-settings.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 

@@ -1,5 +1,5 @@
 import { type Logger, pino } from "pino";
-import { createRedactor, type Redactor } from "../../redaction/create-redactor.ts";
+import { createRedactor, type Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { LogLevel } from "../options/bot-options.ts";
 import { describeError } from "./describe-error.ts";
 

@@ -1,4 +1,4 @@
-import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import { ProxyError } from "../../shared/proxy/proxy-error.ts";
 

@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
-import { readSettings } from "../../settings/read-settings.ts";
-import { type CommandCall, commandOptions } from "../../terminal/command.ts";
-import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import { type CommandCall, commandOptions } from "../terminal/command.ts";
+import { openRepository, settingsPath } from "../terminal/open-repository.ts";
 
 const text = { type: "string" } as const;
 

@@ -3,7 +3,7 @@
 import { shellQuote } from "../../report/text/shell-quote.ts";
 import { UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
-import type { CliCommandSpec, CommandModule, OptionSpec } from "../../terminal/command.ts";
+import type { CliCommandSpec, CommandModule, OptionSpec } from "../terminal/command.ts";
 import { completeNodes } from "./complete-nodes.ts";
 
 export const shells = ["bash", "zsh", "fish"] as const;

@@ -2,7 +2,7 @@
 
 import { openGitRevision } from "../../adapters/workspace/git.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { noJournal, prepareResume, recordedCommand } from "../../operations/continue-operation.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
 import { continueOperation } from "../../operations/operate.ts";
@@ -10,12 +10,12 @@ import type { OperationRecord } from "../../operations/state/operation-record.ts
 import { plannedJson } from "../../report/operation/operation-json.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirm } from "../../terminal/confirm.ts";
-import type { Repository } from "../../terminal/open-repository.ts";
-import { readCommand } from "../../terminal/read-command.ts";
-import { describeOperation, executeWithProgress } from "../../terminal/show-operation.ts";
-import { type ClusterSession, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirm } from "../terminal/confirm.ts";
+import type { Repository } from "../terminal/open-repository.ts";
+import { readCommand } from "../terminal/read-command.ts";
+import { describeOperation, executeWithProgress } from "../terminal/show-operation.ts";
+import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-cluster.ts";
 
 /** Resumes the operation in the cluster's journal, after the user confirms the remaining plan. */
 export async function runContinue(call: CommandCall): Promise<ExitCode> {

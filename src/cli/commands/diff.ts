@@ -3,11 +3,11 @@ import { isAbsolute, resolve } from "node:path";
 import { readUsage } from "../../adapters/clock/read-usage.ts";
 import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
-import { defaultSettingsPath } from "../../cluster/cluster.ts";
-import type { Revisions } from "../../cluster/repository-files.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { Revisions } from "../../desired/cluster/repository-files.ts";
+import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
-import type { SafePlan } from "../../redaction/redacted.ts";
 import { completeHints } from "../../report/complete-hint.ts";
 import { needsUpgrade } from "../../report/plan/plan-facts.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
@@ -15,10 +15,10 @@ import { resultJson } from "../../report/plan/result-json.ts";
 import { isBroken, summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { createDiffBudget } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirmBranch } from "../../terminal/confirm-branch.ts";
-import { clusterOptions, openRepository, type Repository, readCluster } from "../../terminal/open-repository.ts";
-import { progressLine } from "../../terminal/output.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirmBranch } from "../terminal/confirm-branch.ts";
+import { clusterOptions, openRepository, type Repository, readCluster } from "../terminal/open-repository.ts";
+import { progressLine } from "../terminal/output.ts";
 
 /** Prints how the desired configs differ from the live nodes, or from `--base`. */
 export async function run(call: CommandCall): Promise<ExitCode> {
@@ -71,7 +71,7 @@ async function planOffline(call: CommandCall, repository: Repository, { base, he
 }
 
 async function detectPairs(call: CommandCall, revisions: Revisions) {
-  const { pairClusters } = await import("../../settings/pair-clusters.ts");
+  const { pairClusters } = await import("../../desired/settings/pair-clusters.ts");
   const { selectors } = selectionOf(call);
   const pairs = await pairClusters(revisions, { name: call.options.text("cluster"), selectors, signal: call.signal });
   if (pairs.length === 1 || !call.output.json) return pairs;

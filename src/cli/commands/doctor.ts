@@ -1,20 +1,20 @@
-import { chooseCluster } from "../../cluster/choose-cluster.ts";
-import type { Cluster, Settings } from "../../cluster/cluster.ts";
-import { checkRunnerAccess } from "../../onboarding/doctor/check-runner-access.ts";
-import { checkSettings } from "../../onboarding/doctor/check-settings.ts";
-import { diffsOnly, showsOnlyDiffs } from "../../onboarding/doctor/check-workflows.ts";
-import { examineApp } from "../../onboarding/doctor/examine-app.ts";
-import { examineBackups } from "../../onboarding/doctor/examine-backups.ts";
-import { examineNotifications } from "../../onboarding/doctor/examine-notifications.ts";
-import { examineRepository, examineSettings } from "../../onboarding/doctor/examine-repository.ts";
-import { examineTalos } from "../../onboarding/doctor/examine-talos.ts";
-import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../../onboarding/doctor/finding.ts";
-import { type GitHubClients, openGitHub } from "../../onboarding/doctor/open-github.ts";
-import { readWorkflows } from "../../onboarding/doctor/read-workflow.ts";
-import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
-import { readSettings } from "../../settings/read-settings.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
+import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
+import { checkSettings } from "../doctor/check-settings.ts";
+import { diffsOnly, showsOnlyDiffs } from "../doctor/check-workflows.ts";
+import { examineApp } from "../doctor/examine-app.ts";
+import { examineBackups } from "../doctor/examine-backups.ts";
+import { examineNotifications } from "../doctor/examine-notifications.ts";
+import { examineRepository, examineSettings } from "../doctor/examine-repository.ts";
+import { examineTalos } from "../doctor/examine-talos.ts";
+import { areas, type Finding, findingsOf, renderFindings, tryCheck } from "../doctor/finding.ts";
+import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
+import { readWorkflows } from "../doctor/read-workflow.ts";
+import { findUpgraders } from "../init/find-upgraders.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
 
 /** Checks the setup and prints the findings. Returns 1 for an error, and with `--strict` for a warning. */
 export async function run(call: CommandCall): Promise<ExitCode> {

@@ -3,11 +3,11 @@ import { downloadImage } from "../../adapters/image-factory/download-image.ts";
 import type { DownloadCommand } from "../../chatops/command.ts";
 import { openFactory } from "../../open-cluster.ts";
 import { type BootImage, findBootImages } from "../../plan/find-boot-images.ts";
-import { bytesText, shortList } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { openRepository, readCluster } from "../../terminal/open-repository.ts";
-import { readCommand } from "../../terminal/read-command.ts";
+import { bytesText, shortList } from "../../shared/plain-text.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { openRepository, readCluster } from "../terminal/open-repository.ts";
+import { readCommand } from "../terminal/read-command.ts";
 
 /** Downloads a boot image from the Image Factory, and prints its checksum and path. */
 export async function run(call: CommandCall): Promise<ExitCode> {

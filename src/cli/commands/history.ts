@@ -1,10 +1,10 @@
-import type { Node } from "../../cluster/cluster.ts";
-import { readHistory } from "../../inspect/read-history.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
-import { createRedactor } from "../../redaction/create-redactor.ts";
 import { renderHistoryTerminal } from "../../report/answers/history-list.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
+import { readHistory } from "../../report/inspect/read-history.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { clusterOptions, openRepository, readCluster } from "../terminal/open-repository.ts";
 
 /** Prints the cluster's past operations. */
 export async function run(call: CommandCall): Promise<ExitCode> {

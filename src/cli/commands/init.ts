@@ -2,16 +2,16 @@ import { join } from "node:path";
 import pMap from "p-map";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import { openRenderContext } from "../../config/open-render-context.ts";
-import { findUpgraders } from "../../onboarding/init/find-upgraders.ts";
-import { proposeSettings } from "../../onboarding/init/propose-settings.ts";
-import { logText } from "../../report/text/plain-text.ts";
-import { readProposed } from "../../settings/propose-clusters.ts";
+import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
-import { checkCluster, describeFinding, formatFinding } from "../../terminal/check-cluster.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { openRepository, settingsPath } from "../../terminal/open-repository.ts";
-import { formatNote } from "../../terminal/show-error.ts";
+import { logText } from "../../shared/plain-text.ts";
+import { findUpgraders } from "../init/find-upgraders.ts";
+import { proposeSettings } from "../init/propose-settings.ts";
+import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { openRepository, settingsPath } from "../terminal/open-repository.ts";
+import { formatNote } from "../terminal/show-error.ts";
 
 /** Detects the repository's layout, writes the settings file, and lists what is still missing. */
 export async function run(call: CommandCall): Promise<ExitCode> {

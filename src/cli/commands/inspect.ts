@@ -1,10 +1,9 @@
 /** `status`, `health` and `etcd status`. They exit with 2 if something is unhealthy. */
 
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
-import { inspectCluster } from "../../inspect/inspect-cluster.ts";
 import { openFactory, openInspectAccess } from "../../open-cluster.ts";
-import { createRedactor } from "../../redaction/create-redactor.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { completeHints } from "../../report/complete-hint.ts";
 import {
   renderEtcdTerminal,
@@ -12,10 +11,11 @@ import {
   renderStatusTerminal,
 } from "../../report/health/render-health-terminal.ts";
 import { etcdStatusJson, healthJson, statusJson } from "../../report/health/status-json.ts";
+import { inspectCluster } from "../../report/inspect/inspect-cluster.ts";
 import type { TerminalOptions } from "../../report/text/terminal.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
-import type { Output } from "../../terminal/output.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { clusterOptions, openRepository, readCluster } from "../terminal/open-repository.ts";
+import type { Output } from "../terminal/output.ts";
 
 /** Prints the version and state of each selected node. */
 export async function runStatus(call: CommandCall): Promise<ExitCode> {

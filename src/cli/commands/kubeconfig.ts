@@ -3,9 +3,9 @@ import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { mergeKubeconfig, readKubeconfigFile } from "../../adapters/workspace/merge-kubeconfig.ts";
 import type { KubeconfigFile } from "../../operations/ports/kubeconfig-file.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { readCommand } from "../../terminal/read-command.ts";
-import { type ClusterSession, withCluster } from "../../terminal/with-cluster.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { readCommand } from "../terminal/read-command.ts";
+import { type ClusterSession, withCluster } from "../terminal/with-cluster.ts";
 
 /** Fetches the cluster's kubeconfig, and merges it into a local file. `--output -` prints it instead. */
 export function run(call: CommandCall): Promise<ExitCode> {

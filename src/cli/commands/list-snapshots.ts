@@ -1,9 +1,9 @@
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import { openSnapshotSource } from "../../open-cluster.ts";
-import { createRedactor } from "../../redaction/create-redactor.ts";
 import { renderSnapshotsTerminal } from "../../report/answers/snapshot-list.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirmBranch } from "../../terminal/confirm-branch.ts";
-import { clusterOptions, openRepository, readCluster } from "../../terminal/open-repository.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirmBranch } from "../terminal/confirm-branch.ts";
+import { clusterOptions, openRepository, readCluster } from "../terminal/open-repository.ts";
 
 /** Prints the cluster's stored etcd snapshots. */
 export async function run(call: CommandCall): Promise<ExitCode> {

@@ -3,11 +3,11 @@
 import { abortOperation, type WatchOptions, watchLock } from "../../operations/engine/watch-lock.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { completeHint } from "../../report/complete-hint.ts";
-import { logText } from "../../report/text/plain-text.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirm } from "../../terminal/confirm.ts";
-import { readCommand } from "../../terminal/read-command.ts";
-import { holderOf, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
+import { logText } from "../../shared/plain-text.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirm } from "../terminal/confirm.ts";
+import { readCommand } from "../terminal/read-command.ts";
+import { holderOf, requesterOf, withCluster } from "../terminal/with-cluster.ts";
 
 interface LockResult {
   readonly text: string;

@@ -8,29 +8,29 @@ import { proposeFiles } from "../../adapters/github/setup-pull-request.ts";
 import { readAgeKeys } from "../../adapters/secret-stores/read-age-keys.ts";
 import { findIgnored } from "../../adapters/workspace/git.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import { Remarks } from "../../config/remarks.ts";
-import { isCandidate } from "../../layouts/read-texts.ts";
-import { convertToDocuments } from "../../migrate/documents/convert-to-documents.ts";
-import { type Conversion, type NodeProof, prove, withWrites } from "../../migrate/prove.ts";
-import { convertTalhelper } from "../../migrate/talhelper/convert-talhelper.ts";
-import { openGitHub } from "../../onboarding/doctor/open-github.ts";
+import { Remarks } from "../../desired/config/remarks.ts";
+import { isCandidate } from "../../desired/layouts/read-texts.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
-import { logText } from "../../report/text/plain-text.ts";
-import { readSettings } from "../../settings/read-settings.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirmBranch } from "../../terminal/confirm-branch.ts";
+import { logText } from "../../shared/plain-text.ts";
+import { openGitHub } from "../doctor/open-github.ts";
+import { convertToDocuments } from "../migrate/documents/convert-to-documents.ts";
+import { type Conversion, type NodeProof, prove, withWrites } from "../migrate/prove.ts";
+import { convertTalhelper } from "../migrate/talhelper/convert-talhelper.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirmBranch } from "../terminal/confirm-branch.ts";
 import {
   clusterOptions,
   openRepository,
   type Repository,
   readCluster,
   settingsPath,
-} from "../../terminal/open-repository.ts";
-import { formatNote, showNotes } from "../../terminal/show-error.ts";
+} from "../terminal/open-repository.ts";
+import { formatNote, showNotes } from "../terminal/show-error.ts";
 
 interface Destination extends Repository {
   /** Returns the URL of the pull request, if it opens one. */

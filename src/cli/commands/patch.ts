@@ -1,13 +1,13 @@
-import { readInstallImage } from "../../config/images/image-reference.ts";
-import { parseTalosVersion } from "../../config/images/talos-version.ts";
-import { applyPatches } from "../../config/merge/apply-patches.ts";
-import type { ConfigPatch } from "../../config/merge/config-patch.ts";
-import { parsePatch } from "../../config/merge/parse-patch.ts";
-import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { readInput, writeResult } from "../../terminal/files.ts";
-import { showNotes } from "../../terminal/show-error.ts";
+import { readInstallImage } from "../../talos/images/image-reference.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { applyPatches } from "../../talos/merge/apply-patches.ts";
+import type { ConfigPatch } from "../../talos/merge/config-patch.ts";
+import { parsePatch } from "../../talos/merge/parse-patch.ts";
+import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { readInput, writeResult } from "../terminal/files.ts";
+import { showNotes } from "../terminal/show-error.ts";
 
 /**
  * Applies patches to a machine config, and writes the result.

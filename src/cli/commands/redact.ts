@@ -1,8 +1,8 @@
-import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
-import { createRedactor } from "../../redaction/create-redactor.ts";
+import { createRedactor } from "../../diff/redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { readInput } from "../../terminal/files.ts";
+import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { readInput } from "../terminal/files.ts";
 
 /** Prints a file or stdin with its secrets redacted: a config by field, other text by pattern. */
 export async function run({ args, output, directory, signal }: CommandCall): Promise<ExitCode> {

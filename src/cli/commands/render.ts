@@ -1,12 +1,12 @@
-import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
-import { resolveDesired } from "../../layouts/desire-nodes.ts";
+import { resolveDesired } from "../../desired/layouts/desire-nodes.ts";
 import { openStores } from "../../open-cluster.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirmBranch } from "../../terminal/confirm-branch.ts";
-import { writeResult } from "../../terminal/files.ts";
-import { clusterOptions } from "../../terminal/open-repository.ts";
-import { renderOneNode, requireBuilt } from "../../terminal/render-one-node.ts";
-import { showNotes } from "../../terminal/show-error.ts";
+import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirmBranch } from "../terminal/confirm-branch.ts";
+import { writeResult } from "../terminal/files.ts";
+import { clusterOptions } from "../terminal/open-repository.ts";
+import { renderOneNode, requireBuilt } from "../terminal/render-one-node.ts";
+import { showNotes } from "../terminal/show-error.ts";
 import { redactConfig } from "./redact.ts";
 
 /** Writes a node's desired config. Secrets are redacted unless `--show-secrets` is given. */

@@ -1,8 +1,8 @@
-import { planRenewal } from "../../onboarding/renew/plan-renewal.ts";
-import { applySteps, formatSteps, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
-import { readSetupState } from "../../onboarding/setup/setup-state.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirm } from "../../terminal/confirm.ts";
+import { planRenewal } from "../renew/plan-renewal.ts";
+import { applySteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
+import { readSetupState } from "../setup/setup-state.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirm } from "../terminal/confirm.ts";
 
 /** Renews the talosconfig after one confirmation. Exits with 2 if a step is left for the user. */
 export async function run(call: CommandCall): Promise<ExitCode> {

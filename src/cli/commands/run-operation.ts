@@ -9,11 +9,11 @@ import { plannedJson } from "../../report/operation/operation-json.ts";
 import { hasWork } from "../../report/operation/operation-plan.ts";
 import { renderTerminalOperation } from "../../report/operation/render-terminal.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirm } from "../../terminal/confirm.ts";
-import { type GivenCommand, readCommand } from "../../terminal/read-command.ts";
-import { describeOperation, executeWithProgress } from "../../terminal/show-operation.ts";
-import { type ClusterSession, requesterOf, withCluster } from "../../terminal/with-cluster.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirm } from "../terminal/confirm.ts";
+import { type GivenCommand, readCommand } from "../terminal/read-command.ts";
+import { describeOperation, executeWithProgress } from "../terminal/show-operation.ts";
+import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-cluster.ts";
 
 /** Plans an operation, shows the plan, and executes it after the user confirms. */
 export async function runOperation(call: CommandCall, name: OperationCommand["name"]): Promise<ExitCode> {

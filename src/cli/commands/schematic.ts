@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { ConfigSources } from "../../cluster/cluster.ts";
-import { compareSchematics } from "../../config/schematic/compare-schematics.ts";
-import { resolveSchematicId } from "../../config/schematic/schematic-id.ts";
-import { layoutOf } from "../../layouts/table.ts";
+import type { ConfigSources } from "../../desired/cluster/cluster.ts";
+import { layoutOf } from "../../desired/layouts/table.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { readInput } from "../../terminal/files.ts";
-import { renderOneNode, requireBuilt } from "../../terminal/render-one-node.ts";
-import { showNotes } from "../../terminal/show-error.ts";
+import { compareSchematics } from "../../talos/schematic/compare-schematics.ts";
+import { resolveSchematicId } from "../../talos/schematic/schematic-id.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { readInput } from "../terminal/files.ts";
+import { renderOneNode, requireBuilt } from "../terminal/render-one-node.ts";
+import { showNotes } from "../terminal/show-error.ts";
 import { renderFile } from "./template.ts";
 
 interface NamedSchematic {

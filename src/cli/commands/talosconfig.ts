@@ -2,12 +2,12 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Command } from "../../chatops/command.ts";
-import { identifyNodes } from "../../layouts/identify-nodes.ts";
+import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { issueTalosconfig } from "../../open-cluster.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { clusterOptions, openContext, openRepository, readCluster } from "../../terminal/open-repository.ts";
-import { readCommand } from "../../terminal/read-command.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { clusterOptions, openContext, openRepository, readCluster } from "../terminal/open-repository.ts";
+import { readCommand } from "../terminal/read-command.ts";
 
 /** Issues a talosconfig (default: `os:reader` for 12 hours), and saves or prints it. */
 export async function run(call: CommandCall): Promise<ExitCode> {

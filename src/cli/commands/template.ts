@@ -1,14 +1,14 @@
 import { stat } from "node:fs/promises";
 import { basename, dirname, relative, resolve, sep } from "node:path";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { parseDataFile, parseDefinitions } from "../../config/parse-data-file.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { parseDataFile, parseDefinitions } from "../../desired/config/parse-data-file.ts";
+import { type InlineNames, readTemplateSettings, renderTemplate } from "../../desired/templates/jinja/index.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type InlineNames, readTemplateSettings, renderTemplate } from "../../templates/jinja/index.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { inputError, readInput, writeResult } from "../../terminal/files.ts";
-import { findRoot, openRepository } from "../../terminal/open-repository.ts";
-import { showNotes } from "../../terminal/show-error.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { inputError, readInput, writeResult } from "../terminal/files.ts";
+import { findRoot, openRepository } from "../terminal/open-repository.ts";
+import { showNotes } from "../terminal/show-error.ts";
 
 /** Renders one template, and writes the result to `--output` or stdout. */
 export async function run(call: CommandCall): Promise<ExitCode> {

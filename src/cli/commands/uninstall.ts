@@ -2,14 +2,14 @@
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
-import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../../onboarding/setup/run-steps.ts";
-import type { SetupStep } from "../../onboarding/setup/setup-step.ts";
-import { formatCommandLine } from "../../onboarding/uninstall/format-command-line.ts";
-import { openClusters } from "../../onboarding/uninstall/open-clusters.ts";
-import { planUninstall, type UninstallPlan } from "../../onboarding/uninstall/plan-uninstall.ts";
-import { readUninstallState, type UninstallState } from "../../onboarding/uninstall/uninstall-state.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { confirm } from "../../terminal/confirm.ts";
+import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../setup/run-steps.ts";
+import type { SetupStep } from "../setup/setup-step.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { confirm } from "../terminal/confirm.ts";
+import { formatCommandLine } from "../uninstall/format-command-line.ts";
+import { openClusters } from "../uninstall/open-clusters.ts";
+import { planUninstall, type UninstallPlan } from "../uninstall/plan-uninstall.ts";
+import { readUninstallState, type UninstallState } from "../uninstall/uninstall-state.ts";
 
 /** Plans the removal, and applies it after one confirmation. Exits with 2 if it couldn't read everything. */
 export async function run(call: CommandCall): Promise<ExitCode> {

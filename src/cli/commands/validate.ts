@@ -1,6 +1,6 @@
-import { chooseCluster } from "../../cluster/choose-cluster.ts";
-import type { Cluster } from "../../cluster/cluster.ts";
-import { readSettings } from "../../settings/read-settings.ts";
+import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
 import type { Note } from "../../shared/errors.ts";
 import {
   checkCluster,
@@ -9,9 +9,9 @@ import {
   hasFailed,
   notesOf,
   type ValidationFinding,
-} from "../../terminal/check-cluster.ts";
-import type { CommandCall, ExitCode } from "../../terminal/command.ts";
-import { openRepository, type Repository, settingsPath } from "../../terminal/open-repository.ts";
+} from "../terminal/check-cluster.ts";
+import type { CommandCall, ExitCode } from "../terminal/command.ts";
+import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
 
 /** Validates the configs offline. Returns 1 for an error, and with `--strict` for a warning. */
 export async function run(call: CommandCall): Promise<ExitCode> {

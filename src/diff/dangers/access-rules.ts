@@ -1,8 +1,8 @@
 /** The changes that let someone else into a node or the cluster. `secret-rules.ts` has those that give away a secret. */
 import { posix } from "node:path";
-import { type ConfigNode, nodeAt } from "../../config/tree/config-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import { Secret } from "../../config/tree/secret.ts";
+import { type ConfigNode, nodeAt } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
 import { added, apiServerFlag, at, type ConfigRule, compareValues, type Read, readMatching } from "./config-rule.ts";
 import { type ImageRule, installerPlaces } from "./image-rules.ts";
 import { type HostOf, hostOfImage, hostOfUrl, maskedText, officialHosts } from "./read-host.ts";

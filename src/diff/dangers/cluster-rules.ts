@@ -1,7 +1,7 @@
-import { atLeast } from "../../config/images/talos-version.ts";
-import { scalarsOf } from "../../config/tree/config-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import { Secret } from "../../config/tree/secret.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
+import { scalarsOf } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
 import { readVersion } from "../compare-kubernetes.ts";
 import {
   added,

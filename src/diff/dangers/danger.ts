@@ -1,7 +1,8 @@
 /** A danger is a change that Talos accepts, but whose harm a health check sees too late, or a revert can't undo. */
-import type { Origin } from "../../config/tree/config-node.ts";
+
 import type { ConsentName } from "../../shared/consents.ts";
 import type { Note } from "../../shared/errors.ts";
+import type { Origin } from "../../talos/tree/config-node.ts";
 
 /** A row of the table in docs/reference/consents.md. */
 export interface DangerRule {

@@ -1,14 +1,14 @@
 /** What a node has and what it will get come in. The changes that need consent or grant access go out. */
 
-import type { Node } from "../../cluster/cluster.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { parseImageReference } from "../../config/images/image-reference.ts";
-import { imagePlace } from "../../config/images/kubernetes-images.ts";
-import { hasPlaceholder } from "../../config/placeholder.ts";
-import type { SchematicFacts } from "../../config/schematic/create-schematic-lookup.ts";
-import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
+import { parseImageReference } from "../../talos/images/image-reference.ts";
+import { imagePlace } from "../../talos/images/kubernetes-images.ts";
+import type { SchematicFacts } from "../../talos/schematic/create-schematic-lookup.ts";
+import { tryParseSchematic } from "../../talos/schematic/parse-schematic.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 import { pairDocuments } from "../compare-configs.ts";
 import { componentsOf } from "../compare-kubernetes.ts";
 import { clusterRules } from "./cluster-rules.ts";

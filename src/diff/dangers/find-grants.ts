@@ -1,7 +1,8 @@
 /** What a node has and what it will get come in. The changes that grant access go out. */
-import { formatField } from "../../config/secrets/check-references.ts";
-import type { Origin } from "../../config/tree/config-node.ts";
+
 import type { Note } from "../../shared/errors.ts";
+import { formatField } from "../../talos/references/check-references.ts";
+import type { Origin } from "../../talos/tree/config-node.ts";
 import { accessRules, imageAccessRules } from "./access-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";

@@ -1,8 +1,8 @@
-import { defaultKubernetes } from "../../config/images/default-kubernetes.ts";
-import { type ImageReference, isCustomInstaller, parseImageReference } from "../../config/images/image-reference.ts";
-import { releaseOf } from "../../config/images/talos-version.ts";
-import type { Schematic } from "../../config/schematic/parse-schematic.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { defaultKubernetes } from "../../talos/images/default-kubernetes.ts";
+import { type ImageReference, isCustomInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
+import { releaseOf } from "../../talos/images/talos-version.ts";
+import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { added, type ConfigRule, lost, readMatching } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";

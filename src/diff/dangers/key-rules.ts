@@ -1,4 +1,4 @@
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { apiServerFlag, at, type ConfigRule, changed, lost } from "./config-rule.ts";
 import { textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
 

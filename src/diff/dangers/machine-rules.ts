@@ -1,5 +1,5 @@
-import { scalarAt } from "../../config/tree/config-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { scalarAt } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasProposal } from "../limit-guesses.ts";
 import { added, at, type ConfigPair, type ConfigRule, changed, lost, readMatching } from "./config-rule.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";

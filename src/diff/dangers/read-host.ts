@@ -1,7 +1,7 @@
 /** Reads where an image or a URL points to. */
-import { anyScheme, findReferences } from "../../config/secrets/find-references.ts";
-import type { ConfigNode } from "../../config/tree/config-node.ts";
-import { Secret, type SecretPiece } from "../../config/tree/secret.ts";
+import { anyScheme, findReferences } from "../../talos/references/find-references.ts";
+import type { ConfigNode } from "../../talos/tree/config-node.ts";
+import { Secret, type SecretPiece } from "../../talos/tree/secret.ts";
 
 export type HostOf = (text: string) => string;
 

@@ -1,12 +1,12 @@
 /** The changes that give away a secret. */
 import { posix } from "node:path";
 import { unescape as percentDecode } from "node:querystring";
-import type { ClusterKeys } from "../../config/desired-node.ts";
-import { findField } from "../../config/fields/find-field.ts";
-import { hasPlaceholder } from "../../config/placeholder.ts";
-import { type ConfigNode, type ConfigPath, childrenOf, type ScalarNode } from "../../config/tree/config-node.ts";
-import type { DocumentId, MachineConfig } from "../../config/tree/machine-config.ts";
-import { Secret } from "../../config/tree/secret.ts";
+import type { ClusterKeys } from "../../desired/config/desired-node.ts";
+import { findField } from "../../talos/fields/find-field.ts";
+import { type ConfigNode, type ConfigPath, childrenOf, type ScalarNode } from "../../talos/tree/config-node.ts";
+import type { DocumentId, MachineConfig } from "../../talos/tree/machine-config.ts";
+import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
+import { Secret } from "../../talos/tree/secret.ts";
 import { compareConfigs } from "../compare-configs.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";

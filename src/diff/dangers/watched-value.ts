@@ -1,7 +1,9 @@
 /** Reads values from a config, so that they are equal in whichever document and spelling they are written. */
-import { canonicalSpelling } from "../../config/fields/canonical-spelling.ts";
-import type { Field } from "../../config/fields/field.ts";
-import { childField, findField } from "../../config/fields/find-field.ts";
+
+import { once } from "../../shared/memoize.ts";
+import { canonicalSpelling } from "../../talos/fields/canonical-spelling.ts";
+import type { Field } from "../../talos/fields/field.ts";
+import { childField, findField } from "../../talos/fields/find-field.ts";
 import {
   type ConfigNode,
   type ConfigPath,
@@ -9,10 +11,9 @@ import {
   isNull,
   nodeAt,
   type Origin,
-} from "../../config/tree/config-node.ts";
-import { type DocumentId, formatDocumentId, type MachineConfig } from "../../config/tree/machine-config.ts";
-import { Secret } from "../../config/tree/secret.ts";
-import { once } from "../../shared/memoize.ts";
+} from "../../talos/tree/config-node.ts";
+import { type DocumentId, formatDocumentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
 
 export interface WatchedValue {
   /** May be a secret. Only compare it. */

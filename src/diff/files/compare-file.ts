@@ -2,9 +2,9 @@
 
 import { posix } from "node:path";
 import { diffArrays } from "diff";
-import { alignCiphertext } from "../../config/sops/align-ciphertext.ts";
-import type { TalosFileKind } from "../../config/talos-files.ts";
-import { type ConfigDocument, documentKey } from "../../config/tree/machine-config.ts";
+import type { TalosFileKind } from "../../desired/config/talos-files.ts";
+import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
+import { type ConfigDocument, documentKey } from "../../talos/tree/machine-config.ts";
 import { orderLike } from "../compare-configs.ts";
 import { compareTrees } from "../compare-trees.ts";
 import type { FileDiff } from "../file-diff.ts";

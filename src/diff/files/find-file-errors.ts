@@ -1,14 +1,14 @@
 /** Finds what is wrong with a plain patch, whichever config it is applied to. */
 
-import { parseDocuments } from "../../cluster/parse-documents.ts";
-import { talosPatches } from "../../config/fields/find-field.ts";
-import { parsePatch } from "../../config/merge/parse-patch.ts";
-import type { ConfigDocument } from "../../config/tree/machine-config.ts";
-import { parseYaml } from "../../config/tree/parse-yaml.ts";
-import type { ConfigValue } from "../../config/validation/config-value.ts";
-import { controllerCode } from "../../config/validation/finding.ts";
-import { validateConfig } from "../../config/validation/validate-config.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
+import { talosPatches } from "../../talos/fields/find-field.ts";
+import { parsePatch } from "../../talos/merge/parse-patch.ts";
+import type { ConfigDocument } from "../../talos/tree/machine-config.ts";
+import { parseDocuments } from "../../talos/tree/parse-documents.ts";
+import { parseYaml } from "../../talos/tree/parse-yaml.ts";
+import type { ConfigValue } from "../../talos/validation/config-value.ts";
+import { controllerCode } from "../../talos/validation/finding.ts";
+import { validateConfig } from "../../talos/validation/validate-config.ts";
 import { unconditionalYaml } from "./mask-template.ts";
 
 /** A patch is only a part of a config, so missing and conflicting values say nothing. */

@@ -1,5 +1,5 @@
 /** Finds new versions of Talos and Kubernetes in a file of any language, by the words that come before each number. */
-import { buildsConfigs, isForOthers } from "../../config/talos-files.ts";
+import { buildsConfigs, isForOthers } from "../../desired/config/talos-files.ts";
 import type { SourceLocation } from "../../shared/errors.ts";
 
 export type Product = "Talos" | "Kubernetes";

@@ -1,7 +1,7 @@
-import { alignCiphertext } from "../../config/sops/align-ciphertext.ts";
-import { parseSopsFile } from "../../config/sops/sops-file.ts";
-import { type ConfigNode, scalarAt } from "../../config/tree/config-node.ts";
+import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
+import { parseSopsFile } from "../../desired/sops/sops-file.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
+import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 
 /** Warns if a SOPS file is encrypted again or no longer, or if other keys can decrypt it than before. No config shows that. */

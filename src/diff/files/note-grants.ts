@@ -1,6 +1,7 @@
 /** Finds the changes of one file that grant access, as far as the file alone tells. */
 
-import { parseEncrypted } from "../../config/sops/sops-file.ts";
+import { parseEncrypted } from "../../desired/sops/sops-file.ts";
+import type { Note } from "../../shared/errors.ts";
 import {
   type ConfigNode,
   childrenOf,
@@ -10,9 +11,8 @@ import {
   type ScalarNode,
   scalarsOf,
   withText,
-} from "../../config/tree/config-node.ts";
-import { documentId, type MachineConfig } from "../../config/tree/machine-config.ts";
-import type { Note } from "../../shared/errors.ts";
+} from "../../talos/tree/config-node.ts";
+import { documentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import { explainGrant, findGrants } from "../dangers/find-grants.ts";
 import type { WrittenFile } from "./read-talos-file.ts";
 

@@ -1,5 +1,5 @@
 import pMap from "p-map";
-import type { RepositoryFiles, Revisions } from "../../cluster/repository-files.ts";
+import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import {
   changesVariable,
   isScript,
@@ -7,7 +7,7 @@ import {
   mayBuildConfigs,
   maySetVariables,
   talosFileKind,
-} from "../../config/talos-files.ts";
+} from "../../desired/config/talos-files.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 import { findVersionChanges, maySetVersion } from "./find-version-changes.ts";

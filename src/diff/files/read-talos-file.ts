@@ -1,6 +1,8 @@
 /** A file's text comes in. Its documents go out as they are written: nothing is rendered, merged or decrypted. */
-import { parseSopsFile } from "../../config/sops/sops-file.ts";
-import { templateEnding } from "../../config/talos-files.ts";
+
+import { templateEnding } from "../../desired/config/talos-files.ts";
+import { parseSopsFile } from "../../desired/sops/sops-file.ts";
+import { UserError } from "../../shared/errors.ts";
 import {
   type ConfigNode,
   type ListNode,
@@ -9,10 +11,9 @@ import {
   type ScalarNode,
   scalarAt,
   withText,
-} from "../../config/tree/config-node.ts";
-import { type ConfigDocument, documentId } from "../../config/tree/machine-config.ts";
-import { parseYaml } from "../../config/tree/parse-yaml.ts";
-import { UserError } from "../../shared/errors.ts";
+} from "../../talos/tree/config-node.ts";
+import { type ConfigDocument, documentId } from "../../talos/tree/machine-config.ts";
+import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import { needsQuotes } from "../compare-trees.ts";
 import { type MaskedTemplate, maskTemplate } from "./mask-template.ts";
 

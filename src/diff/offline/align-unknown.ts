@@ -1,6 +1,6 @@
-import { hasPlaceholder, isStandIn } from "../../config/placeholder.ts";
-import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from "../../config/tree/config-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { type ConfigNode, type ConfigPath, mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { hasPlaceholder, isStandIn } from "../../talos/tree/placeholder.ts";
 import { pairDocuments } from "../compare-configs.ts";
 
 /** Gives the base the head's value wherever one of them is unknown or guessed. Returns `base` itself if that changes nothing. */

@@ -1,12 +1,12 @@
 /** Compares the Talos version and the schematic of one node between two revisions. */
-import type { DesiredNode } from "../../config/desired-node.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import {
   emptySchematic,
   isCustomInstaller,
   parseImageReference,
   readInstallImage,
-} from "../../config/images/image-reference.ts";
-import { compareSchematics } from "../../config/schematic/compare-schematics.ts";
+} from "../../talos/images/image-reference.ts";
+import { compareSchematics } from "../../talos/schematic/compare-schematics.ts";
 import { nameUpgrade } from "../compare-images.ts";
 import type { ImageComparison } from "../node-diff.ts";
 

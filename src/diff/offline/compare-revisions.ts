@@ -1,7 +1,7 @@
-import { groupOf } from "../../cluster/node-group.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import { groupOf } from "../../desired/cluster/node-group.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { compareConfigs, forecastReboot } from "../compare-configs.ts";
 import type { ChangedNode, DocumentDiff, NodeDiff } from "../node-diff.ts";
 import { compareDesiredImages, talosVersionOf } from "./compare-desired-images.ts";

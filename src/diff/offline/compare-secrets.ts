@@ -1,8 +1,9 @@
 /** Sorts out the secrets that two revisions write differently, although their values may be the same. */
-import { isStandIn } from "../../config/placeholder.ts";
-import { formatPath, type MapNode, mapScalars, type ScalarNode } from "../../config/tree/config-node.ts";
-import { type ConfigDocument, documentId, documentKey, type MachineConfig } from "../../config/tree/machine-config.ts";
+
 import type { Note } from "../../shared/errors.ts";
+import { formatPath, type MapNode, mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
+import { type ConfigDocument, documentId, documentKey, type MachineConfig } from "../../talos/tree/machine-config.ts";
+import { isStandIn } from "../../talos/tree/placeholder.ts";
 import { compareConfigs } from "../compare-configs.ts";
 
 export interface ComparedSecrets {

@@ -1,10 +1,10 @@
 /** The notes of an offline diff. They name none of our commands, because its reader may have only the diff. */
 
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { isSchematicId, parseImageReference } from "../../config/images/image-reference.ts";
-import { parseTalosVersion } from "../../config/images/talos-version.ts";
-import { formatDocumentId } from "../../config/tree/machine-config.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
+import { isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import { checkImageChange } from "../compare-images.ts";
 import { changeText, compareKubernetes, componentsOf } from "../compare-kubernetes.ts";
 import { type Danger, explainDanger } from "../dangers/danger.ts";

@@ -1,10 +1,10 @@
 /** Names the nodes whose stored config isn't in effect, whoever has applied it. */
 
 import pMap from "p-map";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { EvidenceName } from "../../diff/evidence.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
 import { findMismatches } from "./find-mismatches.ts";

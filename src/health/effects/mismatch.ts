@@ -1,6 +1,6 @@
 /** A mismatch is a difference between a node's config and what runs on the node. */
 import type * as z from "zod/mini";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeFacts } from "../observation.ts";

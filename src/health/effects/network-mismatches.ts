@@ -1,9 +1,9 @@
 /** Links, addresses and routes. Talos skips those of a link that doesn't exist, and reports no error. */
 import * as z from "zod/mini";
-import { isInSubnet } from "../../config/fields/parse-scalar.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
+import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
 /** Compares the links, addresses and routes of the config with those of the kernel. */

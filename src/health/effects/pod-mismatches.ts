@@ -1,7 +1,7 @@
 /** The static pods. The node's health already compares the control plane's manifests with their mirror pods. */
 
 import * as z from "zod/mini";
-import { staticPods } from "../../config/images/kubernetes-images.ts";
+import { staticPods } from "../../talos/images/kubernetes-images.ts";
 import type { TalosResource } from "../probes.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 import { readRunning } from "./service-mismatches.ts";

@@ -1,6 +1,6 @@
 /** The kubelet and the extension services. Talos restarts each when the resource with its config changes. */
 import * as z from "zod/mini";
-import { isInSubnet } from "../../config/fields/parse-scalar.ts";
+import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
 import type { TalosResource } from "../probes.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 

@@ -1,7 +1,7 @@
 /** The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one. */
 
-import { parseImageReference } from "../../config/images/image-reference.ts";
 import { describePending, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
+import { parseImageReference } from "../../talos/images/image-reference.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
 import { runsTarget } from "../node-state.ts";

@@ -1,5 +1,5 @@
 /** Tells the approver what a drain loses, what it leaves on the node, and what blocks it. */
-import { atLeast } from "../../config/images/talos-version.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { listPods, matchesAny, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import type { DrainPolicy, NodeIntent } from "../intent.ts";

@@ -1,4 +1,4 @@
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { describeMember, type EtcdMemberView, etcdMembers, quorumOf } from "../etcd-members.ts";
 import { findEtcdOutage } from "../etcd-outage.ts";
 import type { GateFinding } from "../gate.ts";

@@ -1,4 +1,4 @@
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../gate.ts";
 import type { OperationIntent } from "../intent.ts";
 import { findKubernetesNode, hasAddress } from "../kubernetes-objects.ts";

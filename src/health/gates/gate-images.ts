@@ -1,7 +1,7 @@
-import { isCustomInstaller, isSecureBootInstaller, parseImageReference } from "../../config/images/image-reference.ts";
-import { releaseOf } from "../../config/images/talos-version.ts";
-import { extensionName } from "../../config/schematic/compare-schematics.ts";
-import { tryParseSchematic } from "../../config/schematic/parse-schematic.ts";
+import { isCustomInstaller, isSecureBootInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
+import { releaseOf } from "../../talos/images/talos-version.ts";
+import { extensionName } from "../../talos/schematic/compare-schematics.ts";
+import { tryParseSchematic } from "../../talos/schematic/parse-schematic.ts";
 import type { GateFinding } from "../gate.ts";
 import type { Consents, NodeIntent, NodeTarget } from "../intent.ts";
 import { runsTarget } from "../node-state.ts";

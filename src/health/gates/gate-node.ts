@@ -1,6 +1,6 @@
 /** The gates for one node. They run for the plan, before the node is processed, and right before it goes down. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { presentIn } from "../absent-workers.ts";
 import { etcdMembers } from "../etcd-members.ts";
 import { withoutSpaceAlarm } from "../etcd-space.ts";

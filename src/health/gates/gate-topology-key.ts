@@ -1,4 +1,4 @@
-import type { WorkerLimit } from "../../cluster/cluster.ts";
+import type { WorkerLimit } from "../../desired/cluster/cluster.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ClusterObservation } from "../observation.ts";

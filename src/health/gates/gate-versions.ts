@@ -1,12 +1,12 @@
+import { pendingInstall } from "../../diff/install-record.ts";
 import {
   atLeast,
   checkVersionPath,
   minorDistance,
   parseTalosVersion,
   releaseOf,
-} from "../../config/images/talos-version.ts";
-import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
-import { pendingInstall } from "../../diff/install-record.ts";
+} from "../../talos/images/talos-version.ts";
+import { kubernetesRange } from "../../talos/validation/kubernetes-matrix.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../etcd-versions.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeTarget, OperationIntent } from "../intent.ts";

@@ -1,7 +1,7 @@
 import pMap from "p-map";
-import type { CheckEvaluation } from "../../cluster/check-expression.ts";
-import type { CheckSelector, HealthCheck, JobSetting } from "../../cluster/cluster.ts";
-import { durationSeconds } from "../../cluster/operation-settings.ts";
+import type { CheckEvaluation } from "../../desired/cluster/check-expression.ts";
+import type { CheckSelector, HealthCheck, JobSetting } from "../../desired/cluster/cluster.ts";
+import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { GateCode, GateFinding } from "../gate.ts";
 import { matchesLabels } from "../kubernetes-objects.ts";
@@ -48,7 +48,7 @@ export const timeoutSeconds = ({ timeout = "" }: HealthCheck): number => duratio
 type Failure = Pick<CheckFailure, "finding"> & Partial<CheckFailure>;
 
 async function runCheck(check: HealthCheck, probe: Resources, signal: AbortSignal): Promise<Failure | undefined> {
-  const { parseExpression } = await import("../../cluster/check-expression.ts");
+  const { parseExpression } = await import("../../desired/cluster/check-expression.ts");
   const expression = parseExpression(check.expr);
   if (expression.kind === "invalid") return { finding: failed(check, [`expression ${expression.reason}`]) };
 

@@ -1,8 +1,8 @@
 /** Applies the desired config to one node. */
-import type { Node, RebootMode } from "../../cluster/cluster.ts";
-import { atLeast } from "../../config/images/talos-version.ts";
+import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { type ExecutionPorts, factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
 import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";

@@ -1,12 +1,12 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { Node } from "../../cluster/cluster.ts";
-import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { compareImages } from "../../diff/compare-images.ts";
 import { expectEffects } from "../../diff/evidence.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { gateKubernetesChange } from "../../health/gates/gate-kubernetes.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import type { NodeInputs } from "../engine/plan-nodes.ts";
 import { planNodes } from "../engine/plan-nodes.ts";

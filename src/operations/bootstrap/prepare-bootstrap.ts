@@ -2,12 +2,12 @@
 
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { type StageName, stageNames } from "../../chatops/command.ts";
-import type { SecretStore } from "../../config/secrets/secret-store.ts";
+import type { SecretStore } from "../../desired/secrets/secret-store.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import { UserError } from "../../shared/errors.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";

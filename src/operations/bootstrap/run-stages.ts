@@ -1,5 +1,5 @@
 /** Runs the stages of `bootstrap` in order. A new observation decides about each one, so a second run resumes the first. */
-import type { StageName } from "../../cluster/cluster.ts";
+import type { StageName } from "../../desired/cluster/cluster.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkStop, type Execution, type ExecutionResult, fail } from "../execution/execution.ts";

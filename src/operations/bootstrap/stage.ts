@@ -1,8 +1,8 @@
 /** One stage of `bootstrap`. It is planned from the repository, and the cluster shows whether it is done. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
-import type { RenderContext } from "../../config/open-render-context.ts";
-import type { SecretStore } from "../../config/secrets/secret-store.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { RenderContext } from "../../desired/config/open-render-context.ts";
+import type { SecretStore } from "../../desired/secrets/secret-store.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { ClusterProbes } from "../../health/observe-cluster.ts";

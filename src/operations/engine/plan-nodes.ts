@@ -1,7 +1,7 @@
 /** Plans an operation that does one task on each of its nodes. */
 
 import type { RebootMode } from "../../chatops/command.ts";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeEvidence } from "../../diff/digest-plan.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { GateFinding } from "../../health/gate.ts";

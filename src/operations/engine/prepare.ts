@@ -2,7 +2,7 @@
 
 import type { OperationCommand } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import { hasNeighbors } from "../../cluster/neighbors.ts";
+import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { errorsFirst } from "../../health/gate.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";

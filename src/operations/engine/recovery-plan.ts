@@ -1,5 +1,5 @@
 /** The input and the output of the planners for join, replace, restore and reset-cluster. */
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { OperationRecord } from "../state/operation-record.ts";

@@ -4,11 +4,11 @@
  */
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import { redactData, type Safe, type SafeText } from "../../diff/redaction/redact-data.ts";
+import { rewriteError } from "../../diff/redaction/secret-scope.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import { redactData, type Safe, type SafeText } from "../../redaction/redact-data.ts";
-import { rewriteError } from "../../redaction/secret-scope.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 

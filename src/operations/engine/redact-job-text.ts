@@ -1,12 +1,12 @@
 /** A Job can print the secrets of any node, and a credential that the cluster shares with this run. */
 
-import type { Node } from "../../cluster/cluster.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveReading } from "../../diff/live-nodes.ts";
+import { KnownSecrets } from "../../diff/redaction/known-secrets.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { KnownSecrets } from "../../redaction/known-secrets.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 

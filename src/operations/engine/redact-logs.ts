@@ -2,8 +2,8 @@
 
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveReading } from "../../diff/live-nodes.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
 import type { ExecutionPorts } from "../execution/node-task.ts";
 import type { NodeControl } from "../ports/node-control.ts";
 import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";

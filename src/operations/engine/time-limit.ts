@@ -1,6 +1,6 @@
 /** Decides whether the job that runs an operation has time for more work. */
 
-import type { Cluster, JobSetting } from "../../cluster/cluster.ts";
+import type { Cluster, JobSetting } from "../../desired/cluster/cluster.ts";
 import { timeoutSeconds } from "../../health/gates/run-checks.ts";
 import type { Execution, NextWork } from "../execution/execution.ts";
 import type { NodeProgress, Reason, StepName } from "../state/operation.ts";

@@ -1,4 +1,4 @@
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdOf, whyUnhealthy } from "../../health/etcd-members.ts";
 import { sizeText, withoutSpaceAlarm } from "../../health/etcd-space.ts";
 import type { EtcdFacts } from "../../health/observation.ts";

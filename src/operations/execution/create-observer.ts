@@ -5,7 +5,7 @@
  */
 
 import pMap from "p-map";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../health/node-symptoms.ts";
 import type { ClusterObservation, KubernetesNode, KubernetesReading, ObservedNode } from "../../health/observation.ts";

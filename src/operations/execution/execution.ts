@@ -1,7 +1,7 @@
 /** What the steps of a running operation share, and the ways in which it can end. */
 
-import type { Cluster, Node } from "../../cluster/cluster.ts";
-import type { KubernetesJob } from "../../config/parse-job.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import type { KubernetesJob } from "../../desired/config/parse-job.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { UserError } from "../../shared/errors.ts";

@@ -1,6 +1,6 @@
 /** What an operation does to one node, and the context that this task can use. */
 
-import type { Node, OperationSettings, RebootMode } from "../../cluster/cluster.ts";
+import type { Node, OperationSettings, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { TalosSystem } from "../../diff/install-record.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";

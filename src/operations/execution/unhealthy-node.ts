@@ -1,4 +1,4 @@
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import { UserError, type UserErrorOptions } from "../../shared/errors.ts";
 

@@ -1,5 +1,5 @@
 /** The gates before a machine joins a running cluster. */
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { countVotes, describeMember, etcdMembers } from "../../health/etcd-members.ts";
 import { findEtcdOutage } from "../../health/etcd-outage.ts";
 import type { GateFinding } from "../../health/gate.ts";

@@ -1,9 +1,9 @@
+import { builtOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Consents } from "../../health/intent.ts";
-import { builtOf, type Desired } from "../../layouts/desire-nodes.ts";
 import { renderControlPlane } from "../../plan/with-keys.ts";
 import { gateGrants } from "../engine/gates/gate-dangers.ts";
 import type { RecoverySource } from "../engine/recovery-plan.ts";

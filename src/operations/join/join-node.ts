@@ -1,5 +1,5 @@
 /** Adds a machine to a running cluster. For `replace`, it first removes what the dead machine left there. */
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { type Execution, setState } from "../execution/execution.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";

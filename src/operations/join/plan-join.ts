@@ -2,7 +2,7 @@
 
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { whyUnhealthy } from "../../health/etcd-members.ts";
 import { findEtcdOutage } from "../../health/etcd-outage.ts";
 import type { GateFinding } from "../../health/gate.ts";

@@ -1,6 +1,6 @@
 /** The only port that can write to a node. Search for `nodeControl.` to find every call. */
 
-import type { Node, RebootMode } from "../../cluster/cluster.ts";
+import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../diff/install-record.ts";
 import type { Abortable } from "../../health/probes.ts";
 

@@ -1,6 +1,6 @@
 /** The port to the services under `notifications` in the settings. */
 
-import type { NotificationTarget } from "../../cluster/cluster.ts";
+import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 
 /** A message for a person. Its texts are redacted, and plain apart from backticks around commands. */

@@ -2,12 +2,12 @@
 
 import pMap from "p-map";
 import * as z from "zod/mini";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { hostOf } from "../../health/gates/gate-access.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { plural, shortList } from "../../report/text/plain-text.ts";
 import { UserError } from "../../shared/errors.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
 import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
 import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import { resetCluster } from "./reset-cluster.ts";

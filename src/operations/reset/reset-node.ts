@@ -1,6 +1,6 @@
 /** Wipes partitions of one node, and removes its etcd member. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdMembers } from "../../health/etcd-members.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView, rebootedSince } from "../execution/node-task.ts";

@@ -1,6 +1,6 @@
 /** Plans `restore`: which machines get a config, and which nodes lose their old etcd data. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Abortable } from "../../health/probes.ts";

@@ -1,5 +1,5 @@
 import pMap from "p-map";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { GateFinding } from "../../health/gate.ts";

@@ -1,6 +1,6 @@
 /** Runs a node's gates, and says whether its work goes ahead, waits or is refused. */
 
-import type { Node, OperationSettings } from "../../cluster/cluster.ts";
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isApiDown } from "../../health/api-outage.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateNode } from "../../health/gates/gate-node.ts";

@@ -1,6 +1,6 @@
 /** Says which nodes are next, and which of them may change at the same time. The plan and the operation both ask it. */
 
-import type { WorkerLimit } from "../../cluster/cluster.ts";
+import type { WorkerLimit } from "../../desired/cluster/cluster.ts";
 import { isLeader } from "../../health/etcd-members.ts";
 import { countEvictions, type Evictions } from "../../health/gates/gate-budgets.ts";
 import { isRepair } from "../../health/repair.ts";

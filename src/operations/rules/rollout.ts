@@ -1,6 +1,6 @@
 /** The input and the output of `decide`, as plain data. */
 
-import type { OperationSettings } from "../../cluster/cluster.ts";
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { CheckFailure } from "../../health/gates/run-checks.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";

@@ -1,6 +1,6 @@
 /** The decision to start a node rests on what the checks said then. A slow pull or snapshot makes that old news. */
 
-import { type Cluster, hasChecks } from "../../cluster/cluster.ts";
+import { type Cluster, hasChecks } from "../../desired/cluster/cluster.ts";
 
 const validMs = 10_000;
 

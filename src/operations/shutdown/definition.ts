@@ -1,5 +1,5 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import type { NodeTask } from "../execution/node-task.ts";

@@ -1,6 +1,6 @@
 /** The journal as it is stored in the cluster. It has all that `continue` needs. */
 
-import type { OperationSettings } from "../../cluster/cluster.ts";
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { EffectBaseline } from "../../health/effects/judge-mismatches.ts";
 import type { NodeState, OperationState, StepName } from "./operation.ts";
 

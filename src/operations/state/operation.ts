@@ -1,5 +1,5 @@
 /** The progress of an operation. Step names and states are part of the result JSON, so don't rename them. */
-import type { Role, StageName } from "../../cluster/cluster.ts";
+import type { Role, StageName } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 
 export type StepName =

@@ -1,4 +1,4 @@
-import type { StageName } from "../../cluster/cluster.ts";
+import type { StageName } from "../../desired/cluster/cluster.ts";
 
 /** A stage as the approver sees it. */
 export interface PlannedStage {

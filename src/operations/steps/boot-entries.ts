@@ -1,5 +1,5 @@
 /** The steps that change a node's boot entries. Each leaves it a working entry, and a fallback to that. */
-import type { RebootMode } from "../../cluster/cluster.ts";
+import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { hashImage, type InstallRecord, pendingInstall } from "../../diff/install-record.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";

@@ -2,7 +2,7 @@
  * Starts etcd exactly once, without a lock or a journal. Talos doesn't protect the cluster: a repeated call restarts
  * etcd, and a call to another node makes a second cluster.
  */
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import { etcdService, whyUnhealthy } from "../../health/etcd-members.ts";
 import type { ObservedNode } from "../../health/observation.ts";

@@ -1,15 +1,15 @@
 /** Decides whether a node's other boot entry is safe to start. Talos checks nothing before a rollback. */
-import type { Node } from "../../cluster/cluster.ts";
-import { parseTalosVersion, releaseOf } from "../../config/images/talos-version.ts";
-import { scalarAt } from "../../config/tree/config-node.ts";
-import { parseMachineConfig } from "../../config/tree/machine-config.ts";
-import { findNewErrors } from "../../config/validation/find-new-errors.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { pendingInstall, runsSystem, type TalosSystem } from "../../diff/install-record.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../../health/etcd-versions.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
+import { parseTalosVersion, releaseOf } from "../../talos/images/talos-version.ts";
+import { scalarAt } from "../../talos/tree/config-node.ts";
+import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import { findNewErrors } from "../../talos/validation/find-new-errors.ts";
 import type { Baseline } from "../state/operation-record.ts";
 
 /**

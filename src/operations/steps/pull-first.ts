@@ -1,7 +1,7 @@
 /** Pulls the images of an operation ahead, so that a missing one fails before any node is drained or changed. */
 
 import pMap from "p-map";
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult, setState } from "../execution/execution.ts";
 import { withTimeout } from "../execution/poll.ts";

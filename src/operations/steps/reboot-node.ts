@@ -1,5 +1,5 @@
 /** Reboots one node. */
-import type { Node, RebootMode } from "../../cluster/cluster.ts";
+import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import { factsOf, type NodeContext, type NodeTask, rebootedSince } from "../execution/node-task.ts";
 import { disruptNode } from "./disrupt-node.ts";
 import { waitUntilBack } from "./wait-for-node.ts";

@@ -1,6 +1,6 @@
 /** What join, replace, restore and reset-cluster share. They can't use `rollOut`, which needs healthy nodes. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";

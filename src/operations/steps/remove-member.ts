@@ -1,4 +1,4 @@
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdMembers, etcdOf, etcdSources, hasPeerAddress, quorumOf } from "../../health/etcd-members.ts";
 import { firstLabel } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation, EtcdMember } from "../../health/observation.ts";

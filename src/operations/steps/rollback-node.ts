@@ -1,6 +1,6 @@
 /** Boots one node into its other boot entry. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { pendingInstall, runsSystem } from "../../diff/install-record.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";

@@ -4,7 +4,7 @@
  * The journal notes that the Jobs after are due before the first hook starts. So they aren't lost if this process dies.
  */
 
-import { jobTitle, type KubernetesJob } from "../../config/parse-job.ts";
+import { jobTitle, type KubernetesJob } from "../../desired/config/parse-job.ts";
 import { UserError } from "../../shared/errors.ts";
 import { bugOf, type Execution, type ExecutionResult, reasonOf } from "../execution/execution.ts";
 import { retryKubernetes, waitWhile } from "../execution/poll.ts";

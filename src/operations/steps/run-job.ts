@@ -1,6 +1,6 @@
 /** Runs one Kubernetes Job to its end. Checks and hooks both use it. */
 
-import { jobTitle, type KubernetesJob } from "../../config/parse-job.ts";
+import { jobTitle, type KubernetesJob } from "../../desired/config/parse-job.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { managedBy } from "../../shared/managed-by.ts";

@@ -1,5 +1,5 @@
 /** Sends a machine in maintenance mode its config. The machine then installs Talos and reboots. */
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { BareMachine, MachineDisk } from "../../health/bare-machine.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";

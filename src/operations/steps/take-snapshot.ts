@@ -1,4 +1,4 @@
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdSources, hasLeader } from "../../health/etcd-members.ts";
 import type { ClusterObservation, EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";

@@ -1,7 +1,7 @@
-import type { Component } from "../../config/images/kubernetes-images.ts";
 import type { ExpectedEffects } from "../../diff/evidence.ts";
 import type { DocumentDiff, RebootForecast } from "../../diff/node-diff.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { Component } from "../../talos/images/kubernetes-images.ts";
 import type { NodeContext, Verification } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";

@@ -1,6 +1,6 @@
 /** A change is done when it is in effect, and the node has stayed healthy for the stabilization time. */
 
-import type { Node, OperationSettings } from "../../cluster/cluster.ts";
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { lacksApiServer } from "../../health/api-outage.ts";
 import { matchesName } from "../../health/gates/gate-identity.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";

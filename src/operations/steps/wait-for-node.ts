@@ -1,5 +1,5 @@
 /** Waits until a node is back or gone. It is back when Talos, Kubernetes and etcd all agree. */
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";

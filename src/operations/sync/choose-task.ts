@@ -1,8 +1,8 @@
 /** What one round of a sync does to one node. */
 
-import { parseImageReference } from "../../config/images/image-reference.ts";
 import { pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
+import { parseImageReference } from "../../talos/images/image-reference.ts";
 import { applyConfig, applyWith, checkLive } from "../apply/apply-config.ts";
 import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";

@@ -1,8 +1,7 @@
 /** The gates that look ahead to all rounds of a sync. Each round runs its own gates again when it starts. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
-import { nextWindow } from "../../cluster/windows.ts";
-import { encodeMachineConfig } from "../../config/tree/machine-config.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { nextWindow } from "../../desired/cluster/windows.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateAbsentSkew, gateHeldProxy } from "../../health/gates/gate-absent-skew.ts";
@@ -12,6 +11,7 @@ import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-ve
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
+import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import { checkRemoved, gateUpgrade } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";

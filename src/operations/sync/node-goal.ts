@@ -1,12 +1,7 @@
 /** Compares a node with the repository, and decides when its config can be applied. */
 
-import type { RebootMode } from "../../cluster/cluster.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { type Component, imageOf, imagePlace } from "../../config/images/kubernetes-images.ts";
-import { formatPath } from "../../config/tree/config-node.ts";
-import { encodeMachineConfig, type MachineConfig } from "../../config/tree/machine-config.ts";
-import { Secret } from "../../config/tree/secret.ts";
-import { addsUnknownNames, findNewErrors } from "../../config/validation/find-new-errors.ts";
+import type { RebootMode } from "../../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -21,6 +16,11 @@ import { runsTarget } from "../../health/node-state.ts";
 import type { ClusterObservation, NodeFacts } from "../../health/observation.ts";
 import { withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
+import { type Component, imageOf, imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { formatPath } from "../../talos/tree/config-node.ts";
+import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
+import { addsUnknownNames, findNewErrors } from "../../talos/validation/find-new-errors.ts";
 import { factsOf, viewOf } from "../execution/node-task.ts";
 import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";

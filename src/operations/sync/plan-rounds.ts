@@ -1,9 +1,10 @@
 /** Orders the work of a sync into rounds. After each one, every node's Talos version supports its Kubernetes version. */
-import { talosPatches } from "../../config/fields/find-field.ts";
-import { parseTalosVersion } from "../../config/images/talos-version.ts";
-import { kubernetesRange } from "../../config/validation/kubernetes-matrix.ts";
+
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
+import { talosPatches } from "../../talos/fields/find-field.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { kubernetesRange } from "../../talos/validation/kubernetes-matrix.ts";
 import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
 import { chooseSyncTask } from "./choose-task.ts";

@@ -2,9 +2,7 @@
 
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import type { Node } from "../../cluster/cluster.ts";
-import { atLeast } from "../../config/images/talos-version.ts";
-import { createSchematicLookup, type SchematicLookup } from "../../config/schematic/create-schematic-lookup.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import type { GateFinding } from "../../health/gate.ts";
@@ -14,6 +12,8 @@ import { runningComponents } from "../../health/kubernetes-objects.ts";
 import { publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
+import { createSchematicLookup, type SchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "../engine/gates/gate-plan.ts";
 import { needsSnapshot } from "../engine/gates/gate-snapshots.ts";

@@ -1,6 +1,6 @@
 /** Executes the rounds of a sync. Each round reads the nodes again and has its own gates. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { OperationIntent, OperationTraits } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";

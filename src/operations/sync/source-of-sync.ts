@@ -1,6 +1,6 @@
-import { imageOf, versionOf } from "../../config/images/kubernetes-images.ts";
-import { atLeast } from "../../config/images/talos-version.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { imageOf, versionOf } from "../../talos/images/kubernetes-images.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { manifestSource } from "../upgrade-kubernetes/forecast-manifests.ts";
 import { inventorySince } from "../upgrade-kubernetes/inventory.ts";
 import type { ManifestSource } from "../upgrade-kubernetes/list-objects.ts";

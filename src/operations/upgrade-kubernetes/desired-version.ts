@@ -1,8 +1,8 @@
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { imagePlace } from "../../config/images/kubernetes-images.ts";
-import { parseTalosVersion } from "../../config/images/talos-version.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import { componentsOf, readVersion } from "../../diff/compare-kubernetes.ts";
 import { UserError } from "../../shared/errors.ts";
+import { imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 
 /**
  * Reads the Kubernetes version from the desired configs.

@@ -2,13 +2,13 @@
 import { isDeepStrictEqual } from "node:util";
 import { parseAllDocuments } from "yaml";
 import * as z from "zod/mini";
-import type { Node } from "../../cluster/cluster.ts";
-import { isProxyDisabled } from "../../config/images/kubernetes-images.ts";
-import { itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../config/tree/config-node.ts";
-import { type MachineConfig, rootDocument } from "../../config/tree/machine-config.ts";
-import { Secret } from "../../config/tree/secret.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { canonicalText } from "../../diff/compare-trees.ts";
 import type { Manifest, ManifestObject, ObjectName } from "../../health/probes.ts";
+import { isProxyDisabled } from "../../talos/images/kubernetes-images.ts";
+import { itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../talos/tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
 import { objectKey, objectName } from "./inventory.ts";
 
 export interface ExpectedManifest extends Manifest {

@@ -1,12 +1,13 @@
 /** The extra gates of `upgrade-k8s`: the upgrade path, unknown nodes, and features that the new version has removed. */
-import { type StaticPod, staticPods } from "../../config/images/kubernetes-images.ts";
-import { parseTalosVersion } from "../../config/images/talos-version.ts";
+
 import type { GateFinding } from "../../health/gate.ts";
 import { findUnlistedNodes } from "../../health/gates/gate-node-health.ts";
 import { minorsBetween } from "../../health/gates/gate-versions.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable, ComponentFacts, KubernetesProbe } from "../../health/probes.ts";
+import { type StaticPod, staticPods } from "../../talos/images/kubernetes-images.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
 import { type RemovedFeatures, removedFeatures } from "./removed-features.ts";
 

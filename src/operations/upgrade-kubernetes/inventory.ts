@@ -2,9 +2,10 @@
  * Since 1.13, Talos lists its bootstrap manifests in a ConfigMap, in the format of kubernetes-sigs/cli-utils.
  * Each key is `namespace_name_group_kind`. Two underscores stand for a colon in the name.
  */
-import { atLeast } from "../../config/images/talos-version.ts";
+
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { ManifestObject, ObjectName } from "../../health/probes.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 
 export const inventoryName = {
   group: "",

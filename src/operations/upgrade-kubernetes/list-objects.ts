@@ -1,6 +1,6 @@
 /** Lists the Kubernetes objects that an upgrade writes, for the approver and for the digest. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { runningComponents } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";

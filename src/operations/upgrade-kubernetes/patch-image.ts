@@ -1,11 +1,11 @@
 /** Changes one image in a machine config, and keeps every other byte. */
 
 import { type Document, isMap, isScalar, type LineCounter, type Scalar, type YAMLMap } from "yaml";
-import { parseDocuments } from "../../cluster/parse-documents.ts";
-import { type Component, type ImagePlace, imagePlace } from "../../config/images/kubernetes-images.ts";
-import { type ConfigNode, equalNodes, type MapNode } from "../../config/tree/config-node.ts";
-import { type MachineConfig, parseMachineConfig } from "../../config/tree/machine-config.ts";
 import { UserError } from "../../shared/errors.ts";
+import { type Component, type ImagePlace, imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { type ConfigNode, equalNodes, type MapNode } from "../../talos/tree/config-node.ts";
+import { type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import { parseDocuments } from "../../talos/tree/parse-documents.ts";
 
 /**
  * Sets a component's image in the text of a config, and verifies that no other value has changed.

@@ -1,6 +1,10 @@
 /** Plans which images change on each node. */
 
-import type { Node } from "../../cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import type { OperationIntent } from "../../health/intent.ts";
+import { componentOf, runningComponents } from "../../health/kubernetes-objects.ts";
+import type { ClusterObservation, KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
+import type { ComponentFacts } from "../../health/probes.ts";
 import {
   type Component,
   components,
@@ -8,13 +12,9 @@ import {
   imagePlace,
   isProxyDisabled,
   versionOf,
-} from "../../config/images/kubernetes-images.ts";
-import { compareTalosVersions, parseTalosVersion } from "../../config/images/talos-version.ts";
-import { parseMachineConfig } from "../../config/tree/machine-config.ts";
-import type { OperationIntent } from "../../health/intent.ts";
-import { componentOf, runningComponents } from "../../health/kubernetes-objects.ts";
-import type { ClusterObservation, KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
-import type { ComponentFacts } from "../../health/probes.ts";
+} from "../../talos/images/kubernetes-images.ts";
+import { compareTalosVersions, parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { patchImage } from "./patch-image.ts";
 

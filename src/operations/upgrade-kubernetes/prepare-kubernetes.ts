@@ -2,8 +2,8 @@
 
 import pMap from "p-map";
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import type { Node } from "../../cluster/cluster.ts";
-import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { type Desired, desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
@@ -11,9 +11,9 @@ import { gateOperation } from "../../health/gates/gate-operation.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { type Desired, desireNodes } from "../../layouts/desire-nodes.ts";
 import { openRevision, type Revision } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
+import { formatTalosVersion, parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { unplannable } from "../engine/gates/gate-plan.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";

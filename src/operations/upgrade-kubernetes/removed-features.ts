@@ -4,7 +4,7 @@
  * (https://github.com/kubernetes/kubernetes/tree/master/CHANGELOG) and its deprecation guide
  * (https://kubernetes.io/docs/reference/using-api/deprecation-guide/), checked against the list of github.com/siderolabs/go-kubernetes 0.2.41.
  */
-import type { StaticPod } from "../../config/images/kubernetes-images.ts";
+import type { StaticPod } from "../../talos/images/kubernetes-images.ts";
 
 export interface RemovedFeatures {
   /** For the static pods. */

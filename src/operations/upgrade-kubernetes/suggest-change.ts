@@ -1,12 +1,12 @@
 /** Finds the lines in the repository that have to change after a Kubernetes upgrade. */
-import type { Cluster } from "../../cluster/cluster.ts";
-import { defaultSettingsPath } from "../../cluster/cluster.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { imageOf, imagePlace, versionOf } from "../../config/images/kubernetes-images.ts";
-import { valueFiles } from "../../config/node-variables.ts";
-import type { ConfigNode } from "../../config/tree/config-node.ts";
-import type { MachineConfig } from "../../config/tree/machine-config.ts";
-import type { Desired } from "../../layouts/desire-nodes.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { valueFiles } from "../../desired/config/node-variables.ts";
+import type { Desired } from "../../desired/layouts/desire-nodes.ts";
+import { imageOf, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
+import type { ConfigNode } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { SuggestedChange } from "../state/operation.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
 

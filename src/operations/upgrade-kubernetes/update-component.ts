@@ -1,12 +1,12 @@
 /** Updates one component on one node: patch the image, and wait until it runs. */
 
-import type { Node } from "../../cluster/cluster.ts";
-import { type Component, imagePlace, versionOf } from "../../config/images/kubernetes-images.ts";
-import { parseMachineConfig } from "../../config/tree/machine-config.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
+import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
+import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Execution } from "../execution/execution.ts";
 import { guardedWrite } from "../execution/guarded-write.ts";
 import type { NodeContext, NodeTask } from "../execution/node-task.ts";

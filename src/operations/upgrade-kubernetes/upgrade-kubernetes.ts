@@ -3,10 +3,10 @@
  * manifests. Each step skips work that is done, so the upgrade can be resumed at any point.
  */
 
-import { type Component, components } from "../../config/images/kubernetes-images.ts";
 import { findAbsentNodes, withoutNodes } from "../../health/absent-workers.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { type Component, components } from "../../talos/images/kubernetes-images.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";

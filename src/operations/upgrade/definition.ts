@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
-import { createSchematicLookup } from "../../config/schematic/create-schematic-lookup.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
+import { createSchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { ComparedNode } from "../engine/planning/bind-plan.ts";
 import { leftUndoneNote } from "../engine/planning/bind-plan.ts";

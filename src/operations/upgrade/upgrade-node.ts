@@ -1,11 +1,11 @@
 /** Upgrades one node to another Talos version or schematic. */
 
-import type { Node, RebootMode } from "../../cluster/cluster.ts";
-import { atLeast } from "../../config/images/talos-version.ts";
+import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import { type InstallRecord, isInstallOf, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode, withTimeout } from "../execution/poll.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";

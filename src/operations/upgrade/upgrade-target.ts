@@ -1,13 +1,13 @@
 /** Chooses the image that a node is upgraded to. */
 
-import type { Cluster, Node } from "../../cluster/cluster.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { installerImage, isSchematicId, parseImageReference } from "../../config/images/image-reference.ts";
-import { formatTalosVersion, parseTalosVersion } from "../../config/images/talos-version.ts";
-import { schematicId } from "../../config/schematic/schematic-id.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { NodeEvidence } from "../../diff/digest-plan.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { installerImage, isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
+import { formatTalosVersion, parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { schematicId } from "../../talos/schematic/schematic-id.ts";
 import type { UpgradeTarget } from "../steps/boot-entries.ts";
 
 /**

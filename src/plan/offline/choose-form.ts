@@ -1,8 +1,8 @@
 /** Git doesn't always say in which form a config is generated. A guess at the form must not look like a change. */
 
-import { atLeast } from "../../config/images/talos-version.ts";
-import { builtOf, type Desired } from "../../layouts/desire-nodes.ts";
+import { builtOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import type { Revision } from "../open-revision.ts";
 
 type Render = (revision: Revision) => Promise<readonly Desired[]>;

@@ -1,10 +1,10 @@
 /** Shows the changed Talos files that the nodes' diffs don't account for, so that no edit passes for "no changes". */
 
-import type { Cluster } from "../../cluster/cluster.ts";
-import { findChangedFiles } from "../../cluster/find-changed-files.ts";
-import { belongsToNeighbor } from "../../cluster/neighbors.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { editsCommands } from "../../config/talos-files.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
+import { belongsToNeighbor } from "../../desired/cluster/neighbors.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import { editsCommands } from "../../desired/config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange, versionsOf } from "../../diff/files/compare-file.ts";
 import { noteEncryption } from "../../diff/files/note-encryption.ts";

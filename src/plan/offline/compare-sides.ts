@@ -1,9 +1,8 @@
 /** Decides what the two sides of a node amount to. Only what the head breaks is an error. */
 
-import type { Cluster, Node } from "../../cluster/cluster.ts";
-import type { ClusterKeys, DesiredNode } from "../../config/desired-node.ts";
-import { hasPlaceholder, isStandIn } from "../../config/placeholder.ts";
-import { scalarsOf } from "../../config/tree/config-node.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import type { ClusterKeys, DesiredNode } from "../../desired/config/desired-node.ts";
+import { builtOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { explainGrant } from "../../diff/dangers/find-grants.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
@@ -11,8 +10,9 @@ import { alignUnknown } from "../../diff/offline/align-unknown.ts";
 import { talosVersionOf } from "../../diff/offline/compare-desired-images.ts";
 import { compareRevisions } from "../../diff/offline/compare-revisions.ts";
 import { excuseOldErrors } from "../../diff/offline/excuse-old-errors.ts";
-import { builtOf, type Desired } from "../../layouts/desire-nodes.ts";
 import { type ErrorCode, type Note, UserError } from "../../shared/errors.ts";
+import { scalarsOf } from "../../talos/tree/config-node.ts";
+import { hasPlaceholder, isStandIn } from "../../talos/tree/placeholder.ts";
 import { type Compared, invalid } from "../open-revision.ts";
 import { listUnknownNames, type UncomparedNode } from "./note-gaps.ts";
 import type { NodeSides } from "./pair-nodes.ts";

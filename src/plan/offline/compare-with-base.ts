@@ -1,17 +1,17 @@
 /** Compares two revisions without reading any node or secret. */
 
 import { selectNodes } from "../../chatops/select-nodes.ts";
-import type { RepositoryFiles } from "../../cluster/repository-files.ts";
-import { placeholderNames } from "../../config/placeholder.ts";
-import { alignCiphertext } from "../../config/sops/align-ciphertext.ts";
-import { type ConfigNode, scalarsOf } from "../../config/tree/config-node.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { builtOf, type Desired, desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
-import { builtOf, type Desired, desireNodes } from "../../layouts/desire-nodes.ts";
-import { clusterAt } from "../../layouts/discover-nodes.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { budgetForNodes, checkBudget } from "../../shared/diff-budget.ts";
 import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
+import { type ConfigNode, scalarsOf } from "../../talos/tree/config-node.ts";
+import { placeholderNames } from "../../talos/tree/placeholder.ts";
 import { type Compared, chooseNodes, desireOptions, openOffline, type Revision } from "../open-revision.ts";
 import type { PlanPorts, PlanRequest } from "../plan-request.ts";
 import { renderInFittingForm } from "./choose-form.ts";

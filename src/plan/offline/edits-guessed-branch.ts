@@ -1,4 +1,4 @@
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { FileChange } from "../../diff/files/compare-file.ts";
 import { listUnknownNames } from "./note-gaps.ts";
 

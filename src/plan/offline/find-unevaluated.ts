@@ -1,11 +1,11 @@
 /** Finds the files that can affect the nodes although no rendered config shows it. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
-import type { Revisions } from "../../cluster/repository-files.ts";
-import { isForOthers } from "../../config/talos-files.ts";
-import { findPrograms } from "../../layouts/programs/find-programs.ts";
-import { listTupprVariables } from "../../layouts/programs/tuppr.ts";
-import { watchedPaths } from "../../layouts/watched-paths.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Revisions } from "../../desired/cluster/repository-files.ts";
+import { isForOthers } from "../../desired/config/talos-files.ts";
+import { findPrograms } from "../../desired/layouts/programs/find-programs.ts";
+import { listTupprVariables } from "../../desired/layouts/programs/tuppr.ts";
+import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 
 export interface Unevaluated {

@@ -1,8 +1,8 @@
 /** Short notes on what an offline diff did without. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
-import { hasPlaceholder } from "../../config/placeholder.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Note, UserError } from "../../shared/errors.ts";
+import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 
 export interface UncomparedNode {
   readonly name: string;

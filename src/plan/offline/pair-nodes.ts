@@ -1,8 +1,8 @@
-import { groupOf } from "../../cluster/node-group.ts";
-import type { DesiredNode } from "../../config/desired-node.ts";
-import { scalarAt } from "../../config/tree/config-node.ts";
+import { groupOf } from "../../desired/cluster/node-group.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import type { Desired } from "../../desired/layouts/desire-nodes.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
-import type { Desired } from "../../layouts/desire-nodes.ts";
+import { scalarAt } from "../../talos/tree/config-node.ts";
 
 /** One node in two revisions. At least one of them has it. */
 export interface NodeSides {

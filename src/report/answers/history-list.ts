@@ -1,12 +1,12 @@
 /** The answer to `history`. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { durationText, plural, shortList } from "../../shared/plain-text.ts";
 import { nodeStates } from "../operation/operation-rows.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { bulletList, linkRevision, paragraph, type ReportContext, safeLink } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { durationText, plural, shortList } from "../text/plain-text.ts";
 import { type Badge, joinSections, logLine, paint, type TerminalOptions, wrapText } from "../text/terminal.ts";
 
 type Report = Safe<HistoryReport>;

@@ -1,10 +1,10 @@
 /** The answer to `whoami` as Markdown. */
 import type { AllowedCommands, NeededApproval } from "../../chatops/explain-permission.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
-import type { SafeText } from "../../redaction/redacted.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { SafeText } from "../../diff/redaction/redacted.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { bold, codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { bulletList, tableText } from "../text/markdown.ts";
-import { shortList } from "../text/plain-text.ts";
 
 interface PersonInCluster {
   readonly login: SafeText;

@@ -2,9 +2,10 @@
 
 import type { CommandName } from "../../chatops/command.ts";
 import type { CommandProblem, CommandProblemCode } from "../../chatops/parsed-command.ts";
-import { encodeYaml } from "../../config/tree/encode-yaml.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import type { SafeError, SafeText, SafeTree } from "../../redaction/redacted.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { SafeError, SafeText, SafeTree } from "../../diff/redaction/redacted.ts";
+import { cutText, underlineWord, visibleText } from "../../shared/plain-text.ts";
+import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { renderErrorComment } from "../render-error.ts";
 import { codeSpan, hintText, htmlText } from "../text/escape-markdown.ts";
@@ -18,7 +19,6 @@ import {
   tableText,
 } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces, type Wrapper } from "../text/pack-pieces.ts";
-import { cutText, underlineWord, visibleText } from "../text/plain-text.ts";
 import { helpText } from "./help-text.ts";
 import { type RightsAnswer, rightsText } from "./permission-text.ts";
 

@@ -1,10 +1,11 @@
 /** The answer to `etcd snapshots`. */
+
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { bytesText, plural } from "../../shared/plain-text.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { paragraph, safeLink, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { bytesText, plural } from "../text/plain-text.ts";
 import { alignColumns, type TerminalOptions } from "../text/terminal.ts";
 
 type Snapshots = readonly Safe<StoredSnapshot>[];

@@ -1,5 +1,5 @@
 import { diffArrays } from "diff";
-import { formatPath } from "../../config/tree/config-node.ts";
+import { formatPath } from "../../talos/tree/config-node.ts";
 import type { OutlineLine } from "./outline-yaml.ts";
 
 export interface LinePart {

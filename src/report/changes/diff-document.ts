@@ -1,5 +1,5 @@
-import { type ConfigPath, formatPath } from "../../config/tree/config-node.ts";
-import type { SafeChange, SafeDocumentDiff } from "../../redaction/redacted.ts";
+import type { SafeChange, SafeDocumentDiff } from "../../diff/redaction/redacted.ts";
+import { type ConfigPath, formatPath } from "../../talos/tree/config-node.ts";
 import { compareLines } from "./compare-lines.ts";
 import { encodeDocument } from "./encode-document.ts";
 import type { OutlineLine } from "./outline-yaml.ts";

@@ -1,6 +1,6 @@
-import type { ConfigNode, MapNode } from "../../config/tree/config-node.ts";
-import { encodeYaml } from "../../config/tree/encode-yaml.ts";
-import type { SafeDocumentDiff } from "../../redaction/redacted.ts";
+import type { SafeDocumentDiff } from "../../diff/redaction/redacted.ts";
+import type { ConfigNode, MapNode } from "../../talos/tree/config-node.ts";
+import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
 import { type OutlineLine, outlineYaml } from "./outline-yaml.ts";
 
 export interface EncodedDocument {

@@ -1,6 +1,12 @@
-import { type ConfigNode, type ConfigPath, formatPath } from "../../config/tree/config-node.ts";
-import { documentKey } from "../../config/tree/machine-config.ts";
-import type { SafeChange, SafeDocumentDiff, SafeDocumentId, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type {
+  SafeChange,
+  SafeDocumentDiff,
+  SafeDocumentId,
+  SafePlan,
+  SafeText,
+} from "../../diff/redaction/redacted.ts";
+import { type ConfigNode, type ConfigPath, formatPath } from "../../talos/tree/config-node.ts";
+import { documentKey } from "../../talos/tree/machine-config.ts";
 import { contextLines, type DiffBlock, diffDocument, isShownElsewhere, sectionOf } from "./diff-document.ts";
 import type { OutlineLine } from "./outline-yaml.ts";
 

@@ -1,4 +1,4 @@
-import type { ConfigPath } from "../../config/tree/config-node.ts";
+import type { ConfigPath } from "../../talos/tree/config-node.ts";
 
 /** A YAML line and the path of its value. */
 export interface OutlineLine {

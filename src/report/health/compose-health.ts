@@ -1,7 +1,7 @@
 /** `status`, `health` and `etcd status` as Markdown. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";

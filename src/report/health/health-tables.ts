@@ -1,9 +1,9 @@
 /** The tables of `status` and `etcd status`. Each output format escapes the cells itself. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { EtcdMemberReport, NodeReport } from "../../health/cluster-report.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { bytesText, roleText } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
-import { bytesText, roleText } from "../text/plain-text.ts";
 
 /** A `notice` needs no immediate action. */
 export type Tone = "good" | "notice" | "bad";

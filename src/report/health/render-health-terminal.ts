@@ -1,11 +1,11 @@
 /** `status`, `health` and `etcd status` for a terminal or a log. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { logText } from "../../shared/plain-text.ts";
 import { completeHint, type HintSubject, inTerminal, type Reader } from "../complete-hint.ts";
 import { terminalFindings } from "../render-findings.ts";
 import { terminalNodeTable } from "../text/node-tables.ts";
-import { logText } from "../text/plain-text.ts";
 import {
   alignColumns,
   type Cell,

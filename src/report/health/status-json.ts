@@ -1,6 +1,7 @@
 /** A cluster report as JSON. Renaming a field or a code requires a new `version`. `healthy` sets the exit code. */
+
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { isBlocking } from "../render-findings.ts";
 import { isEtcdFinding } from "./summarize-cluster.ts";
 

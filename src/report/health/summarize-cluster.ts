@@ -1,9 +1,10 @@
 /** The facts about a cluster that all output formats share. Callers escape the texts. */
+
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import type { GateCode } from "../../health/gate.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { plural } from "../../shared/plain-text.ts";
 import { isBlocking } from "../render-findings.ts";
-import { plural } from "../text/plain-text.ts";
 import type { Tone } from "./health-tables.ts";
 
 type Report = Safe<ClusterReport>;

@@ -1,4 +1,4 @@
-import type { NotificationTarget } from "../../cluster/cluster.ts";
+import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Delivery } from "../../operations/ports/notifier.ts";
 
 /** Writes a warning for each delivery that has failed. */

@@ -1,12 +1,12 @@
 /** Decides which outcomes need a person, and writes the short notice that every channel sends. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { durationText, shorten, shortList, singleLine, visibleText } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
-import { durationText, shorten, shortList, singleLine, visibleText } from "../text/plain-text.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
 export type Ending =

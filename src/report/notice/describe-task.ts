@@ -1,8 +1,8 @@
 /** The notices about the scheduled runs. */
 
+import type { SafeText } from "../../diff/redaction/redacted.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import type { SafeText } from "../../redaction/redacted.ts";
-import { shorten } from "../text/plain-text.ts";
+import { shorten } from "../../shared/plain-text.ts";
 
 export type TaskTopic = Exclude<Notice["topic"], "operation">;
 

@@ -1,6 +1,6 @@
 /** A command has one comment. Its status is replaced as the command proceeds, and its plan stays below. */
 
-import type { SafeText } from "../../redaction/redacted.ts";
+import type { SafeText } from "../../diff/redaction/redacted.ts";
 import { bold, codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, type ReportContext } from "../text/markdown.ts";
 

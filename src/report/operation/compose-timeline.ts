@@ -1,8 +1,9 @@
 /** The steps of an operation over time, as a Mermaid Gantt chart. */
+
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { OperationProgress, StepProgress } from "../../operations/state/operation.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { durationText, shortList } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
-import { durationText, shortList } from "../text/plain-text.ts";
 
 /** GitHub draws at most 50,000 characters, and a chart becomes unreadable long before that. */
 const maxBars = 120;

@@ -1,12 +1,12 @@
 /** What the table of an operation's nodes doesn't say about their upgrades. */
 
-import type { SafeNodeDiff } from "../../redaction/redacted.ts";
+import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
+import { shortId, shortList } from "../../shared/plain-text.ts";
 import { composeRemarks } from "../plan/compose-plan.ts";
 import { needsUpgrade } from "../plan/plan-facts.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { shortId, shortList } from "../text/plain-text.ts";
 import type { OperationPlanView } from "./operation-plan.ts";
 
 /**

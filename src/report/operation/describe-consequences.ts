@@ -3,7 +3,7 @@
 import type { DestroyCommand, OperationCommand } from "../../chatops/command.ts";
 import { nameToConfirm } from "../../chatops/command-table.ts";
 import type { ClusterObservation, KubernetesPod, NodeFacts, ObservedNode } from "../../health/observation.ts";
-import { plural, shortList } from "../text/plain-text.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
 
 /**
  * Lists what the cluster loses with a node that is reset or shut down.

@@ -1,4 +1,4 @@
-import { jobTitle } from "../../config/parse-job.ts";
+import { jobTitle } from "../../desired/config/parse-job.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 
 const times: Readonly<Record<PlannedJob["when"], string>> = {

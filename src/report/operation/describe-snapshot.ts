@@ -1,5 +1,5 @@
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
-import { bytesText, plural } from "../text/plain-text.ts";
+import { bytesText, plural } from "../../shared/plain-text.ts";
 
 /** Says where a new snapshot is, and never calls a temporary one saved. */
 export function describeSnapshot({

@@ -1,4 +1,5 @@
 import type { Risk } from "../../chatops/command.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import type { TimeEstimate } from "../../operations/state/durations.ts";
@@ -7,7 +8,6 @@ import type { OperationProgress, OperationState, Reason, StepProgress } from "..
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import { type PlanJson, resultJson } from "../plan/result-json.ts";
 import { isBlocking } from "../render-findings.ts";
 import { hasWork, type OperationPlanView } from "./operation-plan.ts";

@@ -1,6 +1,9 @@
 import type { OperationCommand, Risk } from "../../chatops/command.ts";
 import { findCommandOfLine } from "../../chatops/command-table.ts";
-import type { Node, Role } from "../../cluster/cluster.ts";
+import type { Node, Role } from "../../desired/cluster/cluster.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { TimeEstimate } from "../../operations/state/durations.ts";
@@ -9,12 +12,9 @@ import { isFinished, type OperationRecord } from "../../operations/state/operati
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
-import type { SafePlan, SafeText } from "../../redaction/redacted.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
 import { completeHint, completeHints, inComment, type Reader, withConsents } from "../complete-hint.ts";
 import { type GrantLine, isGrant } from "../render-grants.ts";
-import { plural, shortList } from "../text/plain-text.ts";
 import { describeConsequences } from "./describe-consequences.ts";
 
 /** The redacted plan that the approver sees. */

@@ -1,8 +1,8 @@
 /** The rows and states of an operation. Markdown and the terminal only format them. */
 
+import type { SafeText } from "../../diff/redaction/redact-data.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
-import type { SafeText } from "../../redaction/redact-data.ts";
-import { roleText } from "../text/plain-text.ts";
+import { roleText } from "../../shared/plain-text.ts";
 import type { Badge } from "../text/terminal.ts";
 import type { OperationPlanView } from "./operation-plan.ts";
 

@@ -1,13 +1,13 @@
 /** One log line for each event between two progress updates. */
 
 import { findCommandOfLine } from "../../chatops/command-table.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
 import { isFinal } from "../../operations/state/operation.ts";
 import { waitingCode } from "../../operations/state/operation-record.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
+import { durationText, logText } from "../../shared/plain-text.ts";
 import { completeHints, type Reader } from "../complete-hint.ts";
-import { durationText, logText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 
 type Progress = Safe<OperationProgress>;

@@ -1,13 +1,13 @@
 /** What a merged pull request is told about its sync, besides the progress. */
 
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { NodeState } from "../../operations/state/operation.ts";
-import type { Redactor } from "../../redaction/create-redactor.ts";
+import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
-import { shorten } from "../text/plain-text.ts";
 import { reviewText } from "./command-status.ts";
 
 export type MergeNotice =

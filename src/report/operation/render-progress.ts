@@ -1,5 +1,7 @@
 /** The comment that shows an operation's progress. It is updated until the operation ends. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { SafeText } from "../../diff/redaction/redacted.ts";
 import type {
   OperationProgress,
   OperationState,
@@ -7,8 +9,7 @@ import type {
   StepProgress,
   SuggestedChange,
 } from "../../operations/state/operation.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
-import type { SafeText } from "../../redaction/redacted.ts";
+import { durationText, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -26,7 +27,6 @@ import {
 } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import { commentLimits, isCutOff, type Piece, paginate } from "../text/pack-pieces.ts";
-import { durationText, plural, visibleText } from "../text/plain-text.ts";
 import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";

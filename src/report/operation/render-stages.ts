@@ -1,12 +1,12 @@
 /** The plan and the progress of `bootstrap`, with one line per stage. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import type { GraphEntry, PlannedStage } from "../../operations/state/planned-stage.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { durationText } from "../../shared/plain-text.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { codeBlock, paragraph, tablePieces } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { durationText } from "../text/plain-text.ts";
 import { alignColumns, type Cell, logLine, type TerminalOptions } from "../text/terminal.ts";
 import { actionStyle, nodeStates, positionAmong } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";

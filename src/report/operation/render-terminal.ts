@@ -1,5 +1,6 @@
 /** An operation's plan and outcome for a terminal. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type {
   NodeProgress,
   NodeState,
@@ -7,7 +8,7 @@ import type {
   OperationState,
   Reason,
 } from "../../operations/state/operation.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { durationText, logText } from "../../shared/plain-text.ts";
 import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { helpLine } from "../help-entries.ts";
@@ -16,7 +17,6 @@ import { isBlocking, terminalFindings } from "../render-findings.ts";
 import { terminalGrants } from "../render-grants.ts";
 import { terminalObjects } from "../render-objects.ts";
 import { isLarge, terminalNodeTable } from "../text/node-tables.ts";
-import { durationText, logText } from "../text/plain-text.ts";
 import {
   alignColumns,
   type Cell,

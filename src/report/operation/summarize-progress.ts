@@ -1,8 +1,8 @@
 /** What matters in the progress of many nodes. The comment and the terminal only format it. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, NodeState, OperationProgress } from "../../operations/state/operation.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
-import { durationText } from "../text/plain-text.ts";
+import { durationText } from "../../shared/plain-text.ts";
 
 type Node = Safe<NodeProgress>;
 

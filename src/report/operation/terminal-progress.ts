@@ -1,9 +1,9 @@
 /** The live view of an operation. It is redrawn in place, so no line may be wider than the terminal. */
 
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../../operations/state/operation.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { durationText, logText } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
-import { durationText, logText } from "../text/plain-text.ts";
 import { alignColumns, logLine, paint, type TerminalOptions } from "../text/terminal.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { totalMs } from "./progress-events.ts";

@@ -1,9 +1,9 @@
-import { formatPath } from "../../config/tree/config-node.ts";
-import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { SafeLocation, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type { SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
+import { plural, visibleText } from "../../shared/plain-text.ts";
+import { formatPath } from "../../talos/tree/config-node.ts";
+import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import type { ReportContext } from "../text/markdown.ts";
 import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
-import { plural, visibleText } from "../text/plain-text.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeLead, composeOverview } from "./compose-plan.ts";
 import { collectNotes, nameNodes } from "./plan-facts.ts";

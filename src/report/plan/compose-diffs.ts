@@ -1,5 +1,6 @@
-import { formatDocumentId } from "../../config/tree/machine-config.ts";
-import type { SafeFileDiff, SafePlan } from "../../redaction/redacted.ts";
+import type { SafeFileDiff, SafePlan } from "../../diff/redaction/redacted.ts";
+import { cutText, plural, shortId, visibleText } from "../../shared/plain-text.ts";
+import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import {
   type ChangeGroup,
   type DocumentHunks,
@@ -12,7 +13,6 @@ import { codeSpan, htmlText } from "../text/escape-markdown.ts";
 import { codeFence, type ReportContext } from "../text/markdown.ts";
 import { isLarge, namePieces } from "../text/node-tables.ts";
 import type { Piece, Wrapper } from "../text/pack-pieces.ts";
-import { cutText, plural, shortId, visibleText } from "../text/plain-text.ts";
 import { describeFile } from "./describe-file.ts";
 import { isExplained, nameNodes } from "./plan-facts.ts";
 import { describeSources, linkSources, sourceLines } from "./source-lines.ts";

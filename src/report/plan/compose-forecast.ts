@@ -1,15 +1,15 @@
 /** The line below a plan's headline: what merging or the next command will do, and what blocks it. */
 
-import type { Cluster } from "../../cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { TimeEstimate } from "../../operations/state/durations.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
-import type { Safe } from "../../redaction/redact-data.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
 import { estimateText } from "../describe-time.ts";
 import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, codeBlock, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { plural, shortList } from "../text/plain-text.ts";
 
 /** The sync of the whole plan, including its pending part. */
 export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {

@@ -7,13 +7,13 @@ import type {
   SafeNodeDiff,
   SafePlan,
   SafeText,
-} from "../../redaction/redacted.ts";
+} from "../../diff/redaction/redacted.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
 import { composeGrants, isGrant } from "../render-grants.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
-import { plural, shortList } from "../text/plain-text.ts";
 import { describeFile } from "./describe-file.ts";
 import { type Highlight, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";

@@ -1,6 +1,6 @@
 /** The words about a file's diff that Markdown and the terminal share. */
-import type { SafeFileDiff } from "../../redaction/redacted.ts";
-import { plural } from "../text/plain-text.ts";
+import type { SafeFileDiff } from "../../diff/redaction/redacted.ts";
+import { plural } from "../../shared/plain-text.ts";
 
 export const perFileNotice = "The diff of a file doesn't show which nodes get it, or whether they reboot.";
 

@@ -1,9 +1,16 @@
 /** What a plan means, in a few lines above its table. Markdown and the terminal only format them. */
 
-import { emptySchematic } from "../../config/images/image-reference.ts";
 import { installerHostRule } from "../../diff/dangers/access-rules.ts";
-import type { SafeImage, SafeLocation, SafeNodeDiff, SafeNote, SafePlan, SafeText } from "../../redaction/redacted.ts";
-import { shortId } from "../text/plain-text.ts";
+import type {
+  SafeImage,
+  SafeLocation,
+  SafeNodeDiff,
+  SafeNote,
+  SafePlan,
+  SafeText,
+} from "../../diff/redaction/redacted.ts";
+import { shortId } from "../../shared/plain-text.ts";
+import { emptySchematic } from "../../talos/images/image-reference.ts";
 import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, nodesDo } from "./plan-facts.ts";
 
 export interface Highlight {

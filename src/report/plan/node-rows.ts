@@ -1,8 +1,8 @@
 /** The node table of a diff. Markdown and the terminal only format these rows. */
 
-import type { SafeText } from "../../redaction/redact-data.ts";
-import type { SafeImage, SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
-import { plural, roleText } from "../text/plain-text.ts";
+import type { SafeText } from "../../diff/redaction/redact-data.ts";
+import type { SafeImage, SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
+import { plural, roleText } from "../../shared/plain-text.ts";
 import type { Badge } from "../text/terminal.ts";
 import { countChanges, rebootCause } from "./plan-facts.ts";
 

@@ -1,8 +1,6 @@
 /** The facts about a plan that all output formats share. */
 
-import { standsForRole } from "../../cluster/node-group.ts";
-import { parseTalosVersion } from "../../config/images/talos-version.ts";
-import { controllerCode, isRefusedByTalos } from "../../config/validation/finding.ts";
+import { standsForRole } from "../../desired/cluster/node-group.ts";
 import type {
   SafeChange,
   SafeImage,
@@ -11,10 +9,12 @@ import type {
   SafeNote,
   SafePlan,
   SafeText,
-} from "../../redaction/redacted.ts";
+} from "../../diff/redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
+import { plural } from "../../shared/plain-text.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { controllerCode, isRefusedByTalos } from "../../talos/validation/finding.ts";
 import { isLarge, listNames } from "../text/node-tables.ts";
-import { plural } from "../text/plain-text.ts";
 
 /** Checks whether the node's config can't be built, or Talos or one of its controllers would refuse it. */
 export function isInvalid(node: SafeNodeDiff): boolean {

@@ -1,7 +1,7 @@
 /** A plan as a pull request comment, a job summary or a drift issue. */
 
-import type { Safe } from "../../redaction/redact-data.ts";
-import type { SafePlan } from "../../redaction/redacted.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";

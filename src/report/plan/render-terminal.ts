@@ -1,4 +1,3 @@
-import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type {
   SafeFileDiff,
   SafeImage,
@@ -6,8 +5,10 @@ import type {
   SafeNodeDiff,
   SafePlan,
   SafeText,
-} from "../../redaction/redacted.ts";
+} from "../../diff/redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
+import { logText, plural, shortList } from "../../shared/plain-text.ts";
+import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import {
   type ChangeGroup,
   type DocumentHunks,
@@ -17,7 +18,6 @@ import {
 } from "../changes/group-changes.ts";
 import { type GrantLine, isGrant, terminalGrants } from "../render-grants.ts";
 import { isLarge, listNames, terminalNodeTable } from "../text/node-tables.ts";
-import { logText, plural, shortList } from "../text/plain-text.ts";
 import {
   type Cell,
   type Color,

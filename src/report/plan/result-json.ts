@@ -1,5 +1,3 @@
-import { formatPath } from "../../config/tree/config-node.ts";
-import { formatDocumentId } from "../../config/tree/machine-config.ts";
 import type {
   SafeDocumentDiff,
   SafeFileDiff,
@@ -8,8 +6,10 @@ import type {
   SafeNodeDiff,
   SafeNote,
   SafePlan,
-} from "../../redaction/redacted.ts";
+} from "../../diff/redaction/redacted.ts";
 import type { Note } from "../../shared/errors.ts";
+import { formatPath } from "../../talos/tree/config-node.ts";
+import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import { differs, rebootCause } from "./plan-facts.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 

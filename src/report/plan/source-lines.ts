@@ -1,4 +1,4 @@
-import type { SafeChange, SafeLocation, SafePlan, SafeText } from "../../redaction/redacted.ts";
+import type { SafeChange, SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { isCommit, link, type ReportContext } from "../text/markdown.ts";
 

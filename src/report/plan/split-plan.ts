@@ -1,6 +1,7 @@
 /** Divides a pull request's plan in two. Each change is in exactly one part, so together they show what is approved. */
-import { formatPath } from "../../config/tree/config-node.ts";
-import type { SafeDocumentDiff, SafeNodeDiff, SafePlan } from "../../redaction/redacted.ts";
+
+import type { SafeDocumentDiff, SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
+import { formatPath } from "../../talos/tree/config-node.ts";
 import { differs, isInvalid } from "./plan-facts.ts";
 
 /** Problems and notes stay in `own`, which is never collapsed. */

@@ -1,8 +1,8 @@
 /** The counts and the headline of a plan, for all output formats. */
 
-import { standsForRole } from "../../cluster/node-group.ts";
-import type { SafeFileDiff, SafeNodeDiff, SafeNote, SafePlan } from "../../redaction/redacted.ts";
-import { plural, shortList } from "../text/plain-text.ts";
+import { standsForRole } from "../../desired/cluster/node-group.ts";
+import type { SafeFileDiff, SafeNodeDiff, SafeNote, SafePlan } from "../../diff/redaction/redacted.ts";
+import { plural, shortList } from "../../shared/plain-text.ts";
 import {
   collectNotes,
   differs,

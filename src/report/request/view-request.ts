@@ -2,7 +2,7 @@ import { shortDigest } from "../../chatops/format-command.ts";
 import { type RequestEnd, type RequestProgress, requestProgress } from "../../chatops/request-progress.ts";
 import type { RequestRecord } from "../../chatops/request-record.ts";
 import type { RequestSnapshot } from "../../chatops/request-snapshot.ts";
-import { singleLine, visibleText } from "../text/plain-text.ts";
+import { singleLine, visibleText } from "../../shared/plain-text.ts";
 import { composeSummary } from "./compose-summary.ts";
 import { reasonText } from "./reason-text.ts";
 import { isUnderway, nameAll, type RequestState, runnerOf } from "./request-state.ts";

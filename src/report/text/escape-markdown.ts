@@ -1,5 +1,5 @@
 /** Makes untrusted text harmless in Markdown. */
-import { cutText, singleLine, visibleText } from "./plain-text.ts";
+import { cutText, singleLine, visibleText } from "../../shared/plain-text.ts";
 
 /** URLs and secret references are shown as code, so that an attacker can't place a link. */
 const address = /[a-z][a-z0-9+.-]{1,20}:\/\/[^\s<>"'`|]+|\bwww\.[^\s<>"'`|]+/gi;

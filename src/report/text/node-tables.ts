@@ -1,8 +1,9 @@
 /** Tables with a row for each node. In a large cluster, nodes whose rows are equal share one. */
+
+import { logText, plural, shortList } from "../../shared/plain-text.ts";
 import { codeSpan } from "./escape-markdown.ts";
 import { tablePieces } from "./markdown.ts";
 import type { Piece, Wrapper } from "./pack-pieces.ts";
-import { logText, plural, shortList } from "./plain-text.ts";
 import { alignColumns, type Cell, paint, type TerminalOptions, wrapText } from "./terminal.ts";
 
 /** Up to this many nodes, each has its own row. */

@@ -1,5 +1,5 @@
+import { shortList } from "../../shared/plain-text.ts";
 import { escapeMarkdown } from "./escape-markdown.ts";
-import { shortList } from "./plain-text.ts";
 
 /** Markup around pieces. It is closed at the end of a comment and reopened in the next one. */
 export interface Wrapper {

@@ -1,6 +1,6 @@
 /** Colors, wrapping and tables for a terminal or a log. */
 import { stripVTControlCharacters, styleText } from "node:util";
-import { logText, singleLine } from "./plain-text.ts";
+import { logText, singleLine } from "../../shared/plain-text.ts";
 
 export interface TerminalOptions {
   readonly color: boolean;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { openMergeHistory } from "../../../src/action/command/merge-history.ts";
-import { findApprover } from "../../../src/on-merge/find-approver.ts";
-import { findLatestMerge } from "../../../src/on-merge/verify-merge.ts";
+import { findApprover } from "../../../src/operations/on-merge/find-approver.ts";
+import { findLatestMerge } from "../../../src/operations/on-merge/verify-merge.ts";
 import { allPermissions, startTestGitHub } from "../../support/github.ts";
 import { quietJob } from "../../support/quiet-job.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { requireWholePlan } from "../../../src/action/command/operation-plan.ts";
-import { createRedactor } from "../../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import type { OperationPlanView } from "../../../src/report/operation/operation-plan.ts";
 import { changedNode, plan } from "../../support/plans.ts";
 import { quietJob } from "../../support/quiet-job.ts";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { createAuthority } from "../../../simulators/certificates/authority.ts";
 import { formatTalosconfig } from "../../../simulators/talos/talosconfig.ts";
-import { chooseCluster } from "../../../src/cluster/choose-cluster.ts";
-import { readSettings } from "../../../src/settings/read-settings.ts";
+import { chooseCluster } from "../../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { quietJob } from "../../support/quiet-job.ts";

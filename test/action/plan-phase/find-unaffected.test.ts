@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { findUnaffected } from "../../../src/action/plan-phase/find-unaffected.ts";
-import type { RepositoryFiles } from "../../../src/cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../../src/desired/cluster/repository-files.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { nodeFile, orchard, orchardSettings, release } from "../../support/orchard.ts";

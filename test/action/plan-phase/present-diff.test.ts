@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { presentDiff, presentFailure } from "../../../src/action/plan-phase/present-diff.ts";
 import type { Plan } from "../../../src/diff/plan.ts";
-import { createRedactor } from "../../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { changedNode, plan, unchangedNode, unreachableNode } from "../../support/plans.ts";
 import { quietJob } from "../../support/quiet-job.ts";

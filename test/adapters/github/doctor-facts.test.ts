@@ -16,7 +16,7 @@ import { connectApp } from "../../../src/adapters/github/connect-app.ts";
 import { connectGitHub } from "../../../src/adapters/github/connect-github.ts";
 import { readEnvironmentRules } from "../../../src/adapters/github/environment.ts";
 import { findTeam } from "../../../src/adapters/github/people.ts";
-import { checkForkApproval } from "../../../src/onboarding/doctor/check-runners.ts";
+import { checkForkApproval } from "../../../src/cli/doctor/check-runners.ts";
 import { calm } from "../../support/github.ts";
 import { interceptHttp } from "../../support/intercept-http.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { GitHubServer } from "../../../simulators/github/start-github.ts";
 import { openRepositoryFiles } from "../../../src/adapters/github/repository-files.ts";
-import { findChangedFiles } from "../../../src/cluster/find-changed-files.ts";
+import { findChangedFiles } from "../../../src/desired/cluster/find-changed-files.ts";
 import { calm, startTestGitHub, type TestGitHub } from "../../support/github.ts";
 
 const files = {

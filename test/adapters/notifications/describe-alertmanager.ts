@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import type { NotificationTarget } from "../../../src/cluster/cluster.ts";
+import type { NotificationTarget } from "../../../src/desired/cluster/cluster.ts";
 import type { Notice } from "../../../src/operations/ports/notifier.ts";
 import { alertmanagerClient } from "./alertmanager-client.ts";
 import { failed, notifierFor, problemsOf } from "./notices.ts";

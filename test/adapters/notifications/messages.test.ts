@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { describe, expect, test } from "vitest";
 import { createAuthority } from "../../../simulators/certificates/authority.ts";
 import { type Answer, noAnswer, startHttpService } from "../../../simulators/services/start-http-service.ts";
-import type { NotificationTarget } from "../../../src/cluster/cluster.ts";
+import type { NotificationTarget } from "../../../src/desired/cluster/cluster.ts";
 import type { Notice } from "../../../src/operations/ports/notifier.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { failed, longestNotice, notifierFor, problemsOf } from "./notices.ts";

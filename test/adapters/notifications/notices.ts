@@ -1,6 +1,6 @@
 /** Notices and targets for the tests of the notifier. */
 import { createNotifier } from "../../../src/adapters/notifications/create-notifier.ts";
-import type { NotificationTarget } from "../../../src/cluster/cluster.ts";
+import type { NotificationTarget } from "../../../src/desired/cluster/cluster.ts";
 import type { Delivery, Notice } from "../../../src/operations/ports/notifier.ts";
 import { inComment } from "../../../src/report/complete-hint.ts";
 import { describeEnding, type Ending } from "../../../src/report/notice/describe-ending.ts";

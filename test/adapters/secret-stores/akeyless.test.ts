@@ -2,7 +2,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { type AkeylessOptions, startAkeyless } from "../../../simulators/services/start-akeyless.ts";
 import { noAnswer } from "../../../simulators/services/start-http-service.ts";
 import { type AkeylessLogin, createAkeylessStore } from "../../../src/adapters/secret-stores/akeyless.ts";
-import type { SecretLookup } from "../../../src/config/secrets/secret-store.ts";
+import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
 const { signal } = new AbortController();
 const login: AkeylessLogin = { kind: "api_key", accessId: "p-1", accessKey: "the-key" };

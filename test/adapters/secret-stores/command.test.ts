@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createCommandStore } from "../../../src/adapters/secret-stores/command.ts";
-import type { SecretLookup } from "../../../src/config/secrets/secret-store.ts";
+import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
 const { signal } = new AbortController();
 const node = process.execPath;

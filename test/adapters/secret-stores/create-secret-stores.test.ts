@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startAkeyless } from "../../../simulators/services/start-akeyless.ts";
 import { createSecretStores } from "../../../src/adapters/secret-stores/create-secret-stores.ts";
-import type { SecretSettings } from "../../../src/cluster/cluster.ts";
-import type { SecretStore } from "../../../src/config/secrets/secret-store.ts";
+import type { SecretSettings } from "../../../src/desired/cluster/cluster.ts";
+import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
 
 const { signal } = new AbortController();
 const root = "/srv/repository";

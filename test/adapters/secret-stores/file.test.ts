@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createFileStore } from "../../../src/adapters/secret-stores/file.ts";
-import type { SecretLookup } from "../../../src/config/secrets/secret-store.ts";
+import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
 const { signal } = new AbortController();
 

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type ConnectVault, startConnect } from "../../../simulators/services/start-onepassword-connect.ts";
 import { createOnePasswordStore } from "../../../src/adapters/secret-stores/onepassword.ts";
-import type { SecretLookup } from "../../../src/config/secrets/secret-store.ts";
+import type { SecretLookup } from "../../../src/desired/secrets/secret-store.ts";
 
 const { signal } = new AbortController();
 const id = (letter: string) => letter.repeat(26);

@@ -5,7 +5,7 @@ import { startArtifactService } from "../../../simulators/services/start-artifac
 import { startHttpService } from "../../../simulators/services/start-http-service.ts";
 import { openArtifacts } from "../../../src/adapters/github/artifacts.ts";
 import { connectGitHub } from "../../../src/adapters/github/connect-github.ts";
-import { readSettings } from "../../../src/settings/read-settings.ts";
+import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { atEnd } from "../../support/at-end.ts";
 import { startTestGitHub } from "../../support/github.ts";
 import { memoryFiles } from "../../support/memory-files.ts";

@@ -3,7 +3,7 @@
 import { buffer } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
-import type { Node } from "../../../src/cluster/cluster.ts";
+import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import { connectNodes, nodeOf } from "../../support/connect-nodes.ts";
 import { startFreeCluster } from "../../support/start-cluster.ts";

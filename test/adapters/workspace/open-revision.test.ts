@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { openGitRevision } from "../../../src/adapters/workspace/git.ts";
-import { findChangedFiles } from "../../../src/cluster/find-changed-files.ts";
+import { findChangedFiles } from "../../../src/desired/cluster/find-changed-files.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 

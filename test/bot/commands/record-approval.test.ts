@@ -4,7 +4,7 @@ import { openRepositoryFiles } from "../../../src/adapters/github/repository-fil
 import type { ApprovalComment } from "../../../src/bot/commands/record-approval.ts";
 import type { ApprovalCommand } from "../../../src/chatops/command.ts";
 import type { RepositoryRole } from "../../../src/chatops/permission.ts";
-import { readSettings } from "../../../src/settings/read-settings.ts";
+import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { type FollowScene, startFollowScene } from "../../support/follow-scene.ts";
 import { calm } from "../../support/github.ts";
 

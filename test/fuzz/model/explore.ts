@@ -7,7 +7,7 @@
 
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
-import type { Cluster } from "../../../src/cluster/cluster.ts";
+import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import type { ExecutablePlan } from "../../../src/operations/engine/planning/executable-plan.ts";
 import { inheritFailures } from "../../../src/operations/engine/planning/plan-takeover.ts";
 import { inheritNodes, resumeNodes } from "../../../src/operations/engine/start-journal.ts";

@@ -1,6 +1,6 @@
 /** A cluster and an operation that are small enough to visit each of their states. */
-import type { HealthCheck } from "../../../src/cluster/cluster.ts";
-import { toOperations } from "../../../src/cluster/operation-settings.ts";
+import type { HealthCheck } from "../../../src/desired/cluster/cluster.ts";
+import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { ClusterObservation } from "../../../src/health/observation.ts";
 import type { Journaled } from "../../../src/operations/rules/board.ts";
 import type { Action, FailedCheck, Failure, Rollout } from "../../../src/operations/rules/rollout.ts";

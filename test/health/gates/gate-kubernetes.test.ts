@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { parseMachineConfig } from "../../../src/config/tree/machine-config.ts";
 import { compareKubernetes } from "../../../src/diff/compare-kubernetes.ts";
 import { compareRevisions } from "../../../src/diff/offline/compare-revisions.ts";
 import { gateKubernetesChange } from "../../../src/health/gates/gate-kubernetes.ts";
+import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
 import { codesOf, node, observedCluster, silentKubernetes } from "../../support/observed-cluster.ts";
 
 /** The diff of talos-w01, whose kubelet is pinned to a version, or isn't pinned. */

@@ -106,7 +106,7 @@ describe("bootstrap flux", () => {
 });
 
 test("the default branch's resources get their SOPS values from the default branch", async () => {
-  const encrypted = readFileSync("test/config/sops/whole.sops.yaml", "utf8");
+  const encrypted = readFileSync("test/desired/sops/whole.sops.yaml", "utf8");
   const { plan } = await startApps({ "new.yaml": encrypted });
   const planWith = (name: string) =>
     plan("resources", { [file]: secret(`ref+sops://${name}#/text`), "old.yaml": encrypted });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
-import { chooseCluster } from "../../../src/cluster/choose-cluster.ts";
+import { chooseCluster } from "../../../src/desired/cluster/choose-cluster.ts";
+import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { collectInputs } from "../../../src/operations/bootstrap/apps/collect-inputs.ts";
 import { findAppsLayout } from "../../../src/operations/bootstrap/apps/find-layout.ts";
 import { readNamespaces } from "../../../src/operations/bootstrap/apps/read-namespaces.ts";
 import { readReleases } from "../../../src/operations/bootstrap/apps/read-releases.ts";
-import { readSettings } from "../../../src/settings/read-settings.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 
 test.each(["talos-v1.11", "talos-v1.13"])("findLayout() needs no settings for the example %s", async (example) => {

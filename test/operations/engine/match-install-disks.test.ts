@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { parseMachineConfig } from "../../../src/config/tree/machine-config.ts";
 import { matchInstallDisks } from "../../../src/operations/engine/installs/match-install-disks.ts";
+import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
 import { plainDisk } from "../../support/world/machine-ports.ts";
 
 const disks = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { toOperations } from "../../../src/cluster/operation-settings.ts";
+import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
 import type { GateFinding } from "../../../src/health/gate.ts";
 import type { Symptom } from "../../../src/health/node-symptoms.ts";
 import type { Journaled } from "../../../src/operations/rules/board.ts";

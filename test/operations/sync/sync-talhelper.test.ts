@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { chooseCluster } from "../../../src/cluster/choose-cluster.ts";
-import { defaultSettingsPath } from "../../../src/cluster/cluster.ts";
-import { emptySchematic } from "../../../src/config/images/image-reference.ts";
+import { chooseCluster } from "../../../src/desired/cluster/choose-cluster.ts";
+import { defaultSettingsPath } from "../../../src/desired/cluster/cluster.ts";
+import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { openSopsStore } from "../../../src/open-cluster.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
-import { readSettings } from "../../../src/settings/read-settings.ts";
+import { emptySchematic } from "../../../src/talos/images/image-reference.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { renderFirstNode } from "../../support/render-repository.ts";
 import { replacing, smallTalhelper, type Texts, talconfig, talenv } from "../../support/talhelper-repository.ts";

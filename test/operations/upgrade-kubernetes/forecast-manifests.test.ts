@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { mapChildren } from "../../../src/config/tree/config-node.ts";
-import { parseMachineConfig } from "../../../src/config/tree/machine-config.ts";
-import { joinPieces, Secret } from "../../../src/config/tree/secret.ts";
 import { createProposalMarker } from "../../../src/diff/limit-guesses.ts";
 import { forecastManifests } from "../../../src/operations/upgrade-kubernetes/forecast-manifests.ts";
+import { mapChildren } from "../../../src/talos/tree/config-node.ts";
+import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
+import { joinPieces, Secret } from "../../../src/talos/tree/secret.ts";
 
 const parse = (text: string) => parseMachineConfig(text, { file: "config" });
 const live = parse("cluster: { extraManifests: [https://example.test/v1] }\n");

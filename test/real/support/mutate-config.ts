@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { type Document, isMap, isScalar, isSeq, parseDocument } from "yaml";
-import type { Field } from "../../../src/config/fields/field.ts";
-import { childField, existsIn, findField } from "../../../src/config/fields/find-field.ts";
+import type { Field } from "../../../src/talos/fields/field.ts";
+import { childField, existsIn, findField } from "../../../src/talos/fields/find-field.ts";
 import { talosctlVersion } from "./talosctl.ts";
 
 export interface Mutant {

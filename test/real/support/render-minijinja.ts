@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { plainSettings, type Setup } from "../../templates/jinja/render-text.ts";
+import { plainSettings, type Setup } from "../../desired/templates/jinja/render-text.ts";
 import { outputOf } from "./run-program.ts";
 
 export interface TemplateJob extends Setup {

@@ -1,9 +1,9 @@
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { describeCluster } from "../../../src/health/describe-cluster.ts";
 import type { GateFinding } from "../../../src/health/gate.ts";
 import { gateCluster } from "../../../src/health/gates/gate-cluster.ts";
 import type { ClusterObservation } from "../../../src/health/observation.ts";
 import { publicTokens } from "../../../src/health/observe-cluster.ts";
-import { createRedactor } from "../../../src/redaction/create-redactor.ts";
 import { pod } from "../../support/fake-kubernetes.ts";
 import { etcdFacts, observedCluster, silent } from "../../support/observed-cluster.ts";
 import { stagedUpgrade } from "../../support/staged-upgrade.ts";

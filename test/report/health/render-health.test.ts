@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createRedactor } from "../../../src/redaction/create-redactor.ts";
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { renderAnswers } from "../../../src/report/answers/render-answers.ts";
 import { completeHints, inComment, inTerminal } from "../../../src/report/complete-hint.ts";
 import { composeEtcd, composeHealth, composeStatus } from "../../../src/report/health/compose-health.ts";

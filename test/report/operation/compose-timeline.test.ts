@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { composeTimeline } from "../../../src/report/operation/compose-timeline.ts";
-import { durationText } from "../../../src/report/text/plain-text.ts";
+import { durationText } from "../../../src/shared/plain-text.ts";
 import { begun, progress, progressNode, step, upgradeSteps } from "./operation-cases.ts";
 
 describe("composeTimeline()", () => {

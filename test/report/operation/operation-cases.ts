@@ -1,4 +1,7 @@
 /** Example operations. Each has a golden file. */
+
+import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
+import type { SafePlan } from "../../../src/diff/redaction/redacted.ts";
 import type { GateFinding } from "../../../src/health/gate.ts";
 import type {
   NodeProgress,
@@ -6,8 +9,6 @@ import type {
   StepName,
   StepProgress,
 } from "../../../src/operations/state/operation.ts";
-import { createRedactor } from "../../../src/redaction/create-redactor.ts";
-import type { SafePlan } from "../../../src/redaction/redacted.ts";
 import type { NextStep, OperationPlanView, PlannedNode } from "../../../src/report/operation/operation-plan.ts";
 import { changedNode, plan, unchangedNode } from "../../support/plans.ts";
 

@@ -3,7 +3,7 @@ import { Probot, ProbotOctokit } from "probot";
 import { describe, expect, it } from "vitest";
 import { startGitHub } from "../../../simulators/github/start-github.ts";
 import { createWorld } from "../../../simulators/github/world.ts";
-import { appManifest } from "../../../src/onboarding/setup/app-pages.ts";
+import { appManifest } from "../../../src/cli/setup/app-pages.ts";
 import { botApp } from "../../../src/shared/app-needs.ts";
 import { home, startAppScene } from "../../support/github-app.ts";
 

@@ -1,5 +1,5 @@
 /** The calls that set up a world's machines: maintenance mode, bootstrap and restore. */
-import type { Node } from "../../../src/cluster/cluster.ts";
+import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { DiskSpec, MachineReading } from "../../../src/health/bare-machine.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import { UserError } from "../../../src/shared/errors.ts";

@@ -2,18 +2,18 @@
 
 import { findUncompared } from "../../../src/action/plan-phase/add-receipt.ts";
 import type { Identity } from "../../../src/chatops/permission.ts";
-import type { Cluster } from "../../../src/cluster/cluster.ts";
-import type { ApprovedSync } from "../../../src/on-merge/decide-sync.ts";
+import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
+import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
 import type {
   Merge,
   MergeHistory,
   MergeOutcome,
   OnMergeContext,
   ReadReport,
-} from "../../../src/on-merge/merge-ports.ts";
-import { concludeSync, followMerges, syncPorts } from "../../../src/on-merge/on-merge.ts";
-import { formatReceipt, openSigner } from "../../../src/on-merge/signatures.ts";
-import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+} from "../../../src/operations/on-merge/merge-ports.ts";
+import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
+import { formatReceipt, openSigner } from "../../../src/operations/on-merge/signatures.ts";
 import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";

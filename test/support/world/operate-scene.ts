@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import type { OperationCommand } from "../../../src/chatops/command.ts";
 import { formatCommand } from "../../../src/chatops/format-command.ts";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
-import type { Cluster } from "../../../src/cluster/cluster.ts";
+import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
+import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import {
   type ApprovedPlan,
   continueOperation,
@@ -17,11 +18,10 @@ import {
   type RunnerPlace,
 } from "../../../src/operations/operate.ts";
 import type { OperationProgress } from "../../../src/operations/state/operation.ts";
-import { readSettings } from "../../../src/settings/read-settings.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
-import "../../../src/cluster/check-expression.ts";
+import "../../../src/desired/cluster/check-expression.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { snapshotsInMemory } from "../snapshot.ts";
 import { openPorts } from "./open-ports.ts";

@@ -1,6 +1,6 @@
 /** Checks each write to a world against the plan that its operation started with, also after a resume. */
 import { findUnlisted, type NodeWrite, type Write } from "../../../simulators/invariants/listed-writes.ts";
-import type { Node } from "../../../src/cluster/cluster.ts";
+import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { ManifestObject } from "../../../src/health/probes.ts";
 import type { OperatePorts } from "../../../src/operations/operate.ts";
 import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";

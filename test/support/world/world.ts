@@ -5,9 +5,7 @@ import type { InvariantRule } from "../../../simulators/invariants/cluster-invar
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-writes.ts";
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
-import type { Node, Role } from "../../../src/cluster/cluster.ts";
-import { staticPods } from "../../../src/config/images/kubernetes-images.ts";
-import { atLeast } from "../../../src/config/images/talos-version.ts";
+import type { Node, Role } from "../../../src/desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type {
@@ -22,6 +20,8 @@ import type { JobState } from "../../../src/operations/ports/job-control.ts";
 import type { Durations } from "../../../src/operations/state/durations.ts";
 import type { MergeState } from "../../../src/operations/state/merge-state.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
+import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
+import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 

@@ -1,5 +1,5 @@
 /** Describes a failed call: what failed, and whether a retry can help. */
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 

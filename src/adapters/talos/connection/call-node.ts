@@ -1,7 +1,7 @@
 /** Calls a node through any endpoint that works. */
 import type { Transport } from "@connectrpc/connect";
 import { ConnectError } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { untilAborted } from "../../../shared/network.ts";

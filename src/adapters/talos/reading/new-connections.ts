@@ -1,5 +1,5 @@
 /** Talos' firewall lets open connections go on. Only a new one shows whether the next run can reach a node. */
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { type CallNode, NodeCallError } from "../connection/call-node.ts";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 import { hostnameCall } from "./node-calls.ts";

@@ -2,7 +2,7 @@
 
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
-import type { Node, Role } from "../../../cluster/cluster.ts";
+import type { Node, Role } from "../../../desired/cluster/cluster.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";

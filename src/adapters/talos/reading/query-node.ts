@@ -3,7 +3,7 @@
 import { type CallOptions, createClient, type Transport } from "@connectrpc/connect";
 import { parse } from "yaml";
 import type * as z from "zod/mini";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import { memoize } from "../../../shared/memoize.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";

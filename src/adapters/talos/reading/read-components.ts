@@ -3,11 +3,11 @@
 import type { Timestamp } from "@bufbuild/protobuf/wkt";
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
-import type { Node } from "../../../cluster/cluster.ts";
-import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeVolume } from "../../../health/bare-machine.ts";
 import type { ComponentFacts, LogSource, Manifest, TalosResource } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import type { StaticPod } from "../../../talos/images/kubernetes-images.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import {

@@ -1,7 +1,7 @@
 /** Reads a node's live config, version and image. */
 
 import { fromBinary } from "@bufbuild/protobuf";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { BootFacts } from "../../../diff/install-record.ts";
 import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";

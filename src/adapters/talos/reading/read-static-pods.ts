@@ -1,8 +1,8 @@
 /** Reads which static pods a control plane node has to run, and how they are. */
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
-import type { StaticPod } from "../../../config/images/kubernetes-images.ts";
 import type { StaticPodFacts } from "../../../health/observation.ts";
+import type { StaticPod } from "../../../talos/images/kubernetes-images.ts";
 import { NodeCallError } from "../connection/call-node.ts";
 import { ContainerDriver } from "../proto/common/common_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";

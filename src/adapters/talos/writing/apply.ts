@@ -1,6 +1,6 @@
 /** Applies a machine config to a node. */
 import { Code, createClient } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { ApplyAnswer, ApplyRequest } from "../../../operations/ports/node-control.ts";
 import { MachineService, ApplyConfigurationRequest_Mode as Mode } from "../proto/machine/machine_pb.ts";

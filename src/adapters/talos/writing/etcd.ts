@@ -1,7 +1,7 @@
 /** Bootstraps and defragments etcd, changes its leader and members, and transfers snapshots. */
 
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { UserError } from "../../../shared/errors.ts";

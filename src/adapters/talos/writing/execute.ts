@@ -1,7 +1,7 @@
 /** Executes one call that may change a node. Checks the role first, and turns failures into UserErrors. */
 
 import { Code, ConnectError } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { type ErrorCode, UserError } from "../../../shared/errors.ts";

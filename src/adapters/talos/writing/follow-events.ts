@@ -1,7 +1,7 @@
 /** Follows a node's event stream. */
 import { fromBinary } from "@bufbuild/protobuf";
 import { createClient } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { Code as TalosCode } from "../proto/common/common_pb.ts";
 import { type Event, SequenceEvent_Action as SequenceAction, SequenceEventSchema } from "../proto/machine/events_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";

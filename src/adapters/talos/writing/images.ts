@@ -1,6 +1,6 @@
 /** Pulls images on a node, and runs the installer. */
 import { Code, createClient } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl, PullOptions } from "../../../operations/ports/node-control.ts";
 import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";

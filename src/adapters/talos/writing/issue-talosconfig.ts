@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { createClient } from "@connectrpc/connect";
 import { stringify } from "yaml";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";

@@ -1,6 +1,6 @@
 /** Writes to a node's META partition. Each write replaces all of it with machined's copy. */
 import { createClient } from "@connectrpc/connect";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";

@@ -1,6 +1,6 @@
 /** Everything that takes a node down: reboot, shutdown, reset, rollback and the upgrade before Talos 1.13. */
 import { Code, createClient } from "@connectrpc/connect";
-import type { Node, RebootMode } from "../../../cluster/cluster.ts";
+import type { Node, RebootMode } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl, ResetRequest } from "../../../operations/ports/node-control.ts";
 import { UserError } from "../../../shared/errors.ts";
 import {

@@ -1,6 +1,6 @@
 /** Starts a sequence that takes a node down. An OK response only confirms the request; events show whether it starts. */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";

@@ -1,8 +1,8 @@
 /** The stages that fill a running Kubernetes cluster, from `namespaces` to `flux`. */
 
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { openRenderContext } from "../../../config/open-render-context.ts";
-import { storesAt } from "../../../config/secrets/secret-store.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
+import { openRenderContext } from "../../../desired/config/open-render-context.ts";
+import { storesAt } from "../../../desired/secrets/secret-store.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { findLeftovers } from "./find-leftovers.ts";

@@ -1,9 +1,9 @@
-import { sopsValue } from "../../../config/secrets/check-references.ts";
-import { configuredSchemes, findReferences } from "../../../config/secrets/find-references.ts";
-import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
-import { parseYaml } from "../../../config/tree/parse-yaml.ts";
-import { toPlain } from "../../../config/tree/to-plain.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { sopsValue } from "../../../talos/references/check-references.ts";
+import { configuredSchemes, findReferences } from "../../../talos/references/find-references.ts";
+import { type ConfigNode, childrenOf, nodeAt } from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { toPlain } from "../../../talos/tree/to-plain.ts";
 import type { StageSource } from "../stage.ts";
 import { collectInputs } from "./collect-inputs.ts";
 import type { Kustomization } from "./read-kustomization.ts";

@@ -1,7 +1,7 @@
 /** Chooses the files that helmfile gets. A whole repository would exceed GitHub's rate limit. */
 import { posix } from "node:path";
 import pMap from "p-map";
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import { missingPath, resolveFrom } from "./find-layout.ts";
 import type { Release } from "./read-releases.ts";
 

@@ -1,7 +1,7 @@
 /** Finds the files of the stages from `namespaces` to `flux`, if the settings don't name them. */
 import { posix } from "node:path";
-import type { BootstrapSettings } from "../../../cluster/cluster.ts";
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import type { BootstrapSettings } from "../../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import { UserError } from "../../../shared/errors.ts";
 
 export interface AppsLayout {

@@ -1,10 +1,10 @@
 /** What the repository's own bootstrap has and the stages leave out. The plan names it before any disk is written. */
 import { posix } from "node:path";
 import pMap from "p-map";
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
+import { isRecipeFile, readRecipes, withoutComments } from "../../../desired/recipes/read-recipes.ts";
+import type { Recipe } from "../../../desired/recipes/recipe.ts";
 import type { GateFinding } from "../../../health/gate.ts";
-import { isRecipeFile, readRecipes, withoutComments } from "../../../recipes/read-recipes.ts";
-import type { Recipe } from "../../../recipes/recipe.ts";
 import type { StageSource } from "../stage.ts";
 import { namedPaths } from "./collect-inputs.ts";
 import { type AppsLayout, findAppsLayout } from "./find-layout.ts";

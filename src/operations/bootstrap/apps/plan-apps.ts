@@ -1,5 +1,5 @@
 /** The stage `apps`: installs the missing releases with `helmfile sync`, one at a time. It upgrades nothing. */
-import type { Cluster } from "../../../cluster/cluster.ts";
+import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Stage, StageContext, StageSource } from "../stage.ts";
 import { countOf, listLive, type Reader, underLock } from "./live-objects.ts";

@@ -1,10 +1,10 @@
 /** What the stages `crds` and `apps` share. All input is read here, so helmfile runs exactly what was approved. */
 import { createHash } from "node:crypto";
-import type { Cluster } from "../../../cluster/cluster.ts";
-import { durationSeconds } from "../../../cluster/operation-settings.ts";
-import type { ConfigNode } from "../../../config/tree/config-node.ts";
-import { toPlain } from "../../../config/tree/to-plain.ts";
+import type { Cluster } from "../../../desired/cluster/cluster.ts";
+import { durationSeconds } from "../../../desired/cluster/operation-settings.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import type { ConfigNode } from "../../../talos/tree/config-node.ts";
+import { toPlain } from "../../../talos/tree/to-plain.ts";
 import type { HelmfileCall } from "../../ports/helmfile.ts";
 import type { StageContext, StageSource } from "../stage.ts";
 import { collectInputs } from "./collect-inputs.ts";

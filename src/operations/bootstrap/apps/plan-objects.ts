@@ -1,13 +1,13 @@
 /** The stages `namespaces` and `resources`. */
 
-import { readRequired } from "../../../config/sops/read-with-references.ts";
-import { parseSopsFile, withReferences } from "../../../config/sops/sops-file.ts";
-import { type ConfigNode, childrenOf, nodeAt } from "../../../config/tree/config-node.ts";
-import { parseYaml } from "../../../config/tree/parse-yaml.ts";
-import { toPlain } from "../../../config/tree/to-plain.ts";
+import { readRequired } from "../../../desired/sops/read-with-references.ts";
+import { parseSopsFile, withReferences } from "../../../desired/sops/sops-file.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { type ConfigNode, childrenOf, nodeAt } from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { toPlain } from "../../../talos/tree/to-plain.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { buildKustomization } from "./build-kustomization.ts";
 import { findAppsLayout } from "./find-layout.ts";

@@ -5,11 +5,11 @@
  * checked here, and a field that isn't known to be harmless is refused.
  */
 import { posix } from "node:path";
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
-import { parseYaml } from "../../../config/tree/parse-yaml.ts";
-import { toPlain } from "../../../config/tree/to-plain.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { toPlain } from "../../../talos/tree/to-plain.ts";
 import { resolveFrom } from "./find-layout.ts";
 import { scalarsAt, textAt } from "./to-object.ts";
 

@@ -1,11 +1,11 @@
 /** Finds the Namespace objects that `kustomize build` gives for each folder of `kubernetes/apps`. */
 import { posix } from "node:path";
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { type ConfigNode, itemsAt, nodeAt, type ScalarNode } from "../../../config/tree/config-node.ts";
-import { parseYaml } from "../../../config/tree/parse-yaml.ts";
-import { toPlain } from "../../../config/tree/to-plain.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode } from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { toPlain } from "../../../talos/tree/to-plain.ts";
 import { resolveFrom } from "./find-layout.ts";
 import { kustomizationNames } from "./read-kustomization.ts";
 import { scalarsAt, textAt, toObject, unwrapList } from "./to-object.ts";

@@ -1,9 +1,9 @@
 /** Reads the releases of helmfiles as data, and orders them by `needs`. No template is evaluated. */
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import { type ConfigNode, itemsAt, nodeAt } from "../../../config/tree/config-node.ts";
-import { parseYaml } from "../../../config/tree/parse-yaml.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import { type SourceLocation, UserError } from "../../../shared/errors.ts";
 import { nearestName } from "../../../shared/nearest-name.ts";
+import { type ConfigNode, itemsAt, nodeAt } from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 import type { HelmRelease } from "../../ports/helmfile.ts";
 import { missingPath, resolveFrom } from "./find-layout.ts";
 import { scalarsAt, textAt } from "./to-object.ts";

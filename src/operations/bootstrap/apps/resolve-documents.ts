@@ -1,6 +1,6 @@
-import { resolveSecrets } from "../../../config/secrets/resolve-secrets.ts";
-import type { ConfigNode } from "../../../config/tree/config-node.ts";
-import { documentId } from "../../../config/tree/machine-config.ts";
+import { resolveSecrets } from "../../../desired/secrets/resolve-secrets.ts";
+import type { ConfigNode } from "../../../talos/tree/config-node.ts";
+import { documentId } from "../../../talos/tree/machine-config.ts";
 import type { StageSource } from "../stage.ts";
 
 /** Resolves the secret references in YAML maps, by the same rules as in a machine config. */

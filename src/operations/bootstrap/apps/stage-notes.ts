@@ -1,5 +1,5 @@
 /** A ConfigMap for what Helm doesn't record: which CRDs a helmfile gave, and whether a release's hooks have finished. */
-import type { Cluster } from "../../../cluster/cluster.ts";
+import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
 import type { StageContext } from "../stage.ts";
 import { applyObject, type Reader, readLiveObject } from "./live-objects.ts";

@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
-import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../config/tree/config-node.ts";
-import { toPlain } from "../../../config/tree/to-plain.ts";
 import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { type ConfigNode, itemsAt, nodeAt, type ScalarNode, scalarAt } from "../../../talos/tree/config-node.ts";
+import { toPlain } from "../../../talos/tree/to-plain.ts";
 
 const name = z.string().check(z.minLength(1));
 const texts = z.nullish(z.record(z.string(), z.string()));

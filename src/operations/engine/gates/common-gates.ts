@@ -1,6 +1,6 @@
 /** The gates that every plan passes, whichever planner made it. */
 
-import { checkJobsOf } from "../../../cluster/cluster.ts";
+import { checkJobsOf } from "../../../desired/cluster/cluster.ts";
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";

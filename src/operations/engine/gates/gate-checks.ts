@@ -1,5 +1,5 @@
 /** Runs the user's checks for a plan. One that fails never refuses it: the plan says what the operation will do about it. */
-import type { Cluster } from "../../../cluster/cluster.ts";
+import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { runChecks, skippedChecks } from "../../../health/gates/run-checks.ts";

@@ -1,9 +1,6 @@
 /** Refuses configs that a node would reject, before the first node changes. */
-import type { Node } from "../../../cluster/cluster.ts";
-import type { DesiredNode } from "../../../config/desired-node.ts";
-import type { MachineConfig } from "../../../config/tree/machine-config.ts";
-import { replacedBy } from "../../../config/validation/find-new-errors.ts";
-import { validateConfig } from "../../../config/validation/validate-config.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../../../desired/config/desired-node.ts";
 import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { warnOfBootDangers } from "../../../diff/dangers/find-dangers.ts";
@@ -12,6 +9,9 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import { desiredTarget } from "../../../health/intent.ts";
 import { formatLocation, type Note } from "../../../shared/errors.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
+import { replacedBy } from "../../../talos/validation/find-new-errors.ts";
+import { validateConfig } from "../../../talos/validation/validate-config.ts";
 import type { BoundPlan } from "../planning/bind-plan.ts";
 
 /**

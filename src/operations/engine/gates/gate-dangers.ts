@@ -1,22 +1,22 @@
 /** Lists the access that a plan grants, and requires consent for its dangerous changes. `diff/dangers/` lists them. */
 
 import pMap from "p-map";
-import type { Node } from "../../../cluster/cluster.ts";
-import { isCustomInstaller } from "../../../config/images/image-reference.ts";
-import { atLeast } from "../../../config/images/talos-version.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import type { Danger, DangerRule } from "../../../diff/dangers/danger.ts";
 import { findDangers } from "../../../diff/dangers/find-dangers.ts";
 import { type Grant, grantCode } from "../../../diff/dangers/find-grants.ts";
 import type { LiveReading } from "../../../diff/live-nodes.ts";
+import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { Consents, NodeIntent } from "../../../health/intent.ts";
 import { runningComponents } from "../../../health/kubernetes-objects.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
-import type { Redactor } from "../../../redaction/create-redactor.ts";
 import { memoize } from "../../../shared/memoize.ts";
+import { isCustomInstaller } from "../../../talos/images/image-reference.ts";
+import { atLeast } from "../../../talos/images/talos-version.ts";
 import { unread } from "../planning/choose-tasks.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";

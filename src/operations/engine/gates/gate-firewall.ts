@@ -3,14 +3,14 @@
  *
  * Their open connections survive the rule, and we can't renew them. So the harm would show only at the next restart.
  */
-import type { Node } from "../../../cluster/cluster.ts";
-import { isIp } from "../../../config/fields/parse-scalar.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { type Connection, readFirewall } from "../../../diff/firewall.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
+import { isIp } from "../../../talos/fields/parse-scalar.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 
 /** A port that other nodes need. The source is the recommended rules in Talos' guide to its ingress firewall. */

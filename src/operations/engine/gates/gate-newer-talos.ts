@@ -1,9 +1,9 @@
-import { firstUnknownVersion } from "../../../config/fields/find-field.ts";
-import { parseImageReference } from "../../../config/images/image-reference.ts";
-import { atLeast } from "../../../config/images/talos-version.ts";
-import { kubernetesRange } from "../../../config/validation/kubernetes-matrix.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
+import { firstUnknownVersion } from "../../../talos/fields/find-field.ts";
+import { parseImageReference } from "../../../talos/images/image-reference.ts";
+import { atLeast } from "../../../talos/images/talos-version.ts";
+import { kubernetesRange } from "../../../talos/validation/kubernetes-matrix.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Names what an upgrade can't check, because it involves a Talos that is newer than our tables. */

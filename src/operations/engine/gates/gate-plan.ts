@@ -1,12 +1,12 @@
 /** The gates that need the command, the diff or the runner's node. All others are in `health/gates/`. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
+import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";
 import { isStaged, pendingInstall } from "../../../diff/install-record.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation, NodeFacts } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
-import type { IdentifiedNode } from "../../../layouts/identify-nodes.ts";
 import type { UserError } from "../../../shared/errors.ts";
 import { chooseRebootMode } from "../planning/choose-tasks.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";

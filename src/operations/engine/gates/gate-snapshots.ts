@@ -1,5 +1,5 @@
 /** Shows in the plan that a snapshot couldn't be saved or restored. */
-import type { Cluster } from "../../../cluster/cluster.ts";
+import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import type { SnapshotProblem, StoredSnapshot } from "../../ports/snapshot-store.ts";

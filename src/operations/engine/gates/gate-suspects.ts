@@ -1,6 +1,6 @@
 /** Without a cordon, only the journal tells a worker that our change has killed from one that is off. */
 import { formatCommand } from "../../../chatops/format-command.ts";
-import { findOptionalWorkers } from "../../../cluster/optional-workers.ts";
+import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { OperationSpec } from "../planning/operation-spec.ts";

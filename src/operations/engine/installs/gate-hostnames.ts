@@ -1,10 +1,10 @@
-import type { DesiredNode } from "../../../config/desired-node.ts";
-import { revealTextAt } from "../../../config/tree/config-node.ts";
-import { rootDocument } from "../../../config/tree/machine-config.ts";
+import type { DesiredNode } from "../../../desired/config/desired-node.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { matchesName } from "../../../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
+import { revealTextAt } from "../../../talos/tree/config-node.ts";
+import { rootDocument } from "../../../talos/tree/machine-config.ts";
 
 /**
  * Refuses a first config that has the hostname of another node.

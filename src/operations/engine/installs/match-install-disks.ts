@@ -2,11 +2,11 @@
 import { Environment } from "@marcbachmann/cel-js";
 import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
 import { matchGlob } from "../../../chatops/select-nodes.ts";
-import { parseByteSize } from "../../../config/fields/parse-scalar.ts";
-import { type ConfigNode, nodeAt, revealTextAt } from "../../../config/tree/config-node.ts";
-import { type MachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
 import type { DiskSpec, MachineDisk } from "../../../health/bare-machine.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { parseByteSize } from "../../../talos/fields/parse-scalar.ts";
+import { type ConfigNode, nodeAt, revealTextAt } from "../../../talos/tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 
 /**
  * Lists the disks that a config selects for the install.

@@ -1,19 +1,19 @@
 /** Plans the first config for machines in maintenance mode: which machine gets it, and which disk it overwrites. */
 
-import type { Node } from "../../../cluster/cluster.ts";
-import type { DesiredNode } from "../../../config/desired-node.ts";
-import { scalarAt } from "../../../config/tree/config-node.ts";
-import { encodeMachineConfig, rootDocument } from "../../../config/tree/machine-config.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import type { DesiredNode } from "../../../desired/config/desired-node.ts";
+import { type Desired, desireNodes, resolveDesired } from "../../../desired/layouts/desire-nodes.ts";
 import { canonicalText } from "../../../diff/compare-trees.ts";
+import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
 import type { BareMachine, DiskVolume, MachineDisk, MachineReading } from "../../../health/bare-machine.ts";
 import type { GateCode, GateFinding } from "../../../health/gate.ts";
 import { gateImages } from "../../../health/gates/gate-images.ts";
 import { desiredTarget } from "../../../health/intent.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
-import { type Desired, desireNodes, resolveDesired } from "../../../layouts/desire-nodes.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
-import type { Redactor } from "../../../redaction/create-redactor.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { scalarAt } from "../../../talos/tree/config-node.ts";
+import { encodeMachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 import { type Install, identityOf } from "../../steps/send-first-config.ts";
 import { gateFirstConfig } from "../gates/gate-configs.ts";
 import { unplannable } from "../gates/gate-plan.ts";

@@ -1,5 +1,5 @@
-import { parseImageReference } from "../../../config/images/image-reference.ts";
 import type { ImageRegistry } from "../../../health/probes.ts";
+import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 
 /** The platforms of Talos. A pull request can write nothing of its own in such a path but the schematic's id. */

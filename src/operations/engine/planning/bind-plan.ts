@@ -1,11 +1,11 @@
 /** Computes what an approval is bound to: the commit, command and nodes, and the diff if the operation uses it. */
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { digestPlan, extendDigest, type NodeEvidence } from "../../../diff/digest-plan.ts";
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import type { Plan } from "../../../diff/plan.ts";
+import { createRedactor, type Redactor } from "../../../diff/redaction/create-redactor.ts";
+import type { SafeNodeDiff, SafePlan } from "../../../diff/redaction/redacted.ts";
 import { planChanges } from "../../../plan/plan-changes.ts";
-import { createRedactor, type Redactor } from "../../../redaction/create-redactor.ts";
-import type { SafeNodeDiff, SafePlan } from "../../../redaction/redacted.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 
 export interface BoundPlan {

@@ -1,7 +1,7 @@
 /** The choices that all planners make in the same way: the reboot mode, the drain, and what the digest covers. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
-import type { Cluster, Node, RebootMode } from "../../../cluster/cluster.ts";
+import type { Cluster, Node, RebootMode } from "../../../desired/cluster/cluster.ts";
 import { toDrainPolicy } from "../../../health/drained-pods.ts";
 import type { DrainPolicy, OperationIntent } from "../../../health/intent.ts";
 import { UserError } from "../../../shared/errors.ts";

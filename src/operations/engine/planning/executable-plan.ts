@@ -1,13 +1,13 @@
 /** A plan, together with the function that executes it. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
-import type { Node } from "../../../cluster/cluster.ts";
-import type { KubernetesJob } from "../../../config/parse-job.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import type { KubernetesJob } from "../../../desired/config/parse-job.ts";
+import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";
 import type { Absence } from "../../../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
 import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
-import type { IdentifiedNode } from "../../../layouts/identify-nodes.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
 import type { ExpectedWork } from "../../state/durations.ts";

@@ -1,8 +1,8 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
+import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
+import type { SafeNodeDiff } from "../../../diff/redaction/redacted.ts";
 import type { OperationTraits } from "../../../health/intent.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import type { Redactor } from "../../../redaction/create-redactor.ts";
-import type { SafeNodeDiff } from "../../../redaction/redacted.ts";
 import type { ComparedNode } from "./bind-plan.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";

@@ -1,21 +1,21 @@
 /** The input, ports and result of an operation. */
 
 import type { OperationCommand } from "../../../chatops/command.ts";
-import type { Cluster, Node, NotificationTarget } from "../../../cluster/cluster.ts";
-import type { RepositoryFiles } from "../../../cluster/repository-files.ts";
-import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
-import type { SecretStore } from "../../../config/secrets/secret-store.ts";
+import type { Cluster, Node, NotificationTarget } from "../../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
+import type { SecretStore } from "../../../desired/secrets/secret-store.ts";
 import type { NodeEvidence } from "../../../diff/digest-plan.ts";
 import type { LiveNodes } from "../../../diff/live-nodes.ts";
 import type { PlanDigest } from "../../../diff/plan.ts";
+import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
+import type { Safe } from "../../../diff/redaction/redact-data.ts";
+import type { SafePlan } from "../../../diff/redaction/redacted.ts";
 import type { MachineProbe } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../health/probes.ts";
 import type { PlanProgress, PlanResult } from "../../../plan/plan-changes.ts";
-import type { Redactor } from "../../../redaction/create-redactor.ts";
-import type { Safe } from "../../../redaction/redact-data.ts";
-import type { SafePlan } from "../../../redaction/redacted.ts";
+import type { ImageFactory } from "../../../talos/schematic/image-factory.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
 import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";

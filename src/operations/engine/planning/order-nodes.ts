@@ -1,4 +1,4 @@
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { etcdMembers } from "../../../health/etcd-members.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";

@@ -3,15 +3,15 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
 import { findCommand } from "../../../chatops/command-table.ts";
 import { formatCommand } from "../../../chatops/format-command.ts";
-import type { Node } from "../../../cluster/cluster.ts";
-import { findOptionalWorkers, selectWorkers } from "../../../cluster/optional-workers.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import { findOptionalWorkers, selectWorkers } from "../../../desired/cluster/optional-workers.ts";
+import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { type Absence, absenceReasons, hasOurCordon, isNewWorker, isOff } from "../../../health/absent-workers.ts";
 import { etcdSources, hasPeerAddress } from "../../../health/etcd-members.ts";
 import { errorsOf, type GateFinding } from "../../../health/gate.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
-import type { IdentifiedNode } from "../../../layouts/identify-nodes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import { baselineOf, isSameHash } from "../../state/operation-record.ts";

@@ -1,6 +1,6 @@
 /** Predicts the batches of an operation. */
 
-import type { Node, OperationSettings, WorkerLimit } from "../../../cluster/cluster.ts";
+import type { Node, OperationSettings, WorkerLimit } from "../../../desired/cluster/cluster.ts";
 import { gateTopologyKey } from "../../../health/gates/gate-topology-key.ts";
 import { countMaxUnavailable, type WorkerSurvey } from "../../../health/survey-workers.ts";
 import { ownedBy, toBoard } from "../../rules/board.ts";

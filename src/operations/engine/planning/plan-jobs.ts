@@ -1,7 +1,7 @@
 /** Decides which of the user's Kubernetes Jobs an operation runs, and binds the approval to their manifests. */
 
-import type { JobSetting } from "../../../cluster/cluster.ts";
-import { type KubernetesJob, parseJob } from "../../../config/parse-job.ts";
+import type { JobSetting } from "../../../desired/cluster/cluster.ts";
+import { type KubernetesJob, parseJob } from "../../../desired/config/parse-job.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { formatLocation, UserError } from "../../../shared/errors.ts";

@@ -1,13 +1,13 @@
 /** Decides what the checks mean for an operation that takes over from an unfinished one. */
 
-import type { Cluster } from "../../../cluster/cluster.ts";
-import { parseImageReference } from "../../../config/images/image-reference.ts";
-import type { MachineConfig } from "../../../config/tree/machine-config.ts";
+import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { normaliseDocument } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { canonicalText } from "../../../diff/compare-trees.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
+import { parseImageReference } from "../../../talos/images/image-reference.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { parseBootedSystem } from "../../execution/node-task.ts";
 import {
   baselineOf,

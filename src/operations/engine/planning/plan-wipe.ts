@@ -1,5 +1,5 @@
 /** Chooses the partitions to wipe by what the node has. Since Talos 1.14, parts of /var can have their own. */
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { MachineProbe, NodeVolume } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Abortable } from "../../../health/probes.ts";

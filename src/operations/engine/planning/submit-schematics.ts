@@ -1,14 +1,14 @@
 /** The Image Factory serves only schematics that it has been sent. The plan names a new one, and the operation sends it. */
 
-import type { DesiredSchematic } from "../../../config/desired-node.ts";
-import { parseImageReference } from "../../../config/images/image-reference.ts";
-import type { ImageFactory } from "../../../config/schematic/image-factory.ts";
+import type { DesiredSchematic } from "../../../desired/config/desired-node.ts";
+import { desireNodes } from "../../../desired/layouts/desire-nodes.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { desireNodes } from "../../../layouts/desire-nodes.ts";
 import { concurrencyOf } from "../../../plan/open-revision.ts";
 import { UserError } from "../../../shared/errors.ts";
+import { parseImageReference } from "../../../talos/images/image-reference.ts";
+import type { ImageFactory } from "../../../talos/schematic/image-factory.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "./executable-plan.ts";
 import type { PreparePorts } from "./operation-spec.ts";
 

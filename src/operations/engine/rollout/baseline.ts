@@ -1,6 +1,6 @@
 /** Records how a node was before its change. That shows what the change has broken, and what to go back to. */
 
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";

@@ -1,6 +1,6 @@
 /** Runs the Jobs with `when: check` beside the loop of a rollout, and keeps their latest results. */
 
-import { jobTitle, type KubernetesJob } from "../../../config/parse-job.ts";
+import { jobTitle, type KubernetesJob } from "../../../desired/config/parse-job.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { FailedCheck } from "../../rules/rollout.ts";

@@ -1,5 +1,5 @@
 /** A node can fail after it was done. By then other nodes have the change too, so less can be undone. */
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { valuesAt } from "../../../diff/dangers/watched-value.ts";
 import { runsSystem } from "../../../diff/install-record.ts";

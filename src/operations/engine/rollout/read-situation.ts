@@ -1,7 +1,7 @@
 /** Observes everything that `decide` asks about. */
 
 import pMap from "p-map";
-import { type HealthCheck, hasChecks } from "../../../cluster/cluster.ts";
+import { type HealthCheck, hasChecks } from "../../../desired/cluster/cluster.ts";
 import { findFailures, timeoutSeconds } from "../../../health/gates/run-checks.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";

@@ -1,6 +1,6 @@
 /** Undoes the change on a node that has failed with it: puts back its config and its Talos, and verifies that. */
 
-import type { Node } from "../../../cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { compareConfigs, forecastReboot } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";

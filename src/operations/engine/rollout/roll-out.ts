@@ -1,6 +1,6 @@
 /** The loop of every rollout: observe, ask `decide`, and do what it says. It has no rule of its own. */
 
-import { findOptionalWorkers } from "../../../cluster/optional-workers.ts";
+import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { decide } from "../../rules/decide.ts";

@@ -1,0 +1,43 @@
+/** Finds access to the cluster that the repository's manifests give to runners of Actions Runner Controller. */
+import { posix } from "node:path";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
+import { withoutComments } from "../../desired/recipes/read-recipes.ts";
+import { type Finding, findingsOf } from "./finding.ts";
+
+type Manifest = readonly [path: string, text: string];
+
+const runner = /\bgithubConfigUrl:|^kind: *(RunnerDeployment|RunnerSet)\b/m;
+const mountedTalosconfig = /\/var\/run\/secrets\/talos\.dev|talosconfig|\.talos\b/i;
+const clusterAdmin = /^roleRef:(.|\n )*\bname: *["']?cluster-admin\b/m;
+
+/** Warns of each runner with a talosconfig or the role cluster-admin, because any branch can start a job on it. */
+export async function checkRunnerAccess(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Finding[]> {
+  const paths = (await files.list("", { signal })).filter((path) => isCandidate(path) && /\.ya?ml(\.j2)?$/.test(path));
+  const manifests = [...(await readTexts({ files, signal }, paths))].flatMap(([path, text]) =>
+    text.split(/^---/m).map((document): Manifest => [path, withoutComments(document)]),
+  );
+  const bindings = manifests.filter(([, text]) => clusterAdmin.test(text));
+
+  return manifests.flatMap(([path, text]) => {
+    if (!runner.test(text)) return [];
+
+    const binding = bindings.find((each) => binds(each, [path, text]));
+    const grants = [mountedTalosconfig.test(text) && "a talosconfig", binding && `cluster-admin (${binding[0]})`];
+    if (!grants.some(Boolean)) return [];
+
+    const message = `The runner in ${path} has ${grants.filter(Boolean).join(" and ")}. A workflow on any branch can use that access without an approval`;
+    const hint = "Remove that access from the runner. talos-chatops gets its talosconfig from an environment.";
+    return [findingsOf("runners").warning("runner_privileged", message, hint)];
+  });
+}
+
+/** The name of a runner's ServiceAccount is often an alias or a template, so a binding in its folder counts too. */
+function binds([bindingPath, binding]: Manifest, [path, text]: Manifest): boolean {
+  const [, given = ""] = /\bserviceAccountName: *["']?(\*?[\w.-]+)/.exec(text) ?? [];
+  const words = text.split(/[\s"',]+/);
+  const account = given.startsWith("*") ? words[words.indexOf(given.replace("*", "&")) + 1] : given;
+
+  const isNamed = account && binding.split(/[\s"',}]+/).includes(account);
+  return Boolean(isNamed) || posix.dirname(bindingPath) === posix.dirname(path);
+}

@@ -1,0 +1,80 @@
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { plural } from "../../shared/plain-text.ts";
+import { type Findings, findingsOf } from "./finding.ts";
+
+const { ok, unknown, warning, error } = findingsOf("settings");
+
+/** Checks that each cluster's approvals can work, and that no clusters share an environment. */
+export function* checkSettings({ path, clusters, bot }: Settings): Findings {
+  const nodes = clusters.flatMap((cluster) => cluster.nodes);
+  const facts = [plural(clusters.length, "cluster"), plural(nodes.length, "node"), bot ? `App ${bot.appId}` : "no bot"];
+  yield ok("settings_valid", `${path} is valid: ${facts.join(", ")}`);
+
+  for (const cluster of clusters) yield* checkApprovals(cluster, bot !== undefined);
+
+  for (const [environment, group] of Map.groupBy(clusters, (cluster) => cluster.environment)) {
+    if (environment === undefined || group.length === 1) continue;
+    const message = `${group.map(({ name }) => name).join(" and ")} share the secrets and reviewers of the environment ${environment}`;
+    yield warning("environment_shared", message, "Give each cluster its own environment.");
+  }
+}
+
+/** Returns the environment whose reviewers approve the cluster's commands, if they do. */
+export function reviewedEnvironment({ approvals, environment }: Cluster): string | undefined {
+  return Object.values(approvals).includes("environment") ? environment : undefined;
+}
+
+/** Tells whether the cluster's snapshots outlive the job that takes them. */
+export function hasBackups({ snapshots: { artifact, directory, s3 } }: Cluster): boolean {
+  return Boolean(artifact || directory || s3);
+}
+
+function isSolo({ approvals }: Pick<Cluster, "approvals">): boolean {
+  return approvals.change === "none" && approvals.destroy === "cli";
+}
+
+function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: boolean): Findings {
+  const modes = Object.values(approvals);
+  if (modes.includes("environment") && environment === undefined) {
+    const fix = `Add \`environment: talos-${name}\` to the cluster, or set its \`approvals\` to \`comment\`.`;
+    yield error("environment_unnamed", `${name} needs approval by environment reviewers, but has no environment`, fix);
+  }
+  if (modes.includes("comment") && !hasBot) {
+    const fix = "Add `bot: { appId: <App ID> }`, or set `approvals` to `environment`.";
+    yield error("comment_without_bot", `${name} needs approval by comment, but the settings have no bot`, fix);
+  }
+  if (isSolo({ approvals })) {
+    yield ok("approval_solo", `Changes to ${name} need no second person. Destructive commands run only from the CLI`);
+  } else if (approvals.change === "none") {
+    const fix = "Set `approvals.change` to `environment` or `comment`.";
+    yield warning("approval_none", `Changes to ${name} need no approval`, fix);
+  }
+}
+
+/** A user or team from the permission rules. */
+export interface NamedPeople {
+  readonly login: string;
+  readonly kind: "user" | "team";
+  readonly found: boolean | "unknown";
+}
+
+/** Reports whether the users and teams in `permissions` exist. */
+export function* checkPeople(named: readonly NamedPeople[]): Findings {
+  for (const { kind, login } of named.filter(({ found }) => found === false)) {
+    yield error(`${kind}_missing`, `Unknown ${kind} ${login} in \`permissions\``, "Correct the name or remove it.");
+  }
+  for (const { kind, login } of named.filter(({ found }) => found === "unknown")) {
+    const fix = "Use a token that can read the organization's members (`read:org`, or Members: read).";
+    yield unknown(`${kind}_unknown`, `Cannot tell whether the ${kind} ${login} in \`permissions\` exists`, fix);
+  }
+  if (named.length > 0 && named.every(({ found }) => found === true)) {
+    yield ok("people_found", `All users and teams in \`permissions\` exist (${named.length})`);
+  }
+}
+
+/** Warns if the local settings differ from those on the default branch. */
+export function* checkBranchSettings(local: string | undefined, remote: string, branch: string): Findings {
+  if (local === undefined || local === remote) return;
+  const message = `Your local settings differ from those on ${branch}. GitHub and these checks use ${branch}`;
+  yield warning("settings_differ", message, `Merge your changes into ${branch}.`);
+}

@@ -1,0 +1,157 @@
+import type { WorkflowPermissions } from "../../adapters/github/actions-settings.ts";
+import type { Lookup } from "../../adapters/github/github-error.ts";
+import { type BotSettings, type Cluster, syncFrequency } from "../../desired/cluster/cluster.ts";
+import { workflowVersion } from "../../shared/workflow-version.ts";
+import { type Finding, type Findings, findingsOf } from "./finding.ts";
+import { isOurs, isSelfHosted, type Workflow } from "./read-workflow.ts";
+
+const { ok, unknown, warning, error } = findingsOf("workflow");
+
+const botExample = "examples/workflows/bot.yaml";
+const runSetup = "Run talos-chatops setup.";
+
+/** Checks the workflow that the bot starts, and all others that use talos-chatops. */
+export function checkWorkflows(
+  workflows: readonly Workflow[],
+  bot: BotSettings | undefined,
+  branch: string,
+): Finding[] {
+  const ours = workflows.filter(({ uses }) => uses.some(isOurs));
+  const botWorkflow = bot && workflows.find(({ path }) => path === workflowPath(bot));
+
+  const problems: Finding[] = [];
+  const isMissing = bot ? botWorkflow === undefined : ours.length === 0;
+  if (isMissing) problems.push(missingWorkflow(bot, branch));
+  if (botWorkflow) problems.push(...checkBotWorkflow(botWorkflow));
+  for (const workflow of ours) {
+    problems.push(...checkWorkflow(workflow, bot !== undefined), ...checkJobs(workflow));
+  }
+
+  const paths = (botWorkflow ? [botWorkflow] : ours).map(({ path }) => path);
+  if (paths.length === 0 || problems.some(({ severity }) => severity === "error")) return problems;
+  return [ok("workflow_ok", `Set up correctly on ${branch}: ${paths.join(", ")}`), ...problems];
+}
+
+export const diffsOnly = ok(
+  "diffs_only",
+  "The workflows show only diffs. They need no environment, runner or talosconfig",
+);
+
+/** Checks whether there are workflows that use talos-chatops, and all of them are offline. */
+export function showsOnlyDiffs(workflows: readonly Workflow[]): boolean {
+  const ours = workflows.filter(({ uses }) => uses.some(isOurs));
+  return ours.length > 0 && ours.every(({ isOffline }) => isOffline);
+}
+
+/** Returns the path of the workflow that the bot starts. */
+export function workflowPath({ workflow }: BotSettings): string {
+  return `.github/workflows/${workflow}`;
+}
+
+function missingWorkflow(bot: BotSettings | undefined, branch: string): Finding {
+  if (bot === undefined) {
+    return warning("workflow_missing", `No workflow on ${branch} uses talos-chatops`, runSetup);
+  }
+  const fix = `Copy ${botExample} there, or set \`bot.workflow\` to another file.`;
+  return error("workflow_missing", `The bot's workflow ${workflowPath(bot)} is missing or invalid on ${branch}`, fix);
+}
+
+/** `inputs.request-id` or `inputs['request-id']` */
+const requestInput = /\binputs(\.request-id\b|\[["']request-id["']\])/g;
+
+function* checkBotWorkflow({ path, triggers, dispatchInputs, runName, uses }: Workflow): Findings {
+  const copy = (key: string) => `Copy \`${key}\` from ${botExample}.`;
+  if (triggers.includes("workflow_dispatch")) {
+    for (const input of ["request-id", "command"].filter((name) => !dispatchInputs.includes(name))) {
+      const message = `The bot can't start ${path}: it has no input ${input}`;
+      yield error("input_missing", message, copy("on.workflow_dispatch.inputs"));
+    }
+  } else {
+    yield error("dispatch_missing", `The bot can't start ${path}: it has no workflow_dispatch trigger`, copy("on"));
+  }
+
+  const title = runName.replaceAll(requestInput, "");
+  const namesRequest = title !== runName && /\brequest\b/.test(title);
+  if (!namesRequest) {
+    const message = `The bot can't find the runs of ${path}: their titles don't name the request`;
+    yield error("run_name_missing", message, copy("run-name"));
+  }
+  if (!uses.some(isOurs)) yield error("action_missing", `${path} doesn't use talos-chatops`, copy("jobs"));
+}
+
+/** A tag can be moved, and these jobs have the talosconfig. */
+const pinned = /^\.\/|@(?!0{40})[0-9a-f]{40}$|@sha256:[0-9a-f]{64}$/;
+
+function* checkWorkflow({ path, uses, triggers, labels }: Workflow, hasBot: boolean): Findings {
+  for (const name of uses.filter((name) => !pinned.test(name))) {
+    const fix = "Put the full commit SHA after the @, and the version in a comment.";
+    yield error("uses_unpinned", `${path} uses ${name}, which is not pinned to a commit`, fix);
+  }
+  if (triggers.includes("pull_request_target")) {
+    const message = `${path} uses pull_request_target: it runs with secrets for anyone's pull request`;
+    yield error("pull_request_target", message, "Use `pull_request`, and `workflow_run` for jobs that need secrets.");
+  }
+  if (triggers.includes("pull_request") && labels.some(isSelfHosted)) {
+    const message = `${path} runs a pull request's own workflow on your runner`;
+    yield error("pull_request_runner", message, "Delete it, and run talos-chatops setup.");
+  }
+  if (hasBot && triggers.includes("issue_comment")) {
+    const message = `Both ${path} and the bot answer comments: every command would run twice`;
+    yield error("workflow_conflict", message, "Remove the workflow or its `issue_comment` trigger.");
+  }
+}
+
+function* checkJobs({ path, version, shortJobs, setsPermissions }: Workflow): Findings {
+  if (version !== undefined && version < workflowVersion) {
+    yield warning("workflow_outdated", `${path} was written for an older talos-chatops`, runSetup);
+  }
+  for (const job of shortJobs) {
+    const message = `GitHub can end the job ${job} in ${path} while it changes a node: its time limit is lower than the action expects`;
+    yield error("timeout_short", message, "Give the job and the action's input the same `timeout-minutes`.");
+  }
+  if (!setsPermissions) {
+    const fix = "Add `permissions: {}` at the top, and give each job the permissions from the examples.";
+    yield warning("permissions_default", `${path} uses the repository's default token permissions`, fix);
+  }
+}
+
+/** Checks the default permissions of workflows. */
+export function* checkDefaults(lookup: Lookup<WorkflowPermissions>): Findings {
+  const fix = 'Choose "Read repository contents and packages permissions" in Settings, Actions, General.';
+  if (lookup.kind !== "found") {
+    return yield unknown("defaults_unknown", "The token can't read the default workflow permissions", fix);
+  }
+
+  if (lookup.value.writes) yield warning("defaults_write", "Workflows get write access by default", fix);
+  else yield ok("defaults_read", "Workflows get read-only access by default");
+}
+
+/** Reports our workflows that GitHub no longer starts. */
+export function* checkDisabled(disabled: Lookup<readonly string[]>, workflows: readonly Workflow[]): Findings {
+  if (disabled.kind !== "found") {
+    return yield unknown(
+      "disabled_unknown",
+      "The token can't see disabled workflows",
+      "Use a token with Actions: read.",
+    );
+  }
+
+  const fix = "Enable it under Actions. In a public repository, GitHub disables schedules after 60 idle days.";
+  for (const { path, uses } of workflows) {
+    if (uses.some(isOurs) && disabled.value.includes(path))
+      yield error("workflow_disabled", `${path} is disabled`, fix);
+  }
+}
+
+/** Warns if maintenance windows, `after` or checks were added after `setup` wrote the daily schedule. */
+export function* checkSchedules(workflows: readonly Workflow[], clusters: readonly Cluster[]): Findings {
+  const schedules = workflows.filter(({ uses }) => uses.some(isOurs)).flatMap((workflow) => workflow.schedules);
+  const isHourly = schedules.some((cron) => cron.split(" ")[1] === "*");
+  if (isHourly || syncFrequency(clusters) === "daily") return;
+
+  yield warning(
+    "schedule_rare",
+    "No workflow runs every hour, so a sync can miss its maintenance window, or wait a day for a check or another cluster",
+    runSetup,
+  );
+}

@@ -1,0 +1,79 @@
+/**
+ * Reads CODEOWNERS, and finds who can approve a change to a path.
+ *
+ * https://docs.github.com/en/repositories/managing-your-repositorys-settings-and-features/customizing-your-repository/about-code-owners
+ */
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import type { Abortable } from "../../health/probes.ts";
+
+export interface OwnerRule {
+  readonly line: number;
+  readonly pattern: string;
+  /** Logins, `organization/team` and email addresses, in lower case and without a leading `@`. */
+  readonly owners: readonly string[];
+}
+
+/** GitHub uses the first of these that exists. */
+const places = [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS"] as const;
+
+/** Reads the CODEOWNERS file that GitHub uses. `paths` has that file, and the files that would take its place. */
+export async function readCodeOwners(files: RepositoryFiles, options: Abortable) {
+  for (const [index, path] of places.entries()) {
+    const text = await files.read(path, options);
+    if (text !== undefined) return { path, text, paths: places.slice(0, index + 1) };
+  }
+  return { path: places[0], text: "", paths: [] };
+}
+
+/** Parses the rules. GitHub assigns no owner from a line that it has rejected. */
+export function parseOwnerRules(text: string, rejectedLines: readonly number[]): readonly OwnerRule[] {
+  return text.split("\n").flatMap((source, index) => {
+    const [pattern, ...names] = source.replace(/(^|\s)#.*/, "").match(/(\\ |\S)+/g) ?? [];
+    const owners = rejectedLines.includes(index + 1) ? [] : names.map((name) => name.replace(/^@/, "").toLowerCase());
+    return pattern === undefined ? [] : [{ line: index + 1, pattern, owners }];
+  });
+}
+
+/**
+ * Lists the owners of a path, once for each rule that can decide about it. An empty list means no owner.
+ *
+ * The last matching rule wins. In a folder, that can be any later rule, because a writer can add a file to match it.
+ * @param path a file, a folder with a final `/`, or `/` for the whole repository
+ */
+export function ownersOf(path: string, rules: readonly OwnerRule[]): readonly (readonly string[])[] {
+  const index = rules.findLastIndex(({ pattern }) => covers(pattern, path));
+  const later = path.endsWith("/") ? rules.slice(index + 1).filter(({ pattern }) => reachesInto(pattern, path)) : [];
+  return [rules[index]?.owners ?? [], ...later.map(({ owners }) => owners)];
+}
+
+/** Checks whether a pattern matches a file, or everything in a folder. */
+export function covers(pattern: string, path: string): boolean {
+  const steps = stepsOf(pattern).map((step) => (step === "**" ? "(/[^/]+)*" : `/${toRegExp(step)}`));
+  // Unlike in .gitignore, `docs/*` doesn't match the files in the folders of docs.
+  const below = pattern.endsWith("/*") ? "" : `(/.+)${pattern.endsWith("/") ? "" : "?"}`;
+  const expression = new RegExp(`^${steps.join("")}${below}$`);
+
+  // Only a `*` matches the name \0.
+  const samples = path.endsWith("/") ? [`${path}\0`, `${path}\0/\0`] : [path];
+  return samples.every((sample) => expression.test(`/${sample}`.replace("//", "/")));
+}
+
+function reachesInto(pattern: string, folder: string): boolean {
+  const names = folder.split("/").filter(Boolean);
+  for (const [index, step] of stepsOf(pattern).slice(0, names.length).entries()) {
+    if (step === "**") return true;
+    if (!new RegExp(`^${toRegExp(step)}$`).test(names[index] ?? "")) return false;
+  }
+  return true;
+}
+
+/** A pattern matches at any depth, unless it has a `/` before its end. */
+function stepsOf(pattern: string): readonly string[] {
+  const steps = pattern.split("/").filter(Boolean);
+  return pattern.slice(0, -1).includes("/") ? steps : ["**", ...steps];
+}
+
+function toRegExp(step: string): string {
+  const escaped = step.replaceAll("\\", "").replace(/[.+^${}()|[\]]/g, "\\$&");
+  return escaped.replaceAll("?", "[^/\0]").replace(/\*+/g, "[^/]*");
+}

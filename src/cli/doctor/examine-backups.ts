@@ -1,0 +1,85 @@
+/** Looks at the stored snapshots, because a backup that stopped or was deleted makes no noise. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { openArtifacts } from "../../adapters/github/artifacts.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { openSnapshotSource } from "../../open-cluster.ts";
+import { maxBackupGapMs } from "../../operations/engine/gates/gate-snapshots.ts";
+import type { StoredSnapshot } from "../../operations/ports/snapshot-store.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { clusterOptions, type Repository } from "../terminal/open-repository.ts";
+import { hasBackups } from "./check-settings.ts";
+import { type Finding, findingsOf } from "./finding.ts";
+
+const { ok, unknown, warning } = findingsOf("settings");
+
+/** An older gap is history, and nobody can fill it. */
+const recentMs = 7 * 86_400_000;
+
+/**
+ * Checks that the cluster has a signed snapshot of every recent day.
+ *
+ * @param cluster from the default branch, because its bucket gets the access key
+ */
+export async function examineBackups(
+  call: CommandCall,
+  cluster: Cluster,
+  { repository, github }: { readonly repository: Repository; readonly github: GitHub },
+): Promise<readonly Finding[]> {
+  if (!hasBackups(cluster)) return [];
+
+  const { directory, s3 } = cluster.snapshots;
+  const unchecked = (reason: string) => [
+    unknown(
+      "backup_unknown",
+      `The backups of ${cluster.name} were not checked. ${reason}`,
+      "Comment /talos etcd snapshots.",
+    ),
+  ];
+  if (s3 && call.options.flag("offline")) return unchecked("--offline skips the bucket");
+  if (directory && !existsSync(resolve(repository.root, directory)))
+    return unchecked("This machine lacks their folder");
+
+  try {
+    const artifacts = openArtifacts(github, { repositoryUrl: "", runUrl: "" });
+    const options = { ...clusterOptions(call, repository), openArtifacts: async () => artifacts };
+    const context = call.options.text("context");
+    const source = await openSnapshotSource(context ? { ...cluster, context } : cluster, options);
+    return [checkStored(cluster, await source.list(call), Date.now())];
+  } catch (failure) {
+    if (!(failure instanceof UserError)) throw failure;
+    return unchecked(failure.message);
+  }
+}
+
+/** Reports a missing or old backup, or a recent gap. `snapshots` are sorted from new to old. */
+export function checkStored(
+  { name }: Pick<Cluster, "name">,
+  snapshots: readonly StoredSnapshot[],
+  now: number,
+): Finding {
+  const times = snapshots
+    .filter(({ signed }) => signed)
+    .map(({ takenAt = "" }) => Date.parse(takenAt))
+    .filter((time) => time <= now);
+  const hint = "Check the runs of the schedule workflow, and who can delete snapshots. Run it with the mode snapshot.";
+
+  const [newest] = times;
+  if (newest === undefined) return warning("backup_empty", `${name} has no signed snapshot to restore`, hint);
+  if (now - newest > maxBackupGapMs) {
+    return warning("backup_old", `The newest snapshot of ${name} is from ${timeText(newest)}`, hint);
+  }
+
+  let later = newest;
+  for (const earlier of times) {
+    if (now - later <= recentMs && later - earlier > maxBackupGapMs) {
+      return warning("backup_gap", `${name} has no snapshot between ${timeText(earlier)} and ${timeText(later)}`, hint);
+    }
+    later = earlier;
+  }
+  return ok("backup_recent", `The newest snapshot of ${name} is from ${timeText(newest)}`);
+}
+
+const timeText = (time: number): string => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`;

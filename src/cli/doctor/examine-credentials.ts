@@ -1,0 +1,159 @@
+/** Checks that only workflows of the default branch get the cluster's credentials, and who can change them. */
+import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
+import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/configure-repository.ts";
+import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
+import { readEnvironmentRules } from "../../adapters/github/environment.ts";
+import type { Lookup } from "../../adapters/github/github-error.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import type { Abortable } from "../../health/probes.ts";
+import { checkBranches } from "./check-environment.ts";
+import { reviewedEnvironment } from "./check-settings.ts";
+import { checkOwners, needsApproval, ownsEverything, readOwnership } from "./examine-owners.ts";
+import { type Finding, type Findings, findingsOf } from "./finding.ts";
+import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
+
+interface Subject extends Settings {
+  readonly workflows: readonly Workflow[];
+  readonly defaultBranch: string;
+  readonly files: RepositoryFiles;
+}
+
+const { ok, unknown, warning, error } = findingsOf("credentials");
+const runSetup = "Run talos-chatops setup.";
+
+/** What `setup` and `doctor` say about a private repository on GitHub Free. */
+export const writersAreAdmins = {
+  message:
+    "Everyone with write access is a cluster admin: your GitHub plan has no environments or branch rules for private repositories, so any branch can read the secrets",
+  hint: "Give write access only to people and Apps that may own the cluster. Or upgrade to GitHub Pro or Team, and run setup again.",
+};
+
+/** What `setup` and `doctor` say about a default branch without a rule, if no command needs an approval. */
+export function pushersAreAdmins(branch: string): Finding {
+  const message = `Anyone who can push to ${branch} is a cluster admin, as they already are through Flux or Argo CD`;
+  return ok("pushers_are_admins", message);
+}
+
+/** Says what the rule for a branch stops. */
+export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
+  const stops = `The rule stops direct pushes to ${branch}`;
+  if (reviewsAll) return `${stops} and all of Renovate's automerge, because every pull request needs a review`;
+  return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests that change no file with a code owner need no review`;
+}
+
+/** Reads the branch rules, the environments and the names of the secrets. */
+export async function examineCredentials(github: GitHub, subject: Subject, options: Abortable): Promise<Findings> {
+  const { clusters, defaultBranch } = subject;
+  const rules = await readBranchRules(github, defaultBranch, options);
+  if (rules.kind === "unavailable") {
+    // An approval would be a false promise.
+    const report = needsApproval(subject) ? error : warning;
+    return [report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint)];
+  }
+
+  const ours = subject.workflows.filter(({ uses }) => uses.some(isOurs));
+  const named = ours.flatMap(({ environments }) => environments);
+  const unreviewed = new Set(named.length > 0 ? named : [secretsEnvironment]);
+  const findings = [
+    ...(await examineBranch(github, rules, subject, options)),
+    checkExposed(await listSecretNames(github, options), ours),
+  ];
+
+  for (const name of unreviewed) findings.push(...(await examineEnvironment(github, name, subject, options)));
+
+  const reviewed = clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []);
+  for (const name of new Set([...unreviewed, ...reviewed])) {
+    findings.push(...checkTalosconfig(await listEnvironmentSecrets(github, name, options), name));
+  }
+  return [...findings, ...checkOidc(subject)];
+}
+
+async function examineBranch(
+  github: GitHub,
+  rules: Exclude<BranchRules, { kind: "unavailable" }>,
+  subject: Subject,
+  options: Abortable,
+): Promise<Findings> {
+  const { defaultBranch: branch, clusters, files } = subject;
+  if (rules.kind === "open")
+    return [needsApproval(subject) ? explainOpenBranch(rules, branch) : pushersAreAdmins(branch)];
+
+  const reviewers = new Map<string, readonly string[]>();
+  for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
+    const found = await readEnvironmentRules(github, name, options);
+    reviewers.set(name, found.kind === "found" ? found.value.reviewers : []);
+  }
+
+  const ownership = await readOwnership(github, { settings: subject, files, reviewers }, options);
+  const stops = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
+  return [checkExempt(rules, branch), ok("rule_stops", stops), ...checkOwners(ownership, subject)];
+}
+
+function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: string): Finding {
+  const page = "Check the bypass list in Settings, Rules, Rulesets, or in Settings, Branches.";
+  if (rules.exempt === undefined)
+    return unknown("exempt_unknown", `The token can't see who may bypass the review of ${branch}`, page);
+  if (rules.exempt.length > 0) {
+    return warning(
+      "branch_exempt",
+      `These can change ${branch} alone, so they are cluster admins: ${rules.exempt.join(", ")}`,
+      page,
+    );
+  }
+
+  return ok("branch_protected", `Only admins can skip the review by code owners on ${branch}`);
+}
+
+function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
+  const risk = `so writers can add a workflow to ${branch} that reads the credentials`;
+  if (classic !== undefined && classic !== "unknown") {
+    const message = `The branch protection lacks ${classic.join(", ")}, ${risk}`;
+    return error("branch_unprotected", message, `${runSetup} Or add that in Settings, Branches.`);
+  }
+
+  const message = `No ruleset requires a review by code owners and dismisses stale approvals, ${risk}`;
+  const unread = `${runSetup} If you rely on classic branch protection, use an admin's token: this one can't read it.`;
+  return error("branch_unprotected", message, classic === "unknown" ? unread : runSetup);
+}
+
+function checkExposed(listed: Lookup<readonly string[]>, workflows: readonly Workflow[]): Finding {
+  if (listed.kind !== "found")
+    return unknown("secrets_unknown", "The token can't list the secrets", "Use a repository admin's token.");
+
+  const credentials = ["TALOSCONFIG", "TALOS_SNAPSHOT_KEY", ...workflows.flatMap(({ secrets }) => secrets)];
+  const exposed = listed.value.filter((name) => credentials.includes(name));
+  if (exposed.length === 0) return ok("secrets_scoped", "No credential is a repository or organization secret");
+
+  const fix = "Let setup store them in the environments. Then remove them in Settings, Secrets and variables, Actions.";
+  return error(
+    "secrets_exposed",
+    `Any branch can read these repository or organization secrets: ${exposed.join(", ")}`,
+    fix,
+  );
+}
+
+async function examineEnvironment(github: GitHub, name: string, subject: Subject, options: GitHubCallOptions) {
+  const lookup = await readEnvironmentRules(github, name, options);
+  if (lookup.kind === "found") return checkBranches(name, lookup.value, subject);
+  if (lookup.kind === "missing")
+    return [error("environment_missing", `There is no environment ${name} for the secrets`, runSetup)];
+
+  return [
+    unknown("environment_unknown", `The token can't read the rules of ${name}`, "Use a token with Actions: read."),
+  ];
+}
+
+function* checkTalosconfig(listed: Lookup<readonly string[]>, environment: string): Findings {
+  if (listed.kind !== "found" || listed.value.includes("TALOSCONFIG")) return;
+
+  const fix = `${runSetup} Don't keep a talosconfig on the runner: any branch can read it there.`;
+  yield error("secret_missing", `The environment ${environment} has no secret TALOSCONFIG`, fix);
+}
+
+function* checkOidc({ clusters, defaultBranch }: Subject): Findings {
+  if (!clusters.some(({ secrets }) => secrets.akeyless?.accessType === "github")) return;
+
+  const fix = `Make its role require the claims repository, environment and ref=refs/heads/${defaultBranch}.`;
+  yield unknown("oidc_unknown", "Cannot tell whether Akeyless accepts logins from other branches", fix);
+}

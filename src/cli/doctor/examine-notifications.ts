@@ -1,0 +1,59 @@
+/** Sends a test message to each target, because a wrong URL otherwise shows only when an operation fails. */
+
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { openCluster, openNotifier } from "../../open-cluster.ts";
+import type { Delivery, Notice } from "../../operations/ports/notifier.ts";
+import { nameTarget } from "../../report/notice/describe-deliveries.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { clusterOptions, type Repository } from "../terminal/open-repository.ts";
+import { type Finding, findingsOf } from "./finding.ts";
+
+const { ok, unknown, error } = findingsOf("settings");
+
+/** With `--notify`, sends the test message. Otherwise it only says how to do that. */
+export async function examineNotifications(
+  call: CommandCall,
+  cluster: Cluster,
+  repository: Repository,
+): Promise<readonly Finding[]> {
+  const { name, notifications = [] } = cluster;
+  const sends = call.options.flag("notify");
+  if (notifications.length === 0) {
+    const hint = "Add notifications to the settings. See docs/guides/notifications.md.";
+    return sends ? [error("notification_missing", `${name} has no target for a test message`, hint)] : [];
+  }
+
+  if (sends) return (await sendTest(call, cluster, repository)).map((delivery) => toFinding(delivery, call));
+  const hint = "To send a test message, run `talos-chatops doctor --notify`.";
+  return [unknown("notification_untested", `The notifications of ${name} were not tested`, hint)];
+}
+
+async function sendTest(call: CommandCall, cluster: Cluster, repository: Repository): Promise<readonly Delivery[]> {
+  const text = "You get a message like this one when an operation needs a person.";
+  const notice: Notice = {
+    event: "test",
+    topic: "operation",
+    cluster: cluster.name,
+    title: `Test for ${cluster.name}`,
+    text,
+  };
+  const needsCluster = cluster.notifications?.some(({ address }) => "service" in address);
+  const open = async () => openCluster(cluster, repository.files, clusterOptions(call, repository));
+  // The check of the talosconfig says why the cluster can't be opened. The other targets don't need it.
+  const opened = needsCluster ? await open().catch(() => undefined) : undefined;
+
+  const notifier = opened?.notifier ?? (await openNotifier(cluster, call));
+  return notifier.send(notice).finally(opened?.close);
+}
+
+function toFinding({ target, problem }: Delivery, call: CommandCall): Finding {
+  if (problem === undefined) return ok("notification_sent", `Sent a test message to ${nameTarget(target)}`);
+
+  return error("notification_failed", `Cannot notify ${nameTarget(target)}: ${problem}`, advise(target, call));
+}
+
+function advise({ address }: Delivery["target"], { environment }: CommandCall): string {
+  if ("service" in address) return "Check the namespace and the name under service, and that Alertmanager runs.";
+  if (environment[address.secret]?.trim()) return `Check the URL in $${address.secret}, and that the service works.`;
+  return `Set $${address.secret} in this shell to the URL that the GitHub secret has.`;
+}

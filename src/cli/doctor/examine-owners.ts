@@ -1,0 +1,98 @@
+/**
+ * Checks that the people who may approve changes own every file that talos-chatops renders or executes.
+ *
+ * A required number of reviews wouldn't do, because a writer can approve the pull request of their second account.
+ */
+import { listRejectedOwners } from "../../adapters/github/branch-rules.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { findUserId, readRole } from "../../adapters/github/people.ts";
+import { ruleMatches } from "../../chatops/permission.ts";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import type { Abortable } from "../../health/probes.ts";
+import { reviewedEnvironment } from "./check-settings.ts";
+import { covers, ownersOf, parseOwnerRules, readCodeOwners } from "./code-owners.ts";
+import { type Findings, findingsOf } from "./finding.ts";
+import { trustedPaths } from "./trusted-paths.ts";
+
+export interface OwnersSubject {
+  readonly settings: Settings;
+  /** Of a commit on GitHub. */
+  readonly files: RepositoryFiles;
+  /** Logins and `organization/team`, by environment. */
+  readonly reviewers: ReadonlyMap<string, readonly string[]>;
+}
+
+export type Ownership = Awaited<ReturnType<typeof readOwnership>>;
+
+const { ok, warning, error } = findingsOf("credentials");
+
+/** Tells whether any command needs an approval, which a writer could avoid by changing the default branch. */
+export function needsApproval({ clusters }: Settings): boolean {
+  return clusters.some(({ approvals }) => approvals.change !== "none" || approvals.destroy !== "cli");
+}
+
+/** Reads CODEOWNERS, the paths that it has to cover, and who may approve. */
+export async function readOwnership(github: GitHub, { settings, files, reviewers }: OwnersSubject, options: Abortable) {
+  const { path, text, paths: alsoTrusted } = await readCodeOwners(files, options);
+  const needed = await trustedPaths(settings, { files, alsoTrusted }, options);
+  const rejected = await listRejectedOwners(github, files.revision, options);
+  const rules = parseOwnerRules(text, rejected);
+
+  const approvers = settings.clusters.map((cluster) => approversOf(cluster, reviewers)).filter(({ length }) => length);
+  const owners = [...new Set(needed.flatMap((each) => ownersOf(each, rules).flat()))];
+  const outsiders: string[] = [];
+  for (const owner of approvers.length > 0 ? owners : []) {
+    if (!approvers.flat().includes(owner) && (await roleOf(github, owner, options)) !== "admin") outsiders.push(owner);
+  }
+  return { path, text, rules, rejected, needed, approvers, owners, outsiders };
+}
+
+/** Lists the people and teams that may approve a cluster's changes. It is empty if only a role is required. */
+function approversOf(cluster: Cluster, reviewers: OwnersSubject["reviewers"]): readonly string[] {
+  const rule = cluster.permissions.find((each) => ruleMatches(each, { name: "sync", risk: "change" }, "controlplane"));
+  const names = reviewers.get(reviewedEnvironment(cluster) ?? "") ?? [...(rule?.users ?? []), ...(rule?.teams ?? [])];
+  return names.map((name) => name.toLowerCase());
+}
+
+/** Reads the repository role of a login. Teams, bots and email addresses have none. */
+export async function roleOf(github: GitHub, login: string, options: Abortable) {
+  const id = /^[\w-]+$/.test(login) ? await findUserId(github, login, options) : undefined;
+  return id === undefined ? "none" : readRole(github, { login, id }, options);
+}
+
+/** Tells whether CODEOWNERS gives every file an owner, so that no pull request merges without a review. */
+export function ownsEverything({ rules }: Ownership): boolean {
+  return rules.some(({ pattern }) => covers(pattern, "/")) && ownersOf("/", rules).every(({ length }) => length);
+}
+
+/** Reports the paths that a writer can change without a person who may approve. */
+export function* checkOwners(ownership: Ownership, settings: Settings): Findings {
+  const { path, rules, rejected, needed, owners, outsiders } = ownership;
+  const fix = `Run talos-chatops setup, or name the approvers at the end of ${path}.`;
+
+  const unowned = needed.filter((each) => ownersOf(each, rules).some(({ length }) => length === 0));
+  if (unowned.length > 0) {
+    const message = `Any writer can become a cluster admin through files without a code owner in ${unowned.join(", ")}`;
+    const rejection = `GitHub rejects line ${rejected.join(", ")} of ${path}. Check that each owner has write access.`;
+    const report = needsApproval(settings) ? error : warning;
+    return yield report("owners_missing", message, rejected.length > 0 ? rejection : fix);
+  }
+
+  yield ok("owners_named", `The workflows and the cluster's files have code owners: ${owners.join(", ")}`);
+  if (outsiders.length > 0) {
+    const message = `These code owners aren't approvers, but can make themselves cluster admins: ${outsiders.join(", ")}`;
+    yield warning("owners_not_approvers", message, fix);
+  }
+
+  // GitHub doesn't document this. It asks for no review if the author is the only owner of the changed files.
+  const [alone] = needed.flatMap((each) => ownersOf(each, rules)).find(isOnePerson) ?? [];
+  if (alone !== undefined && needsApproval(settings)) {
+    const message = `${alone} is the only code owner of some files, so a writer can push to a pull request of ${alone} and merge it without a review`;
+    yield warning("owner_alone", message, `Name a second owner in ${path}.`);
+  }
+}
+
+function isOnePerson(owners: readonly string[]): boolean {
+  return new Set(owners).size === 1 && !owners.join().includes("/");
+}

@@ -1,0 +1,164 @@
+/** The repository on GitHub: its settings, workflows, environments and runners. */
+
+import {
+  listDisabledWorkflows,
+  listRunners,
+  readForkApproval,
+  readWorkflowPermissions,
+} from "../../adapters/github/actions-settings.ts";
+import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { readEnvironmentRules } from "../../adapters/github/environment.ts";
+import { findTeam, findUserId } from "../../adapters/github/people.ts";
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import { checkEnvironment } from "./check-environment.ts";
+import { checkForkApproval, checkRunners } from "./check-runners.ts";
+import {
+  checkBranchSettings,
+  checkPeople,
+  checkSettings,
+  hasBackups,
+  type NamedPeople,
+  reviewedEnvironment,
+} from "./check-settings.ts";
+import {
+  checkDefaults,
+  checkDisabled,
+  checkSchedules,
+  checkWorkflows,
+  diffsOnly,
+  showsOnlyDiffs,
+  workflowPath,
+} from "./check-workflows.ts";
+import { examineCredentials } from "./examine-credentials.ts";
+import { type Finding, findingsOf, tryCheck } from "./finding.ts";
+import { isOurs, isSelfHosted, readWorkflows, type Workflow } from "./read-workflow.ts";
+
+interface Options {
+  readonly signal: AbortSignal;
+}
+
+export interface RemoteSettings {
+  readonly settings: Settings | undefined;
+  readonly findings: readonly Finding[];
+  readonly branch: DefaultBranch | undefined;
+}
+
+/** Checks the settings of the default branch, which the bot and the action use, or of the commit `proposed`. */
+export async function examineSettings(
+  github: GitHub,
+  { path, local, proposed }: { readonly path: string } & Readonly<Record<"local" | "proposed", string | undefined>>,
+  { signal }: Options,
+): Promise<RemoteSettings> {
+  let branch: DefaultBranch | undefined;
+  let settings: Settings | undefined;
+  const findings = await tryCheck("settings", async () => {
+    branch = await readDefaultBranch(github, { signal });
+    if (proposed) branch = { ...branch, sha: proposed };
+
+    const files = openRepositoryFiles(github, branch.sha);
+    settings = await readSettings(files, { path, signal });
+    const text = (await files.read(path, { signal })) ?? "";
+    return [
+      ...(proposed ? [] : checkBranchSettings(local, text, branch.name)),
+      ...checkSettings(settings),
+      ...checkPeople(await findPeople(github, settings, { signal })),
+    ];
+  });
+  return { settings, findings, branch };
+}
+
+async function findPeople(github: GitHub, { clusters }: Settings, options: Options): Promise<readonly NamedPeople[]> {
+  const rules = clusters.flatMap(({ permissions }) => permissions);
+  const users = [...new Set(rules.flatMap((rule) => rule.users ?? []))];
+  const teams = [...new Set(rules.flatMap((rule) => rule.teams ?? []))];
+
+  return Promise.all([
+    ...users.map(async (login): Promise<NamedPeople> => {
+      const found = (await findUserId(github, login, options)) !== undefined;
+      return { login, kind: "user", found };
+    }),
+    ...teams.map(async (login): Promise<NamedPeople> => {
+      const { kind } = await findTeam(github, login, options);
+      // GitHub hides teams from non-members, so a team that isn't found may still exist.
+      return { login, kind: "team", found: kind === "found" ? true : "unknown" };
+    }),
+  ]);
+}
+
+/** Checks the workflows. Unless they show only diffs, also checks environments, credentials, runners and backups. */
+export async function examineRepository(
+  github: GitHub,
+  { settings, branch }: { readonly settings: Settings; readonly branch: DefaultBranch },
+  { signal }: Options,
+): Promise<readonly Finding[]> {
+  const files = openRepositoryFiles(github, branch.sha);
+  let workflows: readonly Workflow[] = [];
+  const workflowFindings = await tryCheck("workflow", async () => {
+    workflows = await readWorkflows(files, { signal });
+    return checkWorkflows(workflows, settings.bot, branch.name);
+  });
+  if (showsOnlyDiffs(workflows)) return [...workflowFindings, diffsOnly];
+
+  const found = await Promise.all([
+    tryCheck("workflow", async () => checkDefaults(await readWorkflowPermissions(github, { signal }))),
+    ...settings.clusters.map((cluster) =>
+      tryCheck("environment", async () => {
+        const environment = reviewedEnvironment(cluster);
+        if (environment === undefined) return [];
+        const lookup = await readEnvironmentRules(github, environment, { signal });
+        const facts = { lookup, isPrivate: !branch.isPublic, defaultBranch: branch.name };
+        return checkEnvironment(cluster, environment, facts);
+      }),
+    ),
+    tryCheck("workflow", async () => checkDisabled(await listDisabledWorkflows(github, { signal }), workflows)),
+    tryCheck("workflow", async () => checkSchedules(workflows, settings.clusters)),
+    tryCheck("credentials", () =>
+      examineCredentials(github, { ...settings, workflows, files, defaultBranch: branch.name }, { signal }),
+    ),
+    tryCheck("runners", async () =>
+      checkRunners(await listRunners(github, { signal }), requiredLabels(workflows, settings)),
+    ),
+    tryCheck("runners", async () => {
+      if (!branch.isPublic) return [];
+      return [checkForkApproval(await readForkApproval(github, { signal }))];
+    }),
+  ]);
+
+  const snapshots = branch.isPublic ? settings.clusters.flatMap(checkPublicSnapshots) : [];
+  return [...workflowFindings, ...found.flat(), ...snapshots, ...settings.clusters.flatMap(checkBackups)];
+}
+
+function checkBackups(cluster: Cluster): readonly Finding[] {
+  const { warning } = findingsOf("settings");
+  if (cluster.snapshots.artifact) {
+    const message = `Anyone with write access can delete all backups of ${cluster.name}: they are workflow artifacts`;
+    return [
+      warning("backup_deletable", message, "Replace `snapshots.artifact` with `s3` or `directory` in the settings."),
+    ];
+  }
+  if (hasBackups(cluster)) return [];
+
+  const message = `${cluster.name} has no backup: its etcd snapshots go away with the job`;
+  return [
+    warning("backup_missing", message, "Run talos-chatops setup --backups with a bucket's URL, or with artifact."),
+  ];
+}
+
+function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] {
+  if (!snapshots.beforeControlPlanes || snapshots.recipients.length > 0) return [];
+
+  const message = `Control plane nodes of ${name} can't be rebooted or upgraded: their snapshot would be unencrypted in a public repository`;
+  const hint = "Run talos-chatops setup, or add age recipients to `snapshots.recipients` in the settings.";
+  return [findingsOf("settings").warning("snapshot_unencrypted", message, hint)];
+}
+
+/** Lists the labels of our self-hosted jobs. With a bot, only the workflow that it starts counts. */
+function requiredLabels(workflows: readonly Workflow[], { bot, clusters }: Settings): readonly (readonly string[])[] {
+  const relevant = bot ? workflows.filter(({ path }) => path === workflowPath(bot)) : workflows;
+  const ofJobs = relevant.filter(({ uses }) => uses.some(isOurs)).flatMap(({ labels }) => labels);
+  const ofClusters = clusters.flatMap(({ runner }) => (runner === undefined ? [] : [[runner]]));
+  return [...ofJobs, ...ofClusters].filter(isSelfHosted);
+}

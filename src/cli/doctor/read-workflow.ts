@@ -1,0 +1,164 @@
+/** The parts of a workflow file that `doctor` checks. Expressions aren't evaluated. */
+import { parseDocument } from "yaml";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { versionVariable } from "../../shared/workflow-version.ts";
+
+export interface Workflow {
+  readonly path: string;
+  readonly text: string;
+  /** GitHub names a workflow without a name after its path. */
+  readonly name: string;
+  /** Undefined if the owner maintains the file, not `setup`. */
+  readonly version: number | undefined;
+  /** It only runs talos-chatops, on hosted runners and without secrets, so it can't reach a node. */
+  readonly isOffline: boolean;
+  readonly triggers: readonly string[];
+  /** Cron expressions. */
+  readonly schedules: readonly string[];
+  readonly dispatchInputs: readonly string[];
+  readonly runName: string;
+  /** Actions and reusable workflows. */
+  readonly uses: readonly string[];
+  /** The names of the jobs that use talos-chatops, each with its inputs `phase` and `mode`. */
+  readonly tasks: ReadonlyMap<string, string>;
+  /** The runner labels of each job that uses talos-chatops. */
+  readonly labels: readonly (readonly string[])[];
+  /** The last label of the first job that gets the talosconfig. */
+  readonly nodeRunner: string | undefined;
+  /** The environments with the secrets for jobs that need no review. */
+  readonly environments: readonly string[];
+  /** The names of the secrets that it uses. */
+  readonly secrets: readonly string[];
+  readonly setsPermissions: boolean;
+  /** The jobs that GitHub ends sooner than the action expects. */
+  readonly shortJobs: readonly string[];
+}
+
+/** Reads all workflows in .github/workflows, and skips invalid ones. */
+export async function readWorkflows(
+  files: RepositoryFiles,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<readonly Workflow[]> {
+  const paths = (await files.list(".github/workflows", { signal })).filter((path) => /\.ya?ml$/.test(path));
+  const texts = await Promise.all(paths.map(async (path) => ({ path, text: await files.read(path, { signal }) })));
+  return texts.flatMap(({ path, text }) => readWorkflow(path, text ?? "") ?? []);
+}
+
+/** Parses a workflow file. Returns undefined if it isn't valid YAML or has no jobs. */
+export function readWorkflow(path: string, text: string): Workflow | undefined {
+  const document = parseDocument(text, { prettyErrors: false, logLevel: "silent" });
+  if (document.errors.length > 0) return undefined;
+
+  const root = toMap(safely(() => document.toJS({ maxAliasCount: 50 })));
+  const named = Object.entries(toMap(root["jobs"])).map(([name, job]) => ({ name, job: toMap(job) }));
+  const jobs = named.map(({ job }) => job);
+  if (jobs.length === 0) return undefined;
+
+  const on = root["on"];
+  const ours = jobs.filter((job) => usesOf(job).some(isOurs));
+  const nodeJobs = ours.filter((job) => "talosconfig" in inputsOf(job));
+  const version = toMap(root["env"])[versionVariable];
+  return {
+    path,
+    text,
+    name: textOf(root["name"]) || path,
+    version: version === undefined ? undefined : Number(version),
+    isOffline: jobs.every(isOffline),
+    triggers: triggersOf(on),
+    schedules: [toMap(on)["schedule"] ?? []].flat().map((entry) => textOf(toMap(entry)["cron"])),
+    dispatchInputs: Object.keys(toMap(toMap(toMap(on)["workflow_dispatch"])["inputs"])),
+    runName: textOf(root["run-name"]),
+    uses: jobs.flatMap(usesOf),
+    tasks: new Map(named.flatMap(({ name, job }) => (ours.includes(job) ? [[name, taskOf(job)] as const] : []))),
+    labels: ours.map(labelsOf).filter(({ length }) => length > 0),
+    nodeRunner: nodeJobs.map((job) => labelsOf(job).at(-1)).find(Boolean),
+    environments: [...new Set(ours.flatMap(environmentOf))],
+    secrets: JSON.stringify(jobs).match(/(?<=\bsecrets\.)\w+/g) ?? [],
+    setsPermissions: "permissions" in root,
+    shortJobs: named.filter(({ job }) => endsEarly(job)).map(({ name }) => name),
+  };
+}
+
+function triggersOf(on: unknown): readonly string[] {
+  if (typeof on === "string") return [on];
+  if (Array.isArray(on)) return on.map(String);
+  return Object.keys(toMap(on));
+}
+
+/** Checks whether a `uses:` names this project's action. */
+export function isOurs(uses: string): boolean {
+  return /(^|\/)talos-chatops(\/|@)/.test(uses);
+}
+
+function stepsOf(job: Fields): readonly Fields[] {
+  return Array.isArray(job["steps"]) ? job["steps"].map(toMap) : [];
+}
+
+function usesOf(job: Fields): readonly string[] {
+  return [job, ...stepsOf(job)].map(({ uses }) => textOf(uses)).filter((uses) => uses !== "");
+}
+
+function inputsOf(job: Fields): Fields {
+  return toMap(stepsOf(job).find(({ uses }) => isOurs(textOf(uses)))?.["with"]);
+}
+
+function taskOf(job: Fields): string {
+  const { phase = "plan", mode = "auto" } = inputsOf(job);
+  return `${phase} ${mode}`;
+}
+
+export const defaultRunner = "talos";
+
+/** The environment that `setup` creates for the jobs that need secrets, but no review. */
+export const secretsEnvironment = "talos-chatops";
+
+function environmentOf({ environment }: Fields): readonly string[] {
+  return readNames(toMap(environment)["name"] ?? environment);
+}
+
+function labelsOf({ "runs-on": runner }: Fields): readonly string[] {
+  return readNames(toMap(runner)["labels"] ?? runner);
+}
+
+/** Reads a name or a list of names. Of an expression, only the default in `… || 'name'` is known. */
+function readNames(value: unknown): readonly string[] {
+  const texts = [value].flat().filter((name) => typeof name === "string");
+  const names = texts.map((text) => /\|\| '([^']+)' \}\}$/.exec(text)?.[1] ?? text);
+  return names.some((name) => name.includes("${{")) ? [] : names;
+}
+
+/** The default of both a job's `timeout-minutes` and the action's input of that name. */
+const defaultMinutes = 360;
+
+function endsEarly(job: Fields): boolean {
+  const minutesOf = (fields: Fields) => Number(fields["timeout-minutes"] ?? defaultMinutes);
+  return inputsOf(job)["phase"] === "operate" && minutesOf(job) < minutesOf(inputsOf(job));
+}
+
+/** Checks that none of the labels names a GitHub-hosted image. */
+export function isSelfHosted(labels: readonly string[]): boolean {
+  return !labels.some((label) => /^(ubuntu|windows|macos)-/.test(label));
+}
+
+function isOffline(job: Fields): boolean {
+  const hasOneStep = stepsOf(job).length === 1;
+  return hasOneStep && !isSelfHosted(labelsOf(job)) && !/secrets\.|talosconfig/i.test(JSON.stringify(job));
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function toMap(value: unknown): Fields {
+  return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : {};
+}
+
+function textOf(value: unknown): string {
+  return typeof value === "string" ? value : "";
+}
+
+function safely(read: () => unknown): unknown {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}

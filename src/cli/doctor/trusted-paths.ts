@@ -1,0 +1,101 @@
+/** The files that talos-chatops renders or executes. Anyone who can change them alone is a cluster admin. */
+import { posix } from "node:path";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
+import { type RepositoryFiles, recordReads } from "../../desired/cluster/repository-files.ts";
+import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
+import type { Abortable } from "../../health/probes.ts";
+import { inputRoots } from "../../operations/bootstrap/apps/collect-inputs.ts";
+import { bootstrapFolders, findAppsLayout } from "../../operations/bootstrap/apps/find-layout.ts";
+import { readKustomization } from "../../operations/bootstrap/apps/read-kustomization.ts";
+import { readReleases } from "../../operations/bootstrap/apps/read-releases.ts";
+import { planChanges } from "../../plan/plan-changes.ts";
+import { isAboutFiles } from "../../shared/errors.ts";
+
+/**
+ * Lists the paths that need a code owner, also those that don't exist yet but would be read.
+ *
+ * @returns files, and folders with a final `/`. None is inside another, and `/` is the whole repository.
+ */
+export async function trustedPaths(
+  { clusters, path: settingsPath }: Settings,
+  { files, alsoTrusted }: { readonly files: RepositoryFiles; readonly alsoTrusted: readonly string[] },
+  options: Abortable,
+): Promise<readonly string[]> {
+  const tracked = await files.list("", options);
+  const used = new Map<string, string | undefined>();
+  const found = [".github"];
+  for (const cluster of clusters) {
+    await readConfigs(cluster, recordReads(files, used), options).catch(ignoreBrokenFile);
+    found.push(
+      ...(await watchedPaths(cluster, files, settingsPath)),
+      ...bootstrapFolders(cluster),
+      ...(cluster.jobs ?? []).map(({ file }) => file),
+      ...((await findBootstrapInputs(cluster, recordReads(files, used), options).catch(ignoreBrokenFile)) ?? []),
+      ...namedBySecretStores(cluster, tracked),
+    );
+  }
+
+  const referenced = [...used.values()].flatMap((text = "") => namedByReferences(text));
+  const known = { tracked, read: [...used.keys(), ...alsoTrusted] };
+  const paths = [...found, ...known.read, ...referenced].flatMap((path) => markFolder(path, known));
+  if (paths.includes("/")) return ["/"];
+
+  const isInFolder = (path: string) =>
+    paths.some((other) => other.endsWith("/") && other !== path && path.startsWith(other));
+  return [...new Set(paths.filter((path) => !isInFolder(path)))].sort();
+}
+
+/** Renders the nodes, to find the patches and secrets that only the files name. */
+async function readConfigs(cluster: Cluster, files: RepositoryFiles, options: Abortable): Promise<void> {
+  await planChanges({ cluster, files, base: files, selectors: ["all"], command: "diff all" }, {}, options);
+}
+
+/** Reads the resources and kustomizations, and lists what helmfile and its hooks get. */
+async function findBootstrapInputs(cluster: Cluster, files: RepositoryFiles, { signal }: Abortable) {
+  const { resources, crds, apps, appsDirectory } = await findAppsLayout(cluster, files);
+  const { include = [], variables: environment = {} } = cluster.bootstrap ?? {};
+
+  const context = await openRenderContext(files, { signal });
+  const readResource = async (path: string) =>
+    (await readKustomization(path, files)) ?? (await context.render(path, { environment }));
+  for (const path of resources) await readResource(path).catch(ignoreBrokenFile);
+
+  const releases = (await readReleases([...crds, ...apps], files).catch(ignoreBrokenFile)) ?? [];
+  return inputRoots(releases, { files, appsDirectory, include });
+}
+
+/** A broken file is used by nothing. It was read, so it gets an owner, who then reviews the fix. */
+function ignoreBrokenFile(error: unknown): undefined {
+  if (!isAboutFiles(error)) throw error;
+}
+
+/** Lists the folder of the `file` store, and the files in the arguments of secret commands. */
+function namedBySecretStores({ secrets }: Cluster, tracked: readonly string[]): readonly string[] {
+  const words = Object.values(secrets.commands).flatMap((command) =>
+    command
+      .slice(1)
+      .join(" ")
+      .split(/[^\w./@+-]+/),
+  );
+  const named = words.map((word) => posix.normalize(word).replace(/\/$/, ""));
+  const existing = named.filter((name) => tracked.some((path) => `${path}/`.startsWith(`${name}/`)));
+  return secrets.file ? [...existing, secrets.file.directory] : existing;
+}
+
+/** Rendering doesn't open the file of `ref+sops://secrets.yaml#/token`. A path with a variable ends before it. */
+function namedByReferences(text: string): readonly string[] {
+  const paths = text.match(/(?<=ref\+(sops|file):\/\/)[^\s"'#?+]+/g) ?? [];
+  return paths.map((path) => (/[{$%]/.test(path) ? posix.dirname(path.replace(/[{$%].*/, "any")) : path));
+}
+
+/** Adds the final `/` to a folder, and drops a path outside the repository. */
+function markFolder(given: string, { tracked, read }: Record<"tracked" | "read", readonly string[]>) {
+  const path = posix.join(given, ".").replace(/\/$/, "");
+  if (/^(\/|\.\.(\/|$))/.test(path)) return [];
+  if (path === ".") return ["/"];
+  if (tracked.some((file) => file.startsWith(`${path}/`))) return [`${path}/`];
+
+  const isFile = tracked.includes(path) || read.includes(path) || posix.extname(path) !== "";
+  return [isFile ? path : `${path}/`];
+}

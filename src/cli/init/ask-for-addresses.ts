@@ -1,0 +1,17 @@
+import type { RenderContext } from "../../desired/config/open-render-context.ts";
+import { discoverNodes } from "../../desired/layouts/discover-nodes.ts";
+import { formatSettings, type Proposal } from "../../desired/layouts/proposal.ts";
+import { readProposed } from "../../desired/settings/propose-clusters.ts";
+
+/** Asks for the addresses that a list of nodes keeps secret. A node's name stands in, and may reach another machine. */
+export async function askForAddresses(proposal: Proposal, context: RenderContext): Promise<Proposal> {
+  const [cluster] = await readProposed(formatSettings([proposal]), context.files);
+  if (cluster === undefined) return proposal;
+
+  const { nodes } = await discoverNodes(cluster.config, context.files, context);
+  const names = nodes.flatMap(({ name, hasUnreadAddress }) => (hasUnreadAddress ? name : []));
+  if (names.length === 0) return proposal;
+
+  const question = `Cannot read the address of ${names.join(", ")} in ${cluster.config.base}, so each is contacted by its name. If that name doesn't lead to the node, list all nodes under nodes, and set address.`;
+  return { ...proposal, config: { ...proposal.config, todo: [...(proposal.config.todo ?? []), question] } };
+}

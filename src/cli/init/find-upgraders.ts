@@ -1,0 +1,33 @@
+/** Other controllers that upgrade Talos nodes. They don't know the cluster's lock. */
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
+import { withoutComments } from "../../desired/recipes/read-recipes.ts";
+import type { Note } from "../../shared/errors.ts";
+
+/** Matches an object of an API group in YAML, including its flow style and JSON. */
+const objectOf = (group: string) =>
+  new RegExp(`(^[ \\t-]*|[{,] *)["']?apiVersion["']?: *["']?${group.replaceAll(".", "\\.")}/`, "m");
+
+export const tupprObject = objectOf("tuppr.home-operations.com");
+
+const upgraders = [
+  ["tuppr", tupprObject],
+  ["system-upgrade-controller", objectOf("upgrade.cattle.io")],
+  ["Cluster API", /^kind: *["']?TalosControlPlane\b/m],
+  ["Omni", /^kind: *["']?SideroLinkConfig\b|\bsiderolink\.api=|\bomnictl cluster template sync\b/m],
+] as const;
+
+/** Warns of each other controller that upgrades nodes, if it has an object or a recipe in the repository. */
+export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Note[]> {
+  const paths = (await files.list("", { signal })).filter(isCandidate);
+  const texts = [...(await readTexts({ files, signal }, paths))];
+
+  return upgraders.flatMap(([name, pattern]): readonly Note[] => {
+    const [file] = texts.find(([, text]) => pattern.test(withoutComments(text))) ?? [];
+    if (file === undefined) return [];
+
+    const message = `${name} also upgrades nodes (${file}). It ignores the lock, so two nodes can go down at once`;
+    const hint = `Turn off the upgrades of ${name} before talos-chatops changes a node. Diffs are safe.`;
+    return [{ code: "other_upgrader", severity: "warning", message, hint }];
+  });
+}

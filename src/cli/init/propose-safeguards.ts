@@ -1,0 +1,134 @@
+/** Carries over what protects the nodes today: the reboot mode of the recipes, and tuppr's health checks. */
+import { isDeepStrictEqual } from "node:util";
+import { parseExpression } from "../../desired/cluster/check-expression.ts";
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
+import { durationSeconds } from "../../desired/cluster/operation-settings.ts";
+import { checkSchema } from "../../desired/cluster/settings-schema.ts";
+import type { Proposal } from "../../desired/layouts/proposal.ts";
+import { dataListAt, dataTextAt, entriesAt } from "../../desired/recipes/read-data.ts";
+import { isRecipeFile, withoutComments } from "../../desired/recipes/read-recipes.ts";
+import type { Texts } from "../../desired/recipes/trace.ts";
+import type { InlineValue } from "../../desired/templates/jinja/index.ts";
+import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
+import { tupprObject } from "./find-upgraders.ts";
+
+/** A TalosUpgrade or KubernetesUpgrade. `spec` is undefined if the file isn't plain YAML. */
+interface Upgrade {
+  readonly file: string;
+  readonly spec: InlineValue;
+}
+
+/** Adds the safeguards in the cluster's files to its proposal. Each one that has no setting becomes a remark. */
+export function withSafeguards(proposal: Proposal, texts: Texts): Proposal {
+  const upgrades = [...texts].flatMap(([file, text]) => readUpgrades(file, text));
+  const powercycleFile = findPowercycle(texts, upgrades);
+  const checks = upgrades.flatMap(toChecks);
+  const checkFiles = new Set(upgrades.filter((upgrade) => toChecks(upgrade).length > 0).map(({ file }) => file));
+
+  const remarks = [...proposal.remarks];
+  if (powercycleFile) remarks.push(`The reboot mode comes from ${powercycleFile}.`);
+  for (const file of checkFiles) remarks.push(`Checks come from ${file}.`);
+  for (const upgrade of upgrades) remarks.push(...listLosses(upgrade).map((loss) => `Not carried over: ${loss}`));
+
+  const isFirst = (check: HealthCheck) => checks.find((other) => isDeepStrictEqual(check, other)) === check;
+  return {
+    ...proposal,
+    remarks,
+    operations: powercycleFile ? { rebootMode: "powercycle" } : undefined,
+    checks: checks.filter(isFirst),
+  };
+}
+
+function readUpgrades(file: string, text: string): readonly Upgrade[] {
+  if (!tupprObject.test(text)) return [];
+
+  const objects = parsePlain(text);
+  const upgrades = objects.filter((object) => /^(Talos|Kubernetes)Upgrade$/.test(object?.kind));
+  if (upgrades.length === 0) return [{ file, spec: undefined }];
+  return upgrades.map(({ spec }) => ({ file, spec: spec ?? {} }));
+}
+
+/** Returns no documents for a template or for invalid YAML. */
+function parsePlain(text: string) {
+  const { documents } = parseWithMergeKeys(text);
+  if (/\{[{%]/.test(withoutComments(text)) || documents.some(({ errors }) => errors.length > 0)) return [];
+
+  try {
+    return documents.map((document) => document.toJS());
+  } catch {
+    // An alias is checked only now.
+    return [];
+  }
+}
+
+/**
+ * Finds a file that asks for a power cycle.
+ *
+ * Any mention in a recipe counts, such as the default of a variable. A needless power cycle only takes longer, but
+ * kexec can hang a machine.
+ */
+function findPowercycle(texts: Texts, upgrades: readonly Upgrade[]): string | undefined {
+  const recipe = [...texts].find(([file, text]) => isRecipeFile(file) && /\bpowercycle\b/.test(withoutComments(text)));
+  return recipe?.[0] ?? upgrades.find(({ spec }) => dataTextAt(spec, "policy", "rebootMode") === "powercycle")?.file;
+}
+
+const tupprTimeoutSeconds = 600;
+
+/** Converts checks with tuppr's meaning: https://github.com/home-operations/tuppr/tree/main/internal/healthcheck */
+function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
+  const checks = dataListAt(spec, "healthChecks").flatMap((entry) => parseCheck(entry) ?? []);
+
+  // tuppr gives all checks the longest timeout, and never less than its default.
+  const seconds = Math.max(...checks.map(({ timeout = "" }) => durationSeconds(timeout) ?? 0));
+  const timeout = seconds > tupprTimeoutSeconds ? `${seconds}s` : undefined;
+
+  return checks.map((check) => {
+    const selectsAll = check.name === undefined && check.labelSelector === undefined;
+    return { ...check, expr: check.expr.trim(), timeout, allowEmpty: selectsAll || undefined };
+  });
+}
+
+/** Returns undefined for a check that the settings would refuse, or in which Flux substitutes a variable. */
+function parseCheck(entry: InlineValue): HealthCheck | undefined {
+  const { data: check } = checkSchema.safeParse(entry);
+  if (check === undefined) return undefined;
+
+  const selectsTwice = check.name !== undefined && check.labelSelector !== undefined;
+  const hasVariable = JSON.stringify(check).includes("${");
+  const isValid = parseExpression(check.expr).kind === "expression";
+  return isValid && !selectsTwice && !hasVariable ? check : undefined;
+}
+
+/** Fields that are carried over, that only concern tuppr's own jobs, or whose effect talos-chatops always has. */
+const coveredField =
+  /^(talos|kubernetes|talosctl|healthChecks|drain\.enabled|policy\.(rebootMode|debug|placement|priorityClassName|waitForVolumeDetach))$/;
+
+const counterparts = new Map([
+  ["hooks", "jobs"],
+  ["maintenance", "windows"],
+  ["parallelism", "operations.maxUnavailable"],
+  ["silences", "notifications"],
+  ["policy.timeout", "operations.rebootTimeout"],
+  ["policy.nodrain", "operations.drain"],
+]);
+
+function listLosses({ file, spec }: Upgrade): readonly string[] {
+  if (spec === undefined) return [`${file}, which isn't a plain tuppr object. Copy its health checks to checks.`];
+
+  const checks = dataListAt(spec, "healthChecks").flatMap((entry, index) =>
+    parseCheck(entry) ? [] : [`health check ${index + 1} in ${file}. Rewrite it under checks.`],
+  );
+  const fields = entriesAt(spec)
+    .flatMap(([key, value]) => {
+      const isSection = key === "policy" || key === "drain";
+      return isSection
+        ? entriesAt(value).map(([name, inner]) => [`${key}.${name}`, inner] as const)
+        : [[key, value] as const];
+    })
+    .filter(([field, value]) => value !== false && !coveredField.test(field))
+    .map(([field]) => {
+      const setting = counterparts.get(field);
+      return `${field} in ${file}. ${setting ? `Set ${setting} instead.` : "There is no such setting."}`;
+    });
+  return [...checks, ...fields];
+}

@@ -1,0 +1,30 @@
+/** talhelper encodes its YAML several times, and its library changes some text on the way. Such text is refused. */
+import { visit } from "yaml";
+import { type Remarks, refusal } from "../../../desired/config/remarks.ts";
+import { scalarsOf } from "../../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
+import { parseDocuments } from "../../../talos/tree/parse-documents.ts";
+
+/** Refuses the folded texts and unquoted keys in a file that talhelper may change. */
+export function checkSource(source: string, file: string, remarks: Remarks): void {
+  const { documents, lineCounter } = parseDocuments(source);
+  for (const document of documents) {
+    visit(document, {
+      Scalar(position, { type, value, source: written, range }) {
+        const place = { origin: { file, line: lineCounter.linePos(range?.[0] ?? 0).line } };
+        if (type === "BLOCK_FOLDED" && /^[ \t]|\n\n(?![^\n])/m.test(String(value)))
+          remarks.refuse(
+            refusal(place, "talhelper adds empty lines to this folded text", "Start it with | instead of >."),
+          );
+        if (position === "key" && typeof value !== "string" && String(value) !== written)
+          remarks.refuse(refusal(place, "talhelper may respell this key", "Put it in quotes."));
+      },
+    });
+  }
+}
+
+/** Refuses the texts in a config that start with an empty line, which talhelper may drop. */
+export function checkResult({ documents }: MachineConfig, remarks: Remarks): void {
+  for (const node of documents.flatMap(({ root }) => scalarsOf(root)).filter(({ text }) => text.startsWith("\n")))
+    remarks.refuse(refusal(node, "talhelper may drop the empty line at the start of this text", "Remove that line."));
+}

@@ -1,0 +1,198 @@
+/** One node of talconfig.yaml comes in. Its patches for topf and the config that they have to produce go out. */
+
+import { refusal } from "../../../desired/config/remarks.ts";
+import type { SecretsBundle } from "../../../desired/layouts/read-secrets-bundle.ts";
+import { buildConfig, type PatchStep } from "../../../desired/layouts/talhelper/build-config.ts";
+import type { TalhelperNode } from "../../../desired/layouts/talhelper/read-node.ts";
+import type { PatchScope } from "../../../desired/layouts/talhelper/read-patch.ts";
+import { splitComments } from "../../../desired/layouts/talhelper/split-comments.ts";
+import { entriesOf, isEncrypted, type Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
+import { mark } from "../../../desired/layouts/talhelper/variables.ts";
+import { requiredAt } from "../../../desired/layouts/topf/topf-file.ts";
+import { findField } from "../../../talos/fields/find-field.ts";
+import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
+import { type ConfigNode, equalNodes, meaning, nodeAt, scalarAt } from "../../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { checkResult, checkSource } from "./check-reencoding.ts";
+import type { Comments } from "./comments.ts";
+
+/** A talconfig, with the comments of its files. */
+export interface Source extends Talconfig {
+  readonly comments: Comments;
+}
+
+export interface TopfPatch {
+  /** The file's name, without a number and `.yaml`. */
+  readonly name: string;
+  /** The widest folder that it may go to. */
+  readonly scope: PatchScope;
+  /** Variables are marks. */
+  readonly text: string;
+  readonly documents: readonly ConfigNode[];
+}
+
+export interface ConvertedNode extends TalhelperNode {
+  /** In talhelper's order. */
+  readonly patches: readonly TopfPatch[];
+  readonly config: MachineConfig;
+}
+
+/** Builds a node's config as talhelper would, and converts its patches. A patch that fails goes to the remarks. */
+export async function convertNode(node: TalhelperNode, bundle: SecretsBundle, source: Source): Promise<ConvertedNode> {
+  const { remarks, comments } = source;
+  checkDeclaration(node);
+
+  const { config, steps } = await buildConfig(node, bundle, source);
+  checkResult(config, remarks);
+
+  const patches = imagePatches(node, source);
+  for (const step of steps.filter(({ patch }) => patch.text?.trim() !== ""))
+    await remarks.attempt(step.patch.sources[0] ?? {}, () => patches.push(convertPatch(step, source)));
+
+  const { id, written } = node.schematic;
+  const schematic = { id, text: written && comments.encode([written], [written]) };
+  return { ...node, schematic, patches, config };
+}
+
+function checkDeclaration({ declaration, host }: TalhelperNode): void {
+  const address = requiredAt(declaration, "ipAddress", scalarAt);
+  if (address.text.includes(","))
+    throw refusal(address, "A node has several addresses", "Write one node for each machine.");
+
+  if (/^\w[\w.-]*$/.test(host)) return;
+  throw refusal(
+    scalarAt(declaration, "hostname") ?? declaration,
+    "Cannot name a folder after this hostname",
+    "Write the part before the first dot as plain text.",
+  );
+}
+
+/** Returns topf's settings for a node's install image, without defaults. Undefined if topf can't describe it. */
+export function imageSettings({ image, schematic }: TalhelperNode) {
+  const [, factory, platform, secureboot, end] = /^(.+)\/([\w-]+)-installer(-secureboot)?\/([^/]+)$/.exec(image) ?? [];
+  if (![schematic.id, mark(".SchematicID")].some((id) => end === `${id}:${mark(".TalosVersion")}`)) return undefined;
+
+  const settings: { factory?: string; platform?: string; secureboot?: boolean } = {};
+  if (factory !== "factory.talos.dev") settings.factory = factory;
+  if (platform !== "metal") settings.platform = platform;
+  if (secureboot) settings.secureboot = true;
+  return settings;
+}
+
+/** Sets the install image, unless topf's own settings can describe it. */
+function imagePatches(node: TalhelperNode, { comments, file }: Source): TopfPatch[] {
+  if (imageSettings(node)) return [];
+
+  const image = node.image.replace(node.schematic.id, mark(".SchematicID"));
+  const documents = [buildMap({ machine: { install: { image } } }, { file })];
+  return [{ name: "install-image", scope: "all", documents, text: comments.encode(documents) }];
+}
+
+function convertPatch({ patch, before, after }: PatchStep, source: Source): TopfPatch {
+  const { comments, remarks } = source;
+  const { scope, documents, sources, text, file } = patch;
+  const named = { name: patch.name ?? topicOf(documents[0]), scope, documents };
+  if (text === undefined) return { ...named, text: comments.encode(documents, sources) };
+  if (file && isEncrypted(text)) return { ...named, text: copyEncrypted(text, file) };
+
+  if (file) checkSource(text, file, remarks);
+  const converted = { ...named, text: comments.encode([], sources) + withFinalNewline(text) };
+  return documents[0]?.kind === "list" ? toStrategic(converted, before, after, source) : converted;
+}
+
+/** Returns the text as it is, because a change would break its MAC. So it can't have variables. */
+function copyEncrypted(text: string, file: string): string {
+  const line = text.split("\n").findIndex((written) => /^[^#]*(\$[\w{$]|\{\{)/.test(written)) + 1;
+  if (line === 0) return text;
+  throw refusal(
+    { origin: { file, line } },
+    "An encrypted patch has a variable or a template",
+    "Move that part to a plain patch.",
+  );
+}
+
+/**
+ * Ends the text with a newline, if its meaning stays the same.
+ *
+ * A newline after a block of text would become part of it. Its header gets a `-`, which drops the newline again.
+ */
+function withFinalNewline(text: string): string {
+  const meaningOf = (candidate: string) => parseYaml(candidate, { file: "" }).map(meaning).join();
+  const candidates = [`${text}\n`, `${text.replace(/^(.*[:-] [|>])\n/s, "$1-\n")}\n`];
+  return text.endsWith("\n")
+    ? text
+    : (candidates.find((candidate) => meaningOf(candidate) === meaningOf(text)) ?? text);
+}
+
+/** Names a patch after its kind, or else the first key of its first section, in kebab-case. */
+function topicOf(root: ConfigNode | undefined): string {
+  const [section] = Object.values(entriesOf(root));
+  const name = scalarAt(root, "kind")?.text.replace(/Config$/, "") ?? Object.keys(entriesOf(section))[0] ?? "";
+  return name.replace(/(?<=[a-z])(?=[A-Z])|\W+/g, "-").toLowerCase();
+}
+
+/**
+ * Converts a JSON patch to a strategic merge patch.
+ *
+ * JSON patches don't work with several documents. Their effect is written as deletions, then additions.
+ */
+function toStrategic(
+  patch: TopfPatch,
+  before: MachineConfig,
+  after: MachineConfig,
+  { comments, file }: Source,
+): TopfPatch {
+  const operations = patch.documents.flatMap((list) => (list.kind === "list" ? list.items : []));
+  // These could copy a key of a plain secrets bundle into a patch.
+  const copy = operations.find((operation) => nodeAt(operation, "from"));
+  if (copy) throw refusal(copy, "Cannot convert copy or move in a JSON patch", "Use add and remove.");
+
+  const documents = effectOf(before.documents[0]?.root, after.documents[0]?.root, []).flatMap((data) =>
+    data ? buildMap(data, { file }) : [],
+  );
+  const heading = splitComments(patch.text).flatMap(({ isComment, text }) => (isComment ? `${text}\n` : []));
+  return {
+    ...patch,
+    name: patch.name || topicOf(documents[0]),
+    documents,
+    text: heading.join("") + comments.encode(documents),
+  };
+}
+
+/** Returns two patches that turn one map into the other: deletions, then additions. An empty one is undefined. */
+function effectOf(
+  before: ConfigNode | undefined,
+  after: ConfigNode | undefined,
+  path: readonly string[],
+): readonly (MapData | undefined)[] {
+  const old = entriesOf(before);
+  const now = entriesOf(after);
+  const effects = Object.keys({ ...old, ...now }).map((key) => ({
+    key,
+    parts: changeOf(old[key], now[key], [...path, key]),
+  }));
+  return [0, 1].map((index) => {
+    const entries = effects.flatMap(({ key, parts }) => (parts[index] ? [[key, parts[index]] as const] : []));
+    return entries.length > 0 ? Object.fromEntries(entries) : undefined;
+  });
+}
+
+/** Returns the deletion and the addition that turn one value into the other. */
+function changeOf(
+  old: ConfigNode | undefined,
+  now: ConfigNode | undefined,
+  path: readonly string[],
+): readonly MapData[string][] {
+  if (equalNodes(old, now)) return [];
+
+  const rule = findField(undefined, path)?.merge;
+  const overwrites = (now && rule === "replace") || (now?.kind === "scalar" && now.value);
+  if (old === undefined || overwrites) return [undefined, now];
+  if (old.kind === "map" && now?.kind === "map") return effectOf(old, now, path);
+  if (old.kind === "list" && now?.kind === "list" && !rule) {
+    const onlyAppends = old.items.every((item, index) => equalNodes(item, now.items[index]));
+    if (onlyAppends) return [undefined, now.items.slice(old.items.length)];
+  }
+  return [{ $patch: "delete" }, now];
+}

@@ -1,0 +1,83 @@
+/**
+ * Gives each patch its folder. talhelper applies global patches last, but topf applies them first.
+ * So a patch moves to a narrower folder if it has to follow a patch there.
+ */
+
+import { type ConfigNode, isEmpty, scalarAt } from "../../../talos/tree/config-node.ts";
+import type { ConvertedNode, TopfPatch } from "./convert-node.ts";
+
+interface Use {
+  readonly patch: TopfPatch;
+  /** Equal for the same patch of different nodes. */
+  readonly key: string;
+  readonly paths: readonly string[];
+  /** An index into the node's folders. */
+  depth: number;
+}
+
+/** Returns topf's name for a node's role. */
+export const topfRole = ({ role }: ConvertedNode): string => (role === "worker" ? role : "control-plane");
+
+/** Returns the path of each node's patches, without the file ending. */
+export function placePatches(nodes: readonly ConvertedNode[]): ReadonlyMap<TopfPatch, string> {
+  const stacks = nodes.map((node) => ({
+    folders: ["all", topfRole(node), `node/${node.host}`],
+    uses: node.patches.map(toUse),
+  }));
+  const findMisplaced = ({ folders, uses }: (typeof stacks)[number]) =>
+    uses.filter((use, index) => {
+      const readers = stacks.filter((other) => other.folders[use.depth] === folders[use.depth]);
+      const isShared = readers.every((other) =>
+        other.uses.some(({ key, depth }) => key === use.key && depth <= use.depth),
+      );
+      return !isShared || uses.slice(0, index).some((earlier) => earlier.depth > use.depth && overlap(earlier, use));
+    });
+
+  let misplaced = stacks.flatMap(findMisplaced);
+  while (misplaced.length > 0) {
+    for (const use of misplaced) use.depth += 1;
+    misplaced = stacks.flatMap(findMisplaced);
+  }
+
+  return new Map(stacks.flatMap(({ folders, uses }) => numberPatches(folders, uses)));
+}
+
+/** Numbers a node's patches within each folder, so that their names sort in the order in which they apply. */
+function numberPatches(folders: readonly string[], uses: readonly Use[]) {
+  return folders.flatMap((folder, depth) => {
+    const inFolder = uses.filter((use) => use.depth === depth);
+    const digits = Math.max(2, String(inFolder.length).length);
+    return inFolder.map(({ patch }, index) => {
+      const number = String(index + 1).padStart(digits, "0");
+      const name = patch.name.replace(/[^\w.-]+/g, "-") || "patch";
+      return [patch, `${folder}/${number}-${name}`] as const;
+    });
+  });
+}
+
+function toUse(patch: TopfPatch, index: number, all: readonly TopfPatch[]): Use {
+  const identify = ({ name, scope, text }: TopfPatch) => `${scope} ${name} ${text}`;
+  const repeats = all.slice(0, index).filter((other) => identify(other) === identify(patch)).length;
+  return {
+    patch,
+    key: `${repeats} ${identify(patch)}`,
+    paths: patch.documents.flatMap(touchedPaths),
+    depth: ["all", "role", "node"].indexOf(patch.scope),
+  };
+}
+
+function touchedPaths(root: ConfigNode): readonly string[] {
+  const kind = scalarAt(root, "kind")?.text;
+  if (kind === undefined) return leafPaths(root);
+  // A link gets the first alias that matches, so their order matters.
+  return [`${kind}/${kind === "LinkAliasConfig" ? "" : scalarAt(root, "name")?.text}/`];
+}
+
+function leafPaths(node: ConfigNode): readonly string[] {
+  if (node.kind !== "map" || isEmpty(node) || node.entries.has("$patch")) return [""];
+  return [...node.entries].flatMap(([key, child]) => leafPaths(child).map((path) => `${key}/${path}`));
+}
+
+function overlap(a: Use, b: Use): boolean {
+  return a.paths.some((path) => b.paths.some((other) => path.startsWith(other) || other.startsWith(path)));
+}

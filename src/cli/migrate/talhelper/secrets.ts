@@ -1,0 +1,96 @@
+import { posix } from "node:path";
+import { refusal } from "../../../desired/config/remarks.ts";
+import { aescbcVariable } from "../../../desired/layouts/talhelper/field-patches.ts";
+import { readBundle } from "../../../desired/layouts/talhelper/read-bundle.ts";
+import { isEncrypted, type Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
+import { hasMark, replaceMarks, type Variable, type Variables } from "../../../desired/layouts/talhelper/variables.ts";
+import { decryptSops } from "../../../desired/sops/decrypt-sops.ts";
+import { parseSopsFile } from "../../../desired/sops/sops-file.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { isReference } from "../../../talos/references/find-references.ts";
+import { meaning, type ScalarNode, scalarsOf } from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+
+/**
+ * Reads the secrets bundle, and refuses it if a plain secret would be copied.
+ *
+ * The bundle stays where it is. Only one with variables needs a new file, which has references instead.
+ */
+export async function convertBundle(talconfig: Talconfig) {
+  const { bundleFile: file, variables } = talconfig;
+  const source = await talconfig.files.read(file);
+  if (source === undefined) {
+    const hint = "Add the cluster's talsecret.sops.yaml next to this file, or pass its path with --secret-file.";
+    throw refusal(talconfig.written, "Cannot find the secrets bundle", hint);
+  }
+
+  const { bundle, marked = "" } = await readBundle(talconfig);
+
+  const { aescbc } = bundle;
+  if (isEncrypted(source)) talconfig.encrypted.set(file, parseSopsFile(source, file));
+  if (aescbc && isEncrypted(source)) variables.addEncrypted(aescbcVariable, file, `secrets/${aescbcVariable}`, aescbc);
+
+  // A plain secret may be in a file that Git ignores, so it is never copied.
+  let copied: readonly ScalarNode[] = [];
+  if (hasMark(marked)) copied = parseYaml(marked, { file }).flatMap(scalarsOf);
+  else if (aescbc) copied = [aescbc];
+  const plain = copied.find(({ text }) => text !== "" && !isReference(variables.withReferences(text)));
+  if (plain)
+    throw refusal(plain, "A secret of the bundle would be copied in plain text", "Encrypt its file with SOPS.");
+  if (!hasMark(marked)) return { bundle, file };
+
+  const text = replaceMarks(marked, (name) => {
+    const variable = variables.known.get(name);
+    return variable?.kind === "shell" ? `ref+envsubst://$${name}` : variable?.text;
+  });
+  return { bundle, file: posix.join(talconfig.folder, "secret-references.yaml"), text };
+}
+
+/**
+ * Refuses encrypted files without an age recipient, and secrets that talhelper may change. If a file can't be
+ * decrypted, it only warns.
+ *
+ * talhelper interprets some characters in a decrypted value. The new layout inserts the value as it is.
+ */
+export async function checkEncrypted(
+  { encrypted, variables, remarks, bundleFile }: Talconfig,
+  readKeys: () => Promise<string>,
+): Promise<void> {
+  for (const [file, source] of encrypted) {
+    const place = { origin: { file } };
+    if (!meaning(source.metadata).includes("AGE ENCRYPTED FILE")) {
+      remarks.refuse(
+        refusal(
+          source.metadata ?? place,
+          `${file} has no age recipient`,
+          "Add one to .sops.yaml, and run sops updatekeys.",
+        ),
+      );
+      continue;
+    }
+    if (file === bundleFile) continue;
+
+    try {
+      const values = (await decryptSops(source, await readKeys())).flatMap(scalarsOf);
+      const hint = "Change the secret first. See docs/guides/migrate.md#secrets.";
+      for (const node of values.filter((value) => isInterpreted(value, variables)))
+        remarks.refuse(refusal(node, "talhelper may change this secret, because it has special characters", hint));
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      remarks.warn(
+        "secrets_unchecked",
+        place,
+        `Secrets were compared only by name: ${error.message}`,
+        "With the age key, migrate also finds values that talhelper changes, such as those with a $.",
+      );
+    }
+  }
+}
+
+function isInterpreted({ text, origin }: ScalarNode, { known, uses }: Variables): boolean {
+  const isInFile = (variable: Variable) => variable.origin?.file === origin?.file;
+  if (![...known.values()].some(isInFile)) return /\$[\w{$]|\{\{/.test(text);
+
+  const isUsed = uses.some(({ variable }) => isInFile(variable) && variable.origin?.line === origin?.line);
+  return isUsed && /\$[A-Z\d_{]|[\\\n']|^[[{"&*!#\s]|\s#|\s$/.test(text);
+}

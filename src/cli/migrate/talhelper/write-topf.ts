@@ -1,0 +1,133 @@
+/** Converted nodes come in. The texts of topf.yaml, its patches and its schematics go out. */
+import { posix } from "node:path";
+import type { Talconfig } from "../../../desired/layouts/talhelper/talconfig.ts";
+import { hasMark, replaceMarks } from "../../../desired/layouts/talhelper/variables.ts";
+import { talosVersion } from "../../../desired/layouts/talhelper/versions.ts";
+import { isIpAddress } from "../../../talos/fields/parse-scalar.ts";
+import { emptySchematic } from "../../../talos/images/image-reference.ts";
+import { buildMap, buildScalar, type MapData } from "../../../talos/tree/build-map.ts";
+import { mapScalars, type ScalarNode, scalarAt, withText } from "../../../talos/tree/config-node.ts";
+import { type ConvertedNode, imageSettings, type Source } from "./convert-node.ts";
+import { placePatches, topfRole } from "./place-patches.ts";
+
+const contractComment = `# talos-chatops generates the config in the form of this version, which the patches are written for.
+# Keep it when you raise talosVersion: newer versions of Talos accept this form. topf itself ignores it.
+`;
+
+/** Returns the texts of topf.yaml, its patches and its schematics, by their paths from the repository root. */
+export async function writeTopf(
+  nodes: readonly ConvertedNode[],
+  bundleFile: string,
+  talconfig: Source,
+): Promise<Map<string, string>> {
+  const { folder, root, file, comments, variables } = talconfig;
+  const patchesDir = await choosePatchesDir(talconfig);
+  const writes = new Map<string, string>();
+  const write = (path: string, text: string) => writes.set(posix.join(folder, patchesDir ?? "", path), text);
+
+  const data: Record<string, ScalarNode> = {};
+  for (const [{ text }, path] of placePatches(nodes)) {
+    if (hasMark(text)) write(`${path}.yaml.tpl`, toTemplate(text, data, talconfig));
+    else write(`${path}.yaml`, text);
+  }
+
+  const images = nodes.map((node) => {
+    const { id, text } = node.schematic;
+    const path = `schematics/${schematicName(node, nodes)}.yaml`;
+    if (text !== undefined) write(path, text);
+    const schematicId = text === undefined ? id : `@${posix.join(patchesDir ?? "", path)}`;
+    const settings = imageSettings(node) ?? {};
+    return schematicId === emptySchematic ? settings : { ...settings, schematicId };
+  });
+  const isShared = new Set(images.map((image) => JSON.stringify(image))).size === 1;
+  const sharedImage = isShared ? images[0] : undefined;
+  const nodeImages = isShared ? [] : images;
+
+  const encode = (map: MapData) =>
+    comments.encode([
+      mapScalars(buildMap(map, { file }), (node) =>
+        hasMark(node.text) ? withText(node, variables.withReferences(node.text)) : node,
+      ),
+    ]);
+  const version = talosVersion(talconfig);
+  const sections = [
+    encode({
+      clusterName: scalarAt(root, "clusterName"),
+      clusterEndpoint: scalarAt(root, "endpoint"),
+      talosVersion: atDefinition(version, "talosVersion", talconfig),
+      kubernetesVersion: atDefinition(scalarAt(root, "kubernetesVersion"), "kubernetesVersion", talconfig),
+      ...sharedImage,
+      secretsPath: posix.relative(folder, bundleFile),
+      patchesDir,
+    }),
+    contractComment + encode({ versionContract: version.text.split(".", 2).join(".") }),
+    Object.keys(data).length > 0 ? encode({ data }) : "",
+    encode({
+      nodes: nodes.map((node, index) =>
+        buildMap({ ...nodeEntry(node), ...nodeImages[index] }, node.declaration.origin ?? { file }),
+      ),
+    }),
+    comments.unwritten().replace(/^#/, "# Other comments from talhelper's files:\n#"),
+  ];
+  return writes.set(posix.join(folder, "topf.yaml"), sections.filter(Boolean).join("\n"));
+}
+
+/** Chooses a subfolder if topf's usual folders have files. topf reads every file there, so they have to be new. */
+async function choosePatchesDir({ files, folder }: Talconfig): Promise<string | undefined> {
+  const lists = ["all", "control-plane", "worker", "node", "schematics"].map((name) =>
+    files.list(posix.join(folder, name)),
+  );
+  return (await Promise.all(lists)).flat().length > 0 ? "topf" : undefined;
+}
+
+/** Turns a text with marks into a Go template. Adds the variables that it uses to `data`. */
+function toTemplate(text: string, data: Record<string, ScalarNode>, talconfig: Talconfig): string {
+  const expression = (name: string) => {
+    const variable = talconfig.variables.known.get(name);
+    if (variable === undefined) return name;
+    if (variable.kind === "shell") return `env "${name}"`;
+    if (name === variableAt("kubernetesVersion", talconfig)) return ".KubernetesVersion";
+    if (name === variableAt("talosVersion", talconfig))
+      return variable.text.startsWith("v") ? ".TalosVersion" : 'trimPrefix "v" .TalosVersion';
+
+    data[name] = buildScalar(variable.kind === "plain" ? variable.text : variable.text.slice(0, -1), variable.origin);
+    return `.Data.${name}`;
+  };
+
+  return replaceMarks(text.replace(/\{\{+|\{(?=\uE000)/g, '{{ "$&" }}'), (name) => `{{ ${expression(name)} }}`);
+}
+
+function variableAt(key: string, { written }: Talconfig): string | undefined {
+  return /^\$\{?(\w+)\}?$/.exec(scalarAt(written, key)?.text ?? "")?.[1];
+}
+
+/** Gives a version the origin of its variable, because Renovate's comment is there. */
+function atDefinition(node: ScalarNode | undefined, key: string, talconfig: Talconfig): ScalarNode | undefined {
+  if (node === undefined) return undefined;
+
+  const variable = talconfig.variables.known.get(variableAt(key, talconfig) ?? "");
+  return { ...node, origin: variable?.origin ?? node.origin };
+}
+
+function schematicName(node: ConvertedNode, nodes: readonly ConvertedNode[]): string {
+  const isSame = ({ schematic }: ConvertedNode) => schematic.text === node.schematic.text;
+  if (nodes.every(isSame)) return "all";
+
+  const belongsToRole = nodes.every((other) => isSame(other) === (other.role === node.role));
+  if (belongsToRole) return topfRole(node);
+  return (nodes.find(isSame) ?? node).host;
+}
+
+function nodeEntry(node: ConvertedNode): MapData {
+  return {
+    host: node.host,
+    ip: dnsAddress(node) ? undefined : scalarAt(node.declaration, "ipAddress"),
+    role: topfRole(node),
+  };
+}
+
+/** Returns a node's `ipAddress` if it is a DNS name. talhelper allows that, but topf's `ip` doesn't. */
+export function dnsAddress({ declaration }: ConvertedNode): string | undefined {
+  const address = scalarAt(declaration, "ipAddress")?.text ?? "";
+  return isIpAddress(address) || hasMark(address) ? undefined : address;
+}

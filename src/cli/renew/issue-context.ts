@@ -1,0 +1,56 @@
+/** Signs a cluster's new certificate for the workflows, and tries it on a node. */
+import { connectTalos } from "../../adapters/talos/connect-talos.ts";
+import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import { UserError } from "../../shared/errors.ts";
+import { probeNodes } from "../doctor/examine-talos.ts";
+import { workflowAccess } from "../setup/plan-secrets.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { FoundAuthority } from "./find-authority.ts";
+import type { OwnContext } from "./own-context.ts";
+
+export interface IssuedContext {
+  /** As a talosconfig writes it. Contains the private key. */
+  readonly entry: { readonly endpoints: readonly string[] } & Readonly<Record<"ca" | "crt" | "key", string>>;
+  readonly expires: Date;
+  /** The name of a node that accepted it. */
+  readonly acceptedBy: string;
+}
+
+/**
+ * Creates a context with a new certificate. Like `setup`, it copies the endpoints from the user's own context.
+ * Without one, the endpoints are the control plane nodes.
+ *
+ * @throws UserError `unreachable` unless a node accepts the certificate
+ */
+export async function issueContext(
+  call: CommandCall,
+  cluster: Cluster,
+  { authority, controlPlane }: FoundAuthority,
+  own: OwnContext | undefined,
+): Promise<IssuedContext> {
+  const { certificate, key, expires } = signCertificate(authority, { ...workflowAccess, now: new Date() });
+  const entry = {
+    endpoints: own?.context.endpoints ?? controlPlane.map(({ address }) => address),
+    ca: btoa(own?.context.authorities ?? authority.certificate.toString()),
+    crt: btoa(certificate),
+    key: btoa(key),
+  };
+
+  // The proxy is for this machine, so the workflows don't get it.
+  const answers = await tryContext(call, { ...entry, "proxy-url": own?.context.proxyUrl }, controlPlane);
+  const accepted = answers.find(({ problem }) => problem === undefined);
+  if (accepted !== undefined) return { entry, expires, acceptedBy: accepted.node };
+
+  const problems = answers.map(({ node, problem }) => `${node} (${problem})`).join(", ");
+  throw new UserError(`Nothing was changed: no node of ${cluster.name} accepted the new certificate: ${problems}`, {
+    code: "unreachable",
+    hint: `Check that this machine reaches ${entry.endpoints.join(", ")}, and that machine.ca in the repository is the CA of the nodes.`,
+  });
+}
+
+async function tryContext(call: CommandCall, entry: object, nodes: readonly Node[]) {
+  const talosconfig = { text: JSON.stringify({ contexts: { renewed: entry } }) };
+  const talos = await connectTalos({ talosconfig, environment: call.environment, now: () => new Date() });
+  return probeNodes(talos, nodes, call).finally(() => talos.close());
+}

@@ -1,0 +1,105 @@
+/** Plans where a new certificate goes: into each secret that `setup` created, and into the user's own talosconfig. */
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import type { TalosAuthority } from "../../adapters/talos/talosconfig/read-authority.ts";
+import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import { UserError } from "../../shared/errors.ts";
+import { isDueForRenewal } from "../../shared/renewal.ts";
+import { describeSecret, formatContexts, listPlaces, whyNoContexts, workflowAccess } from "../setup/plan-secrets.ts";
+import type { SetupState } from "../setup/setup-state.ts";
+import type { SetupStep } from "../setup/setup-step.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { findAuthority } from "./find-authority.ts";
+import { type IssuedContext, issueContext } from "./issue-context.ts";
+import { findOwnContext, type OwnContext, replaceOwnCertificate } from "./own-context.ts";
+
+interface Renewal {
+  readonly cluster: Cluster;
+  readonly authority: TalosAuthority;
+  readonly own: OwnContext | undefined;
+  readonly issued: IssuedContext;
+}
+
+const secretName = "TALOSCONFIG";
+const runAgain = "Run talos-chatops renew again.";
+
+/**
+ * Signs a certificate for each cluster, and plans the steps that store them. It changes nothing.
+ *
+ * One secret holds all clusters. So the settings come from GitHub, because an old checkout could lack a cluster.
+ * @throws UserError unless a node of every cluster accepts its new certificate
+ */
+export async function planRenewal(call: CommandCall, proposed: SetupState): Promise<readonly SetupStep[]> {
+  const state = await atDefaultBranch(call, proposed);
+  const { clusters } = await readSettings(state.files, { signal: call.signal });
+  const hint = whyNoContexts(call, clusters, "renew");
+  if (hint) throw new UserError("Cannot tell which context belongs to which cluster", { code: "input_invalid", hint });
+
+  const renewals: Renewal[] = [];
+  for (const cluster of clusters) {
+    const found = await findAuthority(call, cluster, state);
+    const own = await findOwnContext(call, cluster, found.authority);
+    renewals.push({ cluster, authority: found.authority, own, issued: await issueContext(call, cluster, found, own) });
+  }
+
+  return [...(await planSecret(call, state, renewals)), ...renewals.flatMap(planOwnContext)];
+}
+
+/** Only replaces. `setup` creates the secret, because it first limits the environment to the default branch. */
+async function planSecret(call: CommandCall, state: SetupState, renewals: readonly Renewal[]) {
+  const places = await listPlaces(call, state, { clusters: renewals.map(({ cluster }) => cluster) });
+  const lacking = places.filter(({ existing }) => existing?.includes(secretName) === false);
+  const holding = places.filter((place) => !lacking.includes(place));
+
+  const steps: SetupStep[] = [];
+  if (holding.length > 0) {
+    const { where, store } = describeSecret(call, state, secretName, holding);
+    const value = formatContexts(renewals.map(({ cluster, issued }) => [cluster, issued.entry]));
+    steps.push({
+      title: `Replace the secret ${secretName} in ${where}`,
+      details: store && renewals.map(describeIssued),
+      manual:
+        "Log in as a repository admin with gh auth login, or set GITHUB_TOKEN. Then run talos-chatops renew again.",
+      apply: store && (() => store(value)),
+    });
+  }
+  if (lacking.length > 0) {
+    const { where } = describeSecret(call, state, secretName, lacking);
+    steps.push({ title: `Create the secret ${secretName} in ${where}`, manual: "Run talos-chatops setup." });
+  }
+  return steps;
+}
+
+function describeIssued({ cluster, issued: { entry, expires, acceptedBy } }: Renewal): string {
+  const certificate = `${workflowAccess.roles.join(", ")} until ${dayOf(expires)}`;
+  return `${cluster.name}: ${certificate}, accepted by ${acceptedBy}. Endpoints: ${entry.endpoints.join(", ")}.`;
+}
+
+/** The user's context gets a key of its own, and keeps its roles. */
+function planOwnContext({ authority, own }: Renewal): readonly SetupStep[] {
+  if (own === undefined || !isDueForRenewal(own.certificate)) return [];
+
+  const { roles } = own.certificate;
+  const client = signCertificate(authority, { roles, hours: workflowAccess.hours, now: new Date() });
+  return [
+    {
+      title: `Replace the certificate of the context ${own.context.name} in ${own.path}`,
+      details: [`${roles.join(", ")} until ${dayOf(client.expires)} instead of ${dayOf(own.certificate.expires)}.`],
+      manual: runAgain,
+      apply: () => replaceOwnCertificate(own, client),
+    },
+  ];
+}
+
+const dayOf = (date: Date): string => date.toISOString().slice(0, 10);
+
+/** A forgotten pull request of `setup` could lack a cluster too, so it counts only until the first one is merged. */
+async function atDefaultBranch({ signal }: CommandCall, state: SetupState): Promise<SetupState> {
+  if (state.remote === undefined) return state;
+
+  const files = openRepositoryFiles(state.remote.github, state.remote.branch.sha);
+  const hasSettings = (await files.read(defaultSettingsPath, { signal })) !== undefined;
+  return hasSettings ? { ...state, files } : state;
+}

@@ -1,0 +1,113 @@
+/** The copy of talos-chatops that the workflows use. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import packageJson from "../../../package.json" with { type: "json" };
+import { findPublicCommit, isAncestor } from "../../adapters/github/commits.ts";
+import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
+import { readHead, readRemote } from "../../adapters/workspace/git.ts";
+import { UserError } from "../../shared/errors.ts";
+import { ownerPlaceholder, publisher } from "../../shared/publisher.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { findUpward } from "../terminal/open-repository.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface ActionSource {
+  readonly owner: string;
+  /** A full commit id. */
+  readonly commit: string;
+  /** The tag or branch that Renovate and Dependabot look at for updates. */
+  readonly follows: string;
+}
+
+export interface NamedSource {
+  readonly owner: string;
+  readonly ref: string;
+  /** The comment after a pin. */
+  readonly follows?: string;
+}
+
+const releaseTag = `v${packageJson.version}`;
+
+/** The clone or npm package that this program runs from. */
+export const packageRoot = findUpward(import.meta.dirname, "package.json") ?? import.meta.dirname;
+
+/** Finds the copy of talos-chatops to pin the workflows to: `--action`, else the default source. */
+export async function findAction(call: CommandCall, state: SetupState): Promise<ActionSource> {
+  const given = call.options.text("action");
+  if (given === undefined) return chooseAction(await runningSource(), usedSource(state), state.remote?.github, call);
+
+  const source = parseSource(given);
+  if (source === undefined) throw unusable(`invalid --action ${JSON.stringify(given)}`);
+  return lookUp(source, state.remote?.github, call);
+}
+
+/** Chooses the copy that is running, unless the workflows use another owner's copy, or Renovate has moved them ahead. */
+export async function chooseAction(
+  running: NamedSource | undefined,
+  used: NamedSource | undefined,
+  github: GitHub | undefined,
+  options: GitHubCallOptions,
+): Promise<ActionSource> {
+  if (used && used.owner !== running?.owner) return lookUp(used, github, options);
+  if (running === undefined) throw unusable("this copy of talos-chatops isn't on GitHub");
+
+  const own = await lookUp(running, github, options);
+  if (!github || !used || !isCommit(used.ref)) return own;
+
+  const isBehind = await isAncestor(repositoryOf(own, github), { commit: own.commit, of: used.ref }, options);
+  return isBehind ? lookUp(used, github, options) : own;
+}
+
+async function lookUp(source: NamedSource, github: GitHub | undefined, options: GitHubCallOptions) {
+  const { owner, ref, follows } = source;
+  const name = `${owner}/talos-chatops@${ref}`;
+  if (github === undefined) {
+    if (isCommit(ref)) return { owner, commit: ref, follows: follows ?? "main" };
+    throw unusable(
+      `there is no token to look up ${name}`,
+      "Run gh auth login, or pass --action with a full commit id.",
+    );
+  }
+
+  // GitHub runs a private action only in those of its owner's repositories that were given access.
+  const found = await findPublicCommit(repositoryOf(source, github), ref, options);
+  if (found === undefined) throw unusable(`${name} doesn't exist or isn't public`);
+  if (!found.sha.startsWith(ref)) return { owner, commit: found.sha, follows: ref };
+
+  const release = await findPublicCommit(repositoryOf(source, github), releaseTag, options);
+  const fallback = release?.sha === found.sha ? releaseTag : found.defaultBranch;
+  return { owner, commit: found.sha, follows: follows ?? fallback };
+}
+
+function repositoryOf({ owner }: { readonly owner: string }, github: GitHub): GitHub {
+  return { ...github, at: { owner, repo: "talos-chatops" } };
+}
+
+function isCommit(ref: string): boolean {
+  return /^[0-9a-f]{40}$/.test(ref);
+}
+
+/** Returns the first pin in the workflows. */
+function usedSource({ workflows }: SetupState): NamedSource | undefined {
+  const [source] = workflows.flatMap(({ uses }) => uses.flatMap((name) => parseSource(name) ?? []));
+  const after = workflows.map(({ text }) => text.split(`@${source?.ref}`)[1]).find(Boolean) ?? "";
+  return source && { ...source, follows: /^["']? +# *(\S+)/.exec(after)?.[1] };
+}
+
+async function runningSource(): Promise<NamedSource | undefined> {
+  if (!existsSync(join(packageRoot, ".git"))) return parseSource(`${publisher}@${releaseTag}`);
+  const [origin, head] = await Promise.all([readRemote(packageRoot), readHead(packageRoot)]);
+  return origin?.host === "github.com" && head ? parseSource(`${origin.repository}@${head.commit}`) : undefined;
+}
+
+function parseSource(text: string): NamedSource | undefined {
+  const [, owner, ref] = /^([\w-]+)\/talos-chatops@([\w./-]+)$/.exec(text) ?? [];
+  return owner && ref && owner !== ownerPlaceholder ? { owner, ref } : undefined;
+}
+
+function unusable(
+  reason: string,
+  hint = "Push talos-chatops to a public repository of that name. Then pass it like this: --action acme/talos-chatops@main.",
+): UserError {
+  return new UserError(`Cannot pin the workflows: ${reason}`, { code: "input_invalid", hint });
+}

@@ -1,0 +1,66 @@
+import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
+import { botApp, webhookPath } from "../../shared/app-needs.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { chooseBot } from "./choose.ts";
+import { type AppPlan, planApp } from "./plan-app.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface BotPlan {
+  /** For the settings. Undefined for no bot. */
+  readonly appId: number | undefined;
+  /** Set if this machine has the App's key, or is about to get it. */
+  readonly app?: AppPlan;
+  /** Puts a new App's ID into the text of the settings. Call it after the App's steps. */
+  readonly complete?: (text: string) => string;
+}
+
+/** Stands in the settings until GitHub has given the new App its ID. */
+const pendingAppId = 999_999_999;
+
+/** Asks for the bot, and plans what its App lacks. The answer `new` reuses an App that an earlier run registered. */
+export async function planBot(call: CommandCall, state: SetupState, current: number | undefined): Promise<BotPlan> {
+  const chosen = await chooseBot(call, current);
+  const webhookUrl = readWebhookUrl(call);
+  if (chosen !== "new" && !(await hasKey(call, state, chosen))) {
+    if (webhookUrl === undefined) return { appId: chosen };
+    throw new UserError("Cannot use --bot-url: setup hasn't saved the App's key on this machine", {
+      code: "input_invalid",
+      hint: "Set the webhook URL on the App's page, or register an App with --bot new.",
+    });
+  }
+
+  const details = [`Its ID replaces ${pendingAppId} in the settings.`, describeEvents(webhookUrl)];
+  const app = await planApp(call, state, { kind: botApp, webhookUrl, details });
+  const complete = (text: string) => text.replace(`appId: ${pendingAppId}`, `appId: ${app.appId()}`);
+  return { appId: app.appId() ?? pendingAppId, app, complete };
+}
+
+/** Reads `--bot-url`, and adds the default webhook path if it has no path. */
+function readWebhookUrl({ options }: CommandCall): string | undefined {
+  const given = options.text("botUrl");
+  if (given === undefined) return undefined;
+
+  const url = URL.parse(given);
+  if (url === null || url.protocol !== "https:" || url.username !== "") {
+    throw new UserError("Invalid --bot-url: it isn't an HTTPS URL", {
+      code: "input_invalid",
+      hint: "Use the bot's public URL, such as https://talos-bot.example.com.",
+    });
+  }
+
+  if (url.pathname === "/") url.pathname = webhookPath;
+  return url.href;
+}
+
+async function hasKey({ environment }: CommandCall, { remote, clients }: SetupState, appId: number | undefined) {
+  if (remote === undefined || clients.repository === undefined) return false;
+
+  const saved = await readAppFile(appFileOf(environment, clients.repository, "bot"));
+  return Number(saved?.["APP_ID"]) === appId;
+}
+
+function describeEvents(webhookUrl: string | undefined): string {
+  if (webhookUrl === undefined) return "The bot needs no public address: it fetches its events from GitHub.";
+  return `GitHub sends its events to ${new URL(webhookUrl).host}.`;
+}

@@ -1,0 +1,38 @@
+import { listDisabledWorkflows } from "../../adapters/github/actions-settings.ts";
+import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
+import { enableWorkflow } from "../../adapters/github/configure-repository.ts";
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+const manual = "Open Actions, select the workflow, and choose Enable workflow.";
+
+/**
+ * Plans to turn on those of our workflows that are off, as they are after `uninstall`.
+ *
+ * GitHub may not list a deleted workflow until its file is back, so that one has to wait for the merge.
+ */
+export async function planEnabling(call: CommandCall, { remote }: SetupState, paths: readonly string[]) {
+  if (remote === undefined) return [];
+
+  const { github, branch } = remote;
+  const disabled = await listDisabledWorkflows(github, call);
+  const files = openRepositoryFiles(github, branch.sha);
+  const steps: SetupStep[] = [];
+  let isReturning = false;
+
+  for (const path of paths) {
+    if (disabled.kind === "found" && disabled.value.includes(path)) {
+      steps.push({ title: `Turn on the workflow ${path}`, manual, apply: () => enableWorkflow(github, path, call) });
+    } else if ((await files.read(path, call)) === undefined) {
+      isReturning ||= (await findCommitBeforeDeletion(github, { sha: branch.sha, path }, call)) !== undefined;
+    }
+  }
+  return isReturning ? [...steps, afterMerge] : steps;
+}
+
+const afterMerge: SetupStep = {
+  title: "Run setup again after the merge",
+  manual: "It turns on the workflows that uninstall has turned off.",
+};

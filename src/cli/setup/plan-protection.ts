@@ -1,0 +1,116 @@
+/** The ruleset and the code owners. Together they require a review of the cluster's files, and of nothing else. */
+import { protectDefaultBranch, rulesetName } from "../../adapters/github/branch-rules.ts";
+import { covers, ownersOf } from "../doctor/code-owners.ts";
+import { describeStops, pushersAreAdmins } from "../doctor/examine-credentials.ts";
+import {
+  needsApproval,
+  type Ownership,
+  type OwnersSubject,
+  ownsEverything,
+  readOwnership,
+  roleOf,
+} from "../doctor/examine-owners.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+export interface Protection {
+  readonly steps: readonly SetupStep[];
+  readonly files: readonly (readonly [path: string, text: string])[];
+}
+
+const heading = "# talos-chatops runs or applies these files. Keep these lines last, because the last match wins.";
+/** These show `uninstall` which lines `setup` has added, and which it has turned into comments. */
+const addedMark = " # added by talos-chatops";
+const disabledMark = "# turned off by talos-chatops: ";
+
+/** Plans the protection of the default branch. Without approvals, it does so only if you ask, or have such a rule. */
+export async function planProtection(
+  call: CommandCall,
+  state: SetupState,
+  subject: Omit<OwnersSubject, "files">,
+): Promise<Protection> {
+  const { remote, defaultBranch, files } = state;
+  const isProtected = remote?.rules.kind === "reviewed";
+  if (!hasEnvironments(state)) return { steps: [], files: [] };
+  if (!isProtected && !needsApproval(subject.settings) && !call.options.flag("protectBranch")) {
+    call.output.say(`note: ${pushersAreAdmins(defaultBranch).message}. To require reviews, use --protect-branch.`);
+    return { steps: [], files: [] };
+  }
+
+  const title = `Require a code owner's review for changes to the workflows and the cluster's files on ${defaultBranch}`;
+  const manual = "See docs/guides/action.md#3-protect-the-default-branch.";
+  if (remote === undefined) return { steps: [{ title, manual }], files: [] };
+
+  const found = await readOwnership(remote.github, { ...subject, files }, call);
+  const ownership = hasNoRule(remote) && !found.needed.includes("/") ? withoutCatchAll(found) : found;
+  const text = withOwners(ownership, await chooseOwners(call, remote, ownership));
+
+  const details = [
+    `${describeStops(defaultBranch, { reviewsAll: found.needed.includes("/") || ownsEverything(ownership) })}.`,
+    'Admins can still push. To merge without a review, they tick "Merge without waiting for requirements to be met (bypass rules)".',
+    `New code owners count only after you merge ${found.path}, so merge it soon.`,
+  ];
+  if (ownership.text !== found.text)
+    details.push(`The line for all files in ${found.path} becomes a comment, because it would stop all automerge.`);
+
+  const creates = [`ruleset ${rulesetName}` as const];
+  const step = { title, details, manual, creates, apply: () => protectDefaultBranch(remote.github, call) };
+  return { steps: isProtected ? [] : [step], files: [[found.path, text]] };
+}
+
+/** Undoes the changes that `setup` made to CODEOWNERS. Returns undefined if no line is left. */
+export function restoreOwners(text: string): string | undefined {
+  const lines = text.split(/(?<=\n)/);
+  const isGapBeforeHeading = (line: string, index: number) =>
+    line.trim() === "" && lines[index + 1]?.trim() === heading;
+  const isAdded = (line: string) => line.trim() === heading || line.trimEnd().endsWith(addedMark);
+
+  const restored = lines
+    .filter((line, index) => !isAdded(line) && !isGapBeforeHeading(line, index))
+    .map((line) => (line.startsWith(disabledMark) ? line.slice(disabledMark.length) : line))
+    .join("");
+  return restored === "" && text !== "" ? undefined : restored;
+}
+
+function hasNoRule({ rules }: RemoteState): boolean {
+  return rules.kind === "open" && rules.classic === undefined && !rules.hasRuleset;
+}
+
+/** Without a rule, a line such as `* @ann` only requests reviews. With the new rule, it would block every pull request. */
+function withoutCatchAll(ownership: Ownership): Ownership {
+  const lines = ownership.rules.filter(({ pattern }) => covers(pattern, "/")).map(({ line }) => line);
+  const text = ownership.text
+    .split("\n")
+    .map((source, index) => (lines.includes(index + 1) ? disabledMark + source : source));
+  return { ...ownership, text: text.join("\n"), rules: ownership.rules.filter(({ line }) => !lines.includes(line)) };
+}
+
+/**
+ * Chooses those who may approve the changes of every cluster, because the workflows reach all clusters.
+ *
+ * You are an owner too: as an admin you gain nothing by it, and a single owner's pull requests would need no review.
+ */
+async function chooseOwners(call: CommandCall, { github, login }: RemoteState, { approvers }: Ownership) {
+  const owners = new Set<string>();
+  for (const name of approvers.flat().filter((each) => approvers.every((names) => names.includes(each)))) {
+    const mayOwn = name.includes("/") || ["write", "maintain", "admin"].includes(await roleOf(github, name, call));
+    if (mayOwn) owners.add(name);
+  }
+  return [...owners.add(login.toLowerCase())];
+}
+
+/** Returns the file's text with a last line for each path that has no owner, or one who may not approve. */
+function withOwners({ text, rules, needed, outsiders }: Ownership, owners: readonly string[]): string {
+  const isWeak = (names: readonly string[]) => names.length === 0 || names.some((name) => outsiders.includes(name));
+  if (!needed.some((path) => ownersOf(path, rules).some(isWeak))) return text;
+
+  const added = needed.map((path) => [toPattern(path), ...owners.map((name) => `@${name}`)].join(" ") + addedMark);
+  const kept = text.split("\n").filter((line) => line !== heading && !added.includes(line));
+  return `${kept.join("\n").trimEnd()}\n\n${heading}\n${added.join("\n")}\n`.trimStart();
+}
+
+/** CODEOWNERS can't escape every character, so `?` stands for the unusual ones. */
+function toPattern(path: string): string {
+  return path === "/" ? "*" : `/${path.replace(/[^\w./@+-]/g, "?")}`;
+}

@@ -1,0 +1,77 @@
+/** The repository settings that commands need. What the token can't read becomes a step for the user. */
+import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
+import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
+import { issueLabel } from "../../adapters/github/sticky-issue.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
+import { hasLabel } from "../doctor/check-runners.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { planEnvironments } from "./plan-environments.ts";
+import { type Protection, planProtection } from "./plan-protection.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+type Steps = Promise<readonly SetupStep[]>;
+
+/** Plans fork approval, environments, the ruleset with its code owners, labels and the runner. */
+export async function planRepository(
+  call: CommandCall,
+  state: SetupState,
+  settings: Settings,
+  runner: string,
+): Promise<Protection> {
+  const forks = await planForks(call, state);
+  const { steps, reviewers } = await planEnvironments(call, state, settings);
+  const protection = await planProtection(call, state, { settings, reviewers });
+  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, runner))];
+  return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files };
+}
+
+async function planForks(call: CommandCall, { remote }: SetupState): Steps {
+  if (remote?.branch.isPublic === false) return [];
+  const policy = remote && (await readForkApproval(remote.github, call));
+  if (policy?.kind === "found" && policy.value === "all_external_contributors") return [];
+
+  const step = {
+    title: 'Turn on "Require approval for all external contributors"',
+    details: [
+      "In a public repository, a fork can add a workflow that uses your runner. Read it before you approve it.",
+    ],
+    manual: "Open Settings, Actions, General.",
+  };
+  if (remote === undefined || policy?.kind !== "found") return [step];
+  return [{ ...step, creates: ["fork approval"], apply: () => requireForkApproval(remote.github, call) }];
+}
+
+/** Lists the labels that a repository needs. Only the bot takes labels as commands. */
+export function labelsOf(bot: Settings["bot"]): readonly string[] {
+  return [issueLabel, ...(bot ? ["talos/diff", "talos/apply/all", "talos/upgrade/all"] : [])];
+}
+
+async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Settings): Steps {
+  if (remote === undefined) return [];
+
+  const names = labelsOf(bot);
+  const found = await Promise.all(names.map((name) => findLabel(remote.github, name, call)));
+  return names
+    .filter((_, index) => found[index]?.kind === "missing")
+    .map((name) => ({
+      title: `Create the label ${name}`,
+      manual: "Open Issues, Labels.",
+      creates: [`label ${name}`],
+      apply: () => createLabel(remote.github, name, call),
+    }));
+}
+
+async function planRunner(call: CommandCall, { remote }: SetupState, label: string): Steps {
+  if (call.options.flag("compose")) return [];
+
+  const found = remote && (await listRunners(remote.github, call));
+  if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];
+
+  return [
+    {
+      title: `Start a runner with the label ${label}, or a scale set with that name`,
+      manual: "Run setup again with --compose, or see docs/guides/runners.md.",
+    },
+  ];
+}

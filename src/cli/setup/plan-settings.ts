@@ -1,0 +1,73 @@
+import { posix } from "node:path";
+import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { recordReads } from "../../desired/cluster/repository-files.ts";
+import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import { readProposed } from "../../desired/settings/propose-clusters.ts";
+import { UserError } from "../../shared/errors.ts";
+import { proposeSettings } from "../init/propose-settings.ts";
+import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { SetupState } from "./setup-state.ts";
+
+export interface SetupLayout {
+  /** Of the settings file. */
+  readonly text: string;
+  readonly clusters: readonly Cluster[];
+  /** Patterns for a workflow's `paths`. They cover every file that rendering looks for. */
+  readonly paths: readonly string[];
+  readonly usesSops: boolean;
+}
+
+/** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
+export async function findSetupLayout(call: CommandCall, { files, local }: SetupState): Promise<SetupLayout> {
+  const { output, signal } = call;
+  const localText = await local.files.read(defaultSettingsPath, call);
+  const existing = (await files.read(defaultSettingsPath, call)) ?? localText;
+  if (localText !== undefined && localText !== existing) {
+    output.say(
+      `note: setup uses ${defaultSettingsPath} from GitHub, and your copy differs. To use your edits, merge them first.`,
+    );
+  }
+
+  let text = existing;
+  if (text === undefined) {
+    const tracked = await onlyTracked(local.root, local.files);
+    text = await proposeSettings(await openRenderContext(tracked, { signal }));
+  }
+  const clusters = await readProposed(text, local.files);
+
+  const used = new Map<string, string | undefined>();
+  for (const cluster of clusters) {
+    const finding = await checkCluster(call, cluster, { ...local, files: recordReads(local.files, used) });
+    output.say(formatFinding(finding, output.color.stderr).trimEnd());
+    if (existing === undefined && !describeFinding(finding).nodes.every(({ ok }) => ok)) {
+      throw new UserError("Nothing was changed: the detected settings are incomplete", {
+        code: "layout_unknown",
+        hint: `Run talos-chatops init and complete ${defaultSettingsPath}. Then run setup again.`,
+      });
+    }
+  }
+
+  // topf also reads patch folders that don't exist yet.
+  const hasRootTopf = clusters.some(({ config }) => config.topf?.includes("/") === false);
+  if (hasRootTopf) {
+    for (const name of ["all", "control-plane", "worker", "class", "node"]) used.set(`${name}/*`, "");
+  }
+
+  const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
+  return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
+}
+
+/** Widens paths to patterns for whole folders, so that the file of a new node counts too. */
+function toPatterns(paths: readonly string[]): ReadonlySet<string> {
+  const folders = paths.map(posix.dirname).toSorted((a, b) => a.length - b.length);
+  return new Set(
+    paths.map((path) => {
+      const folder = folders.find((name) => path.startsWith(`${name}/`));
+      if (folder !== undefined) return `${folder}/**`;
+      return path.startsWith(".") ? path : `*${posix.extname(path)}`;
+    }),
+  );
+}

@@ -1,0 +1,54 @@
+/** What you start after `setup`: the bot alone, or with `--compose` the services of deploy/compose. */
+import { dirname, join } from "node:path";
+import { readAppFile } from "../../adapters/workspace/app-file.ts";
+import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
+import { runnerApp } from "../../shared/app-needs.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { packageRoot } from "./find-action.ts";
+import { type AppPlan, planApp } from "./plan-app.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+export interface StartPlan {
+  /** They prepare the Apps. */
+  readonly steps: readonly SetupStep[];
+  /** Undefined if there is nothing to start on this machine. */
+  readonly start?: { readonly title: string; readonly command: string };
+}
+
+/** Plans the runner's App if you use Compose, and returns the one command that starts everything. */
+export async function planStart(
+  call: CommandCall,
+  state: SetupState,
+  { bot, label }: { readonly bot: AppPlan | undefined; readonly label: string },
+): Promise<StartPlan> {
+  if (!call.options.flag("compose")) {
+    if (bot === undefined) return { steps: [] };
+
+    const command = `node ${quoteIfNeeded(join(packageRoot, "dist/bot/index.mjs"))} ${quoteIfNeeded(bot.path)}`;
+    return { steps: bot.steps, start: { title: "Start the bot, and keep it running", command } };
+  }
+
+  const runner = await planApp(call, state, {
+    kind: runnerApp,
+    variables: { REPOSITORY: state.clients.repository ?? "", LABEL: label },
+    details: ["It may administer the repository, because GitHub has no lesser permission that registers runners."],
+  });
+  const steps = [...(bot?.steps ?? []), ...runner.steps, ...(await planLabel(runner.path, label))];
+
+  const command = `${composeCommand(runner.path, { hasBot: bot !== undefined })} up -d`;
+  return { steps, start: { title: bot ? "Start the bot and the runner" : "Start the runner", command } };
+}
+
+/** Returns `docker compose` with the file and the keys for the runner whose key is at this path. Add `up` or `down`. */
+export function composeCommand(keyPath: string, { hasBot }: { readonly hasBot: boolean }): string {
+  const file = join(packageRoot, "deploy/compose", hasBot ? "compose.yaml" : "runner.yaml");
+  return `TALOS_CHATOPS_KEYS=${quoteIfNeeded(dirname(keyPath))} docker compose -f ${quoteIfNeeded(file)}`;
+}
+
+/** `setup` never rewrites a file that holds a key, so a new label is left to you. */
+async function planLabel(path: string, label: string): Promise<readonly SetupStep[]> {
+  const saved = await readAppFile(path);
+  if (saved === undefined || saved["LABEL"] === label) return [];
+  return [{ title: `Give the runner the label ${label}`, manual: `Set LABEL in ${path}.` }];
+}

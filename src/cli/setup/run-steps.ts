@@ -1,0 +1,64 @@
+/** Shows and applies the steps of `setup` and `uninstall`. */
+import { isRefused } from "../../adapters/github/github-error.ts";
+import { logLine, paint, wrapText } from "../../report/text/terminal.ts";
+import { UserError } from "../../shared/errors.ts";
+import { logText } from "../../shared/plain-text.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { SetupStep } from "./setup-step.ts";
+
+/** Prints each file that the steps write, in full. */
+export function showFiles({ output }: CommandCall, steps: readonly SetupStep[]): void {
+  for (const { path, text } of steps.flatMap(({ files = [] }) => files)) {
+    if (text === undefined) continue;
+
+    const lines = text
+      .trimEnd()
+      .split("\n")
+      .map((line) => `  | ${logText(line)}`);
+    output.say(`\n${paint(logLine(path), "bold", output.terminal)}\n${lines.join("\n")}`);
+  }
+}
+
+/** Formats a numbered list under a heading, or nothing without steps. A step that is left to you says how to do it. */
+export function formatSteps(
+  { output: { terminal } }: CommandCall,
+  heading: string,
+  steps: readonly SetupStep[],
+): string {
+  if (steps.length === 0) return "";
+
+  const indent = "     ";
+  const blocks = steps.flatMap(({ title, details = [], manual, command, apply }, index) => {
+    const lines = [
+      `${String(index + 1).padStart(3)}. ${logLine(title)}`,
+      ...(apply ? details : [...details, manual]).map((line) => `${indent}${logLine(line)}`),
+    ];
+    const text = wrapText(lines.join("\n"), terminal.width, indent);
+    return command && !apply ? [text, `${indent}  ${logLine(command)}`] : [text];
+  });
+
+  return `${paint(heading, "bold", terminal)}\n${blocks.join("\n")}\n`;
+}
+
+/** Applies the steps in order. If one fails, it lists those that are left, and throws. */
+export async function applySteps(call: CommandCall, command: string, steps: readonly SetupStep[]): Promise<void> {
+  for (const [index, { title, apply }] of steps.entries()) {
+    try {
+      await apply?.();
+      call.output.say(`done: ${logLine(title)}`);
+    } catch (error) {
+      const rest = steps.slice(index).map(({ title, manual, command }) => ({ title, manual, command }));
+      call.output.say(formatSteps(call, `Not done. Run ${command} again, or do it by hand:`, rest));
+      throw error;
+    }
+  }
+}
+
+/** Replaces the hint if GitHub refused the token. The adapter's hints are about a workflow's token. */
+export function withUserTokenHint(error: unknown): unknown {
+  if (!(error instanceof UserError) || error.code !== "github_failed" || !isRefused(error)) return error;
+
+  const hint =
+    "Use a repository admin's token with the scopes repo and workflow. With gh, run gh auth refresh -s workflow.";
+  return new UserError(error.message, { code: error.code, hint, cause: error.cause });
+}

@@ -1,0 +1,84 @@
+/** What a repository already has: on GitHub if there is a token, otherwise in the working tree. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
+import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/commits.ts";
+import type { GitHub } from "../../adapters/github/connect-github.ts";
+import { readIdentity } from "../../adapters/github/own-comments.ts";
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import { findSetupBranch, type ProposedFiles, type SetupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { UserError } from "../../shared/errors.ts";
+import { type GitHubClients, openGitHub } from "../doctor/open-github.ts";
+import { isOurs, readWorkflows, type Workflow } from "../doctor/read-workflow.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { openRepository, type Repository, settingsPath } from "../terminal/open-repository.ts";
+
+export interface SetupState {
+  /** The command that is running. */
+  readonly command: Exclude<ProposedFiles["command"], "migrate">;
+  readonly local: Repository;
+  readonly clients: GitHubClients;
+  readonly remote: RemoteState | undefined;
+  readonly defaultBranch: string;
+  /** The files that the command changes. */
+  readonly files: RepositoryFiles;
+  /** The workflows that use talos-chatops. */
+  readonly workflows: readonly Workflow[];
+}
+
+export interface RemoteState {
+  readonly github: GitHub;
+  /** The token's user. */
+  readonly login: string;
+  readonly branch: DefaultBranch;
+  readonly rules: BranchRules;
+  /** The open pull request of an earlier run of the command, or else the default branch. */
+  readonly base: SetupBranch;
+}
+
+/** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
+export async function readSetupState(call: CommandCall, name: SetupState["command"] | "renew"): Promise<SetupState> {
+  const local = await openRepository(call);
+  requireUsualPlaces(call, name, local);
+  // `renew` changes no file. It serves what `setup` has written or proposed.
+  const command = name === "renew" ? "setup" : name;
+
+  const clients = await openGitHub(call, local.root);
+  const remote = clients.github && (await readRemote(clients.github, command, call));
+
+  const files = remote ? openRepositoryFiles(remote.github, remote.base.sha) : local.files;
+  const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
+  const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
+  return { command, local, clients, remote, defaultBranch, files, workflows };
+}
+
+/** Tells whether the repository's GitHub plan has environments. Without a token, it assumes so. */
+export function hasEnvironments({ remote }: SetupState): boolean {
+  return remote?.rules.kind !== "unavailable";
+}
+
+function requireUsualPlaces(call: CommandCall, command: string, { root }: Repository): void {
+  if (!existsSync(join(root, ".git"))) {
+    const hint = `Run ${command} in a clone of the repository with your machine configs.`;
+    throw new UserError(`Cannot run ${command} in ${root}: it isn't the root of a Git repository`, {
+      code: "input_invalid",
+      hint,
+    });
+  }
+
+  if (settingsPath(call, root) !== defaultSettingsPath || call.options.text("cluster") !== undefined) {
+    const message = `Cannot use --config or --cluster: ${command} covers all clusters in ${defaultSettingsPath}`;
+    throw new UserError(message, { code: "input_invalid", hint: "Remove the option." });
+  }
+}
+
+async function readRemote(github: GitHub, command: SetupState["command"], call: CommandCall): Promise<RemoteState> {
+  const branch = await readDefaultBranch(github, call);
+  const { login } = await readIdentity(github, call);
+  const rules = await readBranchRules(github, branch.name, call);
+  return { github, login, branch, rules, base: (await findSetupBranch(github, { command, login }, call)) ?? branch };
+}

@@ -1,0 +1,76 @@
+/** Renders the workflows that `setup` writes. The files in examples/workflows come from here too. */
+import { join } from "node:path";
+import nunjucks, { type Environment } from "nunjucks";
+import { stringify } from "yaml";
+import { versionVariable, workflowVersion } from "../../../shared/workflow-version.ts";
+import { secretsEnvironment } from "../../doctor/read-workflow.ts";
+import { packageRoot } from "../find-action.ts";
+
+export type Purpose = "diff" | "commands" | "schedule";
+
+/** What differs between repositories. A workflow gets only the jobs, permissions and secrets that these need. */
+export interface WorkflowValues {
+  /** What follows `uses:`, with its comment. */
+  readonly action: string;
+  readonly runner: string;
+  readonly branch: string;
+  /** The files that can affect a node. */
+  readonly paths: readonly string[];
+  /** The files that start the offline diff. */
+  readonly diffPaths: readonly string[];
+  /** The name of the offline diff's workflow, which the live diff waits for. */
+  readonly diffName: string;
+  /** The names of the secrets that the settings need. */
+  readonly secrets: readonly string[];
+  readonly hasEnvironments: boolean;
+  readonly hasBot: boolean;
+  readonly hasBackups: boolean;
+  /** The job then gets the snapshot key, so that you only have to add that secret on the day of a restore. */
+  readonly canRestore: boolean;
+  readonly usesOidc: boolean;
+  /** How often to look for merges that had to wait. Undefined if none can. */
+  readonly syncs: keyof typeof syncCrons | undefined;
+}
+
+export const defaultDiffName = "Talos config diff";
+
+/** The templates tell these tasks by their minute. Every other schedule starts a sync. */
+export const taskCrons = { drift: "17 5 * * *", snapshot: "43 2 * * *" } as const;
+
+export const syncCrons = { daily: "7 4 * * *", hourly: "7 * * * *", "half-hourly": "7,37 * * * *" } as const;
+
+/** Renders one workflow as YAML. */
+export function renderWorkflow(purpose: Purpose, values: WorkflowValues): string {
+  const { secrets, syncs = "daily" } = values;
+  // The action takes these two as inputs.
+  const variables = secrets.filter((name) => name !== "TALOSCONFIG" && name !== "TEAM_TOKEN");
+  const urlVariables = variables.filter((name) => /^TALOS_\w+_URL$/.test(name));
+
+  return openTemplates().render(`${purpose}.njk`, {
+    ...values,
+    variables,
+    urlVariables,
+    backupVariables: [...variables.filter((name) => name.startsWith("S3_")), ...urlVariables],
+    usesTeams: secrets.includes("TEAM_TOKEN"),
+    crons: { ...taskCrons, sync: syncCrons[syncs] },
+    environment: secretsEnvironment,
+    version: workflowVersion,
+    versionVariable,
+  });
+}
+
+function openTemplates(): Environment {
+  const loader = new nunjucks.FileSystemLoader(join(packageRoot, "src/cli/setup/workflows/templates"));
+  const tags = {
+    blockStart: "<%",
+    blockEnd: "%>",
+    variableStart: "<<",
+    variableEnd: ">>",
+    commentStart: "<#",
+    commentEnd: "#>",
+  };
+
+  return new nunjucks.Environment(loader, { tags, autoescape: false, throwOnUndefined: true })
+    .addFilter("yaml", (text: string) => stringify(text, { lineWidth: 0 }).trim())
+    .addFilter("list", (items: readonly string[]) => `[${items.map((item) => JSON.stringify(item)).join(", ")}]`);
+}

@@ -1,0 +1,130 @@
+/** A checked-out branch may be a stranger's. Its settings can name programs and hosts, and its files can steer a program. */
+import { posix } from "node:path";
+import { equalsCommit, openDefaultBranches } from "../../adapters/workspace/git.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { logText } from "../../shared/plain-text.ts";
+import type { CommandCall } from "./command.ts";
+import { confirm } from "./confirm.ts";
+import { type Repository, settingsPath } from "./open-repository.ts";
+
+/**
+ * Asks before the CLI uses such a setting that the default branch lacks, or runs a program that needs the whole branch.
+ * `--yes` doesn't answer this question.
+ *
+ * @returns the repository to open the cluster with. Unless the branch is trusted, programs won't see its files.
+ * @throws UserError `confirmation_missing`
+ */
+export async function confirmBranch(
+  call: CommandCall,
+  repository: Repository,
+  cluster: Cluster,
+  { runsHelmfile = false } = {},
+): Promise<Repository> {
+  const { root, files } = repository;
+  const used = await listSensitive(cluster, files);
+  const isHarmless = used.length === 0 && !runsHelmfile;
+  if (isHarmless || call.options.flag("trustBranch")) return repository;
+
+  const branches = await openDefaultBranches(root);
+  if (branches === undefined) return repository;
+  if (branches.length === 0) call.output.say("The default branch is unknown. Run `git remote set-head origin --auto`.");
+
+  const trusted = await Promise.all(branches.map((branch) => listTrusted(branch, settingsPath(call, root), cluster)));
+  const risks = used.filter((line) => !trusted.flat().includes(line));
+
+  const comparisons = await Promise.all(branches.map(({ revision }) => equalsCommit(root, revision)));
+  const hasChangedFiles = !comparisons.includes(true);
+  if (hasChangedFiles) risks.push(...listUnconfined(cluster, root, runsHelmfile));
+
+  if (risks.length > 0) {
+    await askToTrust(call, risks);
+    return repository;
+  }
+  if (!hasChangedFiles) return repository;
+
+  const scripts = await findScripts(cluster, files);
+  return { ...repository, trustedFiles: [...scripts.keys()] };
+}
+
+async function askToTrust(call: CommandCall, risks: readonly string[]): Promise<void> {
+  call.output.say(
+    "This branch differs from the default branch. It can run programs, or send your credentials elsewhere:",
+  );
+  for (const line of risks) call.output.say(`  ${logText(line)}`);
+  await confirm(call, { hint: "If you trust all files of this branch, add --trust-branch." });
+}
+
+/** Lists the programs that would read the branch's files wherever they run. */
+function listUnconfined({ secrets }: Cluster, root: string, runsHelmfile: boolean): readonly string[] {
+  const lines = Object.entries(secrets.commands)
+    .filter(([, command]) => command.some((argument) => argument.includes(root)))
+    .map(([scheme]) => `secrets.commands.${scheme}, which has the path of this checkout`);
+  if (runsHelmfile) lines.push("bootstrap, which runs helm, helmfile and kustomize with this branch's hooks and files");
+  return lines;
+}
+
+async function listTrusted(files: RepositoryFiles, path: string, { name }: Cluster): Promise<readonly string[]> {
+  const settings = await readSettings(files, { path }).catch(ignoreUserError);
+  const cluster = settings?.clusters.find((candidate) => candidate.name === name);
+  return cluster === undefined ? [] : listSensitive(cluster, files);
+}
+
+/** Lists the settings that can run a program or send credentials elsewhere, as lines to compare. */
+async function listSensitive(cluster: Cluster, files: RepositoryFiles): Promise<readonly string[]> {
+  const { commands, ...stores } = cluster.secrets;
+  const { s3, recipients } = cluster.snapshots;
+  const scripts = await findScripts(cluster, files);
+  return [
+    ...describe("secrets.commands", commands),
+    ...describe("secrets", stores),
+    ...describe("snapshots", { s3, recipients }),
+    ...describe("maintenanceAddresses", cluster.maintenanceAddresses ?? {}),
+    ...[...scripts].map(([path, content]) => `${path}, which secrets.commands uses (${content})`),
+    ...(cluster.jobs ?? []).map(
+      ({ file, when, text = "" }) => `${file}, a Job with when: ${when} (SHA-256 ${sha256(text)})`,
+    ),
+  ];
+}
+
+function describe(section: string, values: object): readonly string[] {
+  return Object.entries(values)
+    .filter(([, value]) => value !== undefined && value.length !== 0)
+    .map(([key, value]) => `${section}.${key}: ${JSON.stringify(value)}`);
+}
+
+/**
+ * Finds the repository files that `secrets.commands` names, with their hashes.
+ *
+ * A command such as `[sh, scripts/secrets.sh]` runs the branch's copy of that file.
+ */
+async function findScripts({ secrets }: Cluster, files: RepositoryFiles): Promise<ReadonlyMap<string, string>> {
+  const args = Object.values(secrets.commands).flat();
+  const words = args.join(" ").match(/[\w./-]{1,200}/g) ?? [];
+  const paths = words.map((word) => posix.normalize(word)).filter((path) => !/^(\.\.)?\//.test(path));
+
+  const scripts = new Map<string, string>();
+  for (const path of new Set(paths)) {
+    const content = await identifyFile(path, files);
+    if (content !== undefined) scripts.set(path, content);
+  }
+  return scripts;
+}
+
+/**
+ * Describes a file by its hash, or returns undefined if it is missing.
+ *
+ * A shell also runs a file that is too large or isn't text. Such a file never equals that of another revision.
+ */
+async function identifyFile(path: string, files: RepositoryFiles): Promise<string | undefined> {
+  try {
+    const text = await files.read(path);
+    return text === undefined ? undefined : `SHA-256 ${sha256(text)}`;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return `can't be compared in ${files.revision}`;
+  }
+}

@@ -1,0 +1,63 @@
+/** The confirmation prompt before a change. */
+import { createInterface } from "node:readline";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "./command.ts";
+
+export interface Question {
+  /** The name to type. Default: "yes" or "y". */
+  readonly name?: string;
+  /** How to answer without a terminal. Default: with `--yes`. */
+  readonly hint?: string;
+}
+
+/**
+ * Asks the user to type "yes", or the question's name.
+ *
+ * @throws UserError `confirmation_missing` for any other answer, or without a terminal
+ */
+export async function confirm(call: CommandCall, { name, hint }: Question): Promise<void> {
+  if (!call.stdin.isTTY || !call.output.isLive) {
+    throw new UserError("Nothing was changed: there is no terminal to confirm on", {
+      code: "confirmation_missing",
+      hint: hint ?? (name === undefined ? "Add --yes." : `Add --yes --confirm ${name}.`),
+    });
+  }
+
+  const answer = await ask(call, `Type ${name ?? "yes"} to continue: `);
+  const isYes = name === undefined ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === name;
+  if (!isYes) throw notConfirmed();
+}
+
+function notConfirmed(): UserError {
+  return new UserError("Nothing was changed: it was not confirmed", { code: "confirmation_missing" });
+}
+
+/**
+ * Shows a question, and reads one line from stdin.
+ *
+ * @throws UserError `confirmation_missing` if the input ends without an answer
+ */
+export function ask({ stdin, signal, output }: CommandCall, question: string): Promise<string> {
+  output.draw([question]);
+  return new Promise((resolve, reject) => {
+    // With `terminal: true`, readline would intercept Ctrl-C.
+    const lines = createInterface({ input: stdin, terminal: false });
+    const end = (settle: () => void) => {
+      // Settle first: close() emits "close" synchronously.
+      settle();
+      signal.removeEventListener("abort", interrupted);
+      lines.close();
+      stdin.pause();
+      output.release();
+    };
+    const interrupted = () => {
+      end(() => reject(signal.reason));
+      // Start a new line after the echoed ^C.
+      output.say("");
+    };
+
+    signal.addEventListener("abort", interrupted, { once: true });
+    lines.once("line", (line) => end(() => resolve(line)));
+    lines.once("close", () => reject(notConfirmed()));
+  });
+}

@@ -1,0 +1,118 @@
+/** Reads what talos-chatops has left in each cluster. */
+import { realClock } from "../../adapters/clock/real-clock.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import type { KubernetesNode, NodeReading } from "../../health/observation.ts";
+import { openUninstallAccess } from "../../open-cluster.ts";
+import { watchLock } from "../../operations/engine/watch-lock.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import type { FoundLeftovers } from "../../operations/ports/leftovers.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { SetupStep } from "../setup/setup-step.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { clusterOptions, openContext } from "../terminal/open-repository.ts";
+import { formatCommandLine } from "./format-command-line.ts";
+import type { UninstallState } from "./uninstall-state.ts";
+
+export type UninstallAccess = Awaited<ReturnType<typeof openUninstallAccess>>;
+
+export interface OpenedCluster {
+  readonly cluster: Cluster;
+  readonly access: UninstallAccess;
+  readonly lock: LockState;
+  readonly leftovers: FoundLeftovers;
+  readonly kubernetesNodes: readonly KubernetesNode[];
+  readonly nodes: readonly { readonly node: Node; readonly reading: NodeReading }[];
+  /** The nodes without a role or an address. */
+  readonly unidentified: readonly string[];
+}
+
+export interface OpenedClusters {
+  readonly clusters: readonly OpenedCluster[];
+  /** The clusters that were skipped. */
+  readonly unread: readonly SetupStep[];
+  close(): void;
+}
+
+/**
+ * Connects to every cluster of the settings, and reads it. The caller closes the connections.
+ *
+ * @throws UserError if a cluster can't be read, because an operation may be running there, unless `--skip-unreachable` is given
+ */
+export async function openClusters(call: CommandCall, state: UninstallState): Promise<OpenedClusters> {
+  const { settings } = state;
+  const clusters: OpenedCluster[] = [];
+  const unread: SetupStep[] = [];
+  const close = () => {
+    for (const { access } of clusters) access.close();
+  };
+
+  if (settings === undefined) {
+    const manual =
+      "If you have changed a cluster with the CLI, put its settings into this clone, and run uninstall again.";
+    return { clusters, unread: [{ title: "The clusters: there are no settings that name them", manual }], close };
+  }
+  if (settings instanceof UserError) return { clusters, unread: [skip(call, "The clusters", settings)], close };
+
+  try {
+    for (const cluster of settings.clusters) {
+      await openOne(call, state, cluster).then(
+        (opened) => clusters.push(opened),
+        (error: unknown) => unread.push(skip(call, `The cluster ${cluster.name}`, error)),
+      );
+    }
+  } catch (error) {
+    close();
+    throw error;
+  }
+  return { clusters, unread, close };
+}
+
+/** Lists the Nodes in Kubernetes. @throws UserError `kubernetes_unreachable` */
+export async function readKubernetesNodes({ kubernetes }: UninstallAccess, { signal }: CommandCall) {
+  const reading = await kubernetes.observe({ signal, podsOn: [] });
+  if (reading.kind === "read") return reading.facts.nodes;
+  throw new UserError(`Cannot list the Nodes: ${reading.problem.message}`, { code: "kubernetes_unreachable" });
+}
+
+async function openOne(call: CommandCall, state: UninstallState, given: Cluster): Promise<OpenedCluster> {
+  const { signal, output } = call;
+  const cluster = { ...given, context: call.options.text("context") ?? given.context };
+  const repository = { root: state.local.root, files: state.clusterFiles };
+  const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
+  const nodes = identified.filter((node): node is Node => !("error" in node));
+  const unidentified = identified.filter((node) => "error" in node).map(({ name }) => name);
+
+  const access = await openUninstallAccess(cluster, nodes, clusterOptions(call, repository));
+  try {
+    const lock = await watchLock(access.lock, { clock: realClock, signal, say: output.say });
+    const leftovers = await access.leftovers.find(call);
+    const kubernetesNodes = await readKubernetesNodes(access, call);
+    const observed = await Promise.all(
+      nodes.map(async (node) => ({ node, reading: await access.nodes.observe(node, call) })),
+    );
+    return { cluster, access, lock, leftovers, kubernetesNodes, nodes: observed, unidentified };
+  } catch (error) {
+    access.close();
+    throw error;
+  }
+}
+
+function skip(call: CommandCall, subject: string, error: unknown): SetupStep {
+  if (!(error instanceof UserError)) throw error;
+  if (call.options.flag("skipUnreachable")) {
+    const manual = "Unless it is gone, run uninstall again when you can reach it.";
+    return { title: subject, details: [`${error.message}.`], manual };
+  }
+
+  const command = formatCommandLine(call, "uninstall", "--skip-unreachable");
+  throw new UserError(
+    `Nothing was changed: ${subject.toLowerCase()} can't be read, so an operation may be running. ${error.message}`,
+    {
+      code: error.code,
+      location: error.location,
+      hint: `${error.hint ?? ""} If the cluster is gone, remove the rest with: ${command}`.trim(),
+      cause: error,
+    },
+  );
+}

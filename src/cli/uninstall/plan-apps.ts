@@ -1,0 +1,108 @@
+/** The Apps, the bot and the runner. GitHub has no API that deletes an App, and we can't know where the programs run. */
+import { readAppCredentials } from "../../adapters/github/app-credentials.ts";
+import { readApp } from "../../adapters/github/app-state.ts";
+import { connectApp, readAppHome } from "../../adapters/github/connect-app.ts";
+import { appFileOf, readAppFile, removeAppFile } from "../../adapters/workspace/app-file.ts";
+import { isKeyRejected } from "../setup/plan-app.ts";
+import { composeCommand } from "../setup/plan-start.ts";
+import type { RemoteState } from "../setup/setup-state.ts";
+import type { SetupStep } from "../setup/setup-step.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { usesAction } from "./plan-workflows.ts";
+import type { Removal } from "./removal.ts";
+import { type UninstallState, validSettings } from "./uninstall-state.ts";
+
+interface SavedApp {
+  readonly role: "bot" | "runner";
+  /** Of the file with its key. */
+  readonly path: string;
+  readonly appId: number;
+  /** Undefined if GitHub no longer accepts the key. */
+  readonly slug: string | undefined;
+}
+
+/** Names what you have to stop and delete. An App's key goes only after the App, because Compose needs the file to stop. */
+export async function planApps(call: CommandCall, state: UninstallState): Promise<Removal> {
+  const { remote, clients } = state;
+  if (remote === undefined || clients.repository === undefined) return {};
+
+  const found = await Promise.all((["bot", "runner"] as const).map((role) => readSavedApp(call, state, role)));
+  const saved = found.filter((app) => app !== undefined);
+  const page = await findAppsPage(call, remote);
+  return {
+    steps: [
+      ...planStops(state, saved),
+      ...saved.map((app) => planSavedApp(app, page)),
+      ...planOtherBot(state, saved, page),
+    ],
+  };
+}
+
+async function readSavedApp(
+  call: CommandCall,
+  { clients }: UninstallState,
+  role: SavedApp["role"],
+): Promise<SavedApp | undefined> {
+  const { apiUrl, repository = "" } = clients;
+  const path = appFileOf(call.environment, repository, role);
+  const credentials = await readAppCredentials((await readAppFile(path)) ?? {});
+  if (credentials === undefined) return undefined;
+
+  const log = { warn: (message: string) => call.output.say(`note: ${message}`) };
+  const github = await connectApp(credentials, { apiUrl, repository, log, paced: false });
+  const app = await readApp(github, call).catch((error: unknown) => {
+    if (!isKeyRejected(error)) throw error;
+  });
+  return { role, path, appId: credentials.appId, slug: app?.slug };
+}
+
+async function findAppsPage(call: CommandCall, { github }: RemoteState): Promise<string> {
+  const { webUrl, owner, isOrganization } = await readAppHome(github, call);
+  return isOrganization ? `${webUrl}/organizations/${owner}/settings/apps` : `${webUrl}/settings/apps`;
+}
+
+function planStops(state: UninstallState, saved: readonly SavedApp[]): readonly SetupStep[] {
+  const runner = saved.find(({ role, slug }) => role === "runner" && slug);
+  const hasBot = saved.some(({ role, slug }) => role === "bot" && slug);
+  if (runner) {
+    const command = `${composeCommand(runner.path, { hasBot })} down`;
+    return [
+      {
+        title: hasBot ? "Stop the bot and the runner" : "Stop the runner",
+        manual: "Run this where you started Compose:",
+        command,
+      },
+    ];
+  }
+
+  const label = state.activeWorkflows
+    .filter(usesAction)
+    .map(({ nodeRunner }) => nodeRunner)
+    .find(Boolean);
+  const stopBot = { title: "Stop the bot", manual: "End its process, or remove its Helm release and its Secret." };
+  const stopRunner = {
+    title: `Stop the runner with the label ${label}, unless other workflows use it`,
+    manual: "Then remove it under Settings, Actions, Runners, and take away any access to Talos that you gave it.",
+  };
+  return [...(hasBot ? [stopBot] : []), ...(label ? [stopRunner] : [])];
+}
+
+function planSavedApp({ role, path, slug }: SavedApp, page: string): SetupStep {
+  if (slug === undefined) {
+    const details = ["GitHub no longer accepts this key."];
+    return { title: `Delete ${path}`, details, manual: "Delete the file.", apply: () => removeAppFile(path) };
+  }
+
+  const manual = `Open ${page}/${slug}/advanced. The next uninstall then deletes its key in ${path}.`;
+  return { title: `Delete the ${role}'s App ${slug}`, manual };
+}
+
+/** The settings can name an App whose key isn't on this machine. */
+function planOtherBot(state: UninstallState, saved: readonly SavedApp[], page: string): readonly SetupStep[] {
+  const appId = validSettings(state)?.bot?.appId;
+  const isInUse = state.activeWorkflows.some(usesAction);
+  if (appId === undefined || !isInUse || saved.some((app) => app.appId === appId)) return [];
+
+  const manual = `Open ${page}. If other repositories use the bot, only take this one out of the App's installation.`;
+  return [{ title: `Stop the bot, and delete its App with the ID ${appId}`, manual }];
+}

@@ -1,0 +1,155 @@
+/** What operations have left in one cluster and on its nodes. */
+import { describePending, pendingInstall } from "../../diff/install-record.ts";
+import type { ObjectName } from "../../health/probes.ts";
+import type { HeldLock } from "../../operations/ports/cluster-lock.ts";
+import type { OwnNamespace } from "../../operations/ports/leftovers.ts";
+import type { SetupStep } from "../setup/setup-step.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { holderOf } from "../terminal/with-cluster.ts";
+import { type OpenedCluster, readKubernetesNodes } from "./open-clusters.ts";
+import { refuseBusy } from "./refuse-busy.ts";
+import { joinRemovals, type Removal } from "./removal.ts";
+
+export interface ClusterRemoval {
+  /** Needs the lock. */
+  readonly contents: Removal;
+  /** Removes the lock itself, so it comes last. */
+  readonly lock: Removal;
+  /** Acquires the lock if there is anything to remove, and checks again that no operation is unfinished. */
+  acquire(): Promise<void>;
+  /** Releases the lock if it is still held, and leaves the journal as it was. */
+  release(): Promise<void>;
+}
+
+interface Planning extends OpenedCluster {
+  readonly call: CommandCall;
+  /** Throws if the lock was lost. */
+  requireLock(): void;
+}
+
+const shownOthers = 5;
+
+/** Plans the removal. Call `acquire` before you apply its steps, and `release` afterwards. */
+export function planCluster(call: CommandCall, opened: OpenedCluster): ClusterRemoval {
+  const { access, leftovers } = opened;
+  let held: HeldLock | undefined;
+  const release = async () => held?.release({ keep: held.previous });
+
+  const planning = { ...opened, call, requireLock: () => held?.check() };
+  const contents = joinRemovals([
+    ...opened.nodes.map((node) => planRecord(node, planning)),
+    planCordonMarks(planning),
+    planObjects(planning),
+    planUnidentified(planning),
+  ]);
+  const needsLock = leftovers.hasLock || contents.steps.length > 0;
+
+  const acquire = async () => {
+    if (!needsLock) return;
+    held = await access.lock.acquire(holderOf(call), call);
+    const kubernetesNodes = await readKubernetesNodes(access, call);
+    refuseBusy(call, { cluster: opened.cluster, lock: { kind: "free", record: held.previous }, kubernetesNodes });
+  };
+
+  const { lockNamespace } = opened.cluster.operations;
+  const created = needsLock && !leftovers.hasLockNamespace ? [{ name: lockNamespace, others: [] }] : [];
+  const lock = joinRemovals([
+    { steps: needsLock ? [planLock(planning, release)] : [] },
+    ...[...leftovers.namespaces, ...created].map((namespace) => planNamespace(namespace, planning)),
+  ]);
+  return { contents, lock, acquire, release };
+}
+
+function planRecord({ node, reading }: OpenedCluster["nodes"][number], planning: Planning): Removal {
+  const { call, access, cluster, requireLock } = planning;
+  const subject = `${cluster.name}/${node.name}`;
+  if (reading.kind !== "read") {
+    const reason = reading.kind === "maintenance" ? "It is in maintenance mode" : reading.problem.message;
+    return {
+      unread: [
+        { title: `The node ${subject}`, details: [`${reason}.`], manual: "Run uninstall again when it is back." },
+      ],
+    };
+  }
+  if (reading.facts.install === undefined) return {};
+
+  // Talos doesn't show a staged upgrade. Without the record, nothing would.
+  const pending = pendingInstall(reading.facts);
+  if (pending && !pending.isDamaged) {
+    const manual = `${describePending(node.name, pending)}. After that reboot, run uninstall again.`;
+    return { kept: [{ title: `The install record on ${subject}`, manual }] };
+  }
+
+  const apply = async () => {
+    requireLock();
+    await access.nodeControl.removeInstallRecord(node, call);
+  };
+  const manual = "Find its key with talosctl get meta, and remove it with talosctl meta delete.";
+  return { steps: [{ title: `Delete the install record in the META partition of ${subject}`, manual, apply }] };
+}
+
+/** `kubectl uncordon` leaves our annotation on the Node. */
+function planCordonMarks({ call, access, cluster, kubernetesNodes, requireLock }: Planning): Removal {
+  const steps = kubernetesNodes
+    .filter(({ cordon }) => cordon)
+    .map(({ name }) => ({
+      title: `Remove the annotation talos-chatops/cordon from the Node ${name} in ${cluster.name}`,
+      manual: "Use kubectl annotate.",
+      apply: async () => {
+        requireLock();
+        await access.kubernetesControl.uncordon(name, call);
+      },
+    }));
+  return { steps };
+}
+
+function planObjects({ call, access, cluster, leftovers, requireLock }: Planning): Removal {
+  const titleOf = ({ kind, namespace, name }: ObjectName) =>
+    `${kind} ${namespace ? `${namespace}/${name}` : name} in ${cluster.name}`;
+  const steps = leftovers.objects.map((object) => ({
+    title: `Delete the ${titleOf(object)}`,
+    manual: "Use kubectl delete.",
+    apply: async () => {
+      requireLock();
+      await access.kubernetesControl.removeObject(object, call);
+    },
+  }));
+
+  const manual = "Kubernetes is still deleting it. If it stays, look at its finalizers.";
+  return { steps, kept: leftovers.terminating.map((object) => ({ title: `The ${titleOf(object)}`, manual })) };
+}
+
+function planUnidentified({ cluster, unidentified }: Planning): Removal {
+  const manual = "Its files don't give its role and address. To see why, run talos-chatops validate.";
+  return { unread: unidentified.map((name) => ({ title: `The node ${cluster.name}/${name}`, manual })) };
+}
+
+function planLock({ call, access, cluster, lock }: Planning, release: () => Promise<unknown>): SetupStep {
+  const record = lock.kind === "person" ? undefined : lock.record;
+  return {
+    title: `Delete the lock in ${cluster.name}: its Lease, and its annotations on the namespace ${cluster.operations.lockNamespace}`,
+    details: record
+      ? [
+          `The Lease stores the progress of "${record.command}" (${record.state}). You can't continue that operation afterwards.`,
+        ]
+      : [],
+    manual: "Use kubectl delete and kubectl annotate.",
+    apply: async () => {
+      await release();
+      await access.leftovers.removeLock(call);
+    },
+  };
+}
+
+function planNamespace({ name, others }: OwnNamespace, { call, access, cluster }: Planning): Removal {
+  const subject = `namespace ${name} in ${cluster.name}`;
+  if (others.length === 0) {
+    const apply = () => access.leftovers.removeNamespace(name, call);
+    return { steps: [{ title: `Delete the ${subject}`, manual: "Use kubectl delete.", apply }] };
+  }
+
+  const more = others.length > shownOthers ? ` and ${others.length - shownOthers} more` : "";
+  return {
+    kept: [{ title: `The ${subject}`, manual: `It contains ${others.slice(0, shownOthers).join(", ")}${more}.` }],
+  };
+}

@@ -1,0 +1,153 @@
+/** The secrets and environments. One goes only if the receipt lists it, and no workflow that stays on uses it. */
+import { parse } from "yaml";
+import {
+  deleteEnvironment,
+  deleteSecret,
+  type EnvironmentContents,
+  listRepositorySecrets,
+  readEnvironmentContents,
+} from "../../adapters/github/clean-repository.ts";
+import type { Workflow } from "../doctor/read-workflow.ts";
+import { secretCreation } from "../setup/creation.ts";
+import { environmentsOf } from "../setup/plan-environments.ts";
+import type { RemoteState } from "../setup/setup-state.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { isMaintained, isOnlyOurs, usesAction } from "./plan-workflows.ts";
+import { joinRemovals, notCreated, type Removal } from "./removal.ts";
+import { type UninstallState, validSettings } from "./uninstall-state.ts";
+
+export interface CredentialsRemoval extends Removal {
+  /** GitHub has an admin's talosconfig, whether it stays or not. */
+  readonly hasTalosconfig: boolean;
+  /** An environment in which a secret for the cluster stays. The default branch must stay protected for it. */
+  readonly environmentInUse: string | undefined;
+}
+
+interface Planning {
+  readonly call: CommandCall;
+  readonly remote: RemoteState;
+  readonly receipt: readonly string[];
+  /** The workflows that can still run after `uninstall`. */
+  readonly running: readonly Workflow[];
+}
+
+interface Environment extends EnvironmentContents {
+  readonly name: string;
+}
+
+const talosconfig = "TALOSCONFIG";
+const snapshotKey = "TALOS_SNAPSHOT_KEY";
+
+/** Plans the secrets of the repository, and the environments with theirs. */
+export async function planCredentials(
+  call: CommandCall,
+  state: UninstallState,
+  remote: RemoteState,
+): Promise<CredentialsRemoval> {
+  const { receipt, activeWorkflows } = state;
+  const planning = { call, remote, receipt, running: activeWorkflows.filter((workflow) => !isOnlyOurs(workflow)) };
+  const environments = await readEnvironments(call, state, remote);
+
+  const ourNames = [talosconfig, snapshotKey, ...activeWorkflows.filter(usesAction).flatMap(({ secrets }) => secrets)];
+  const secrets = (await listRepositorySecrets(remote.github, call)).filter(
+    (name) => ourNames.includes(name) || receipt.includes(secretCreation(name, undefined)),
+  );
+
+  const parts = [
+    ...secrets.map((name) => planSecret(name, undefined, planning)),
+    ...environments.map((environment) => planEnvironment(environment, planning)),
+  ];
+  return {
+    ...joinRemovals(parts),
+    hasTalosconfig: [secrets, ...environments.map(({ secrets }) => secrets)].flat().includes(talosconfig),
+    environmentInUse: environments.find((environment) => keepsClusterSecret(environment, planning))?.name,
+  };
+}
+
+/** Reads the environments that the settings or the receipt name. */
+async function readEnvironments(call: CommandCall, state: UninstallState, { github }: RemoteState) {
+  const noted = state.receipt.flatMap((line) => /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1] ?? []);
+  const environments: Environment[] = [];
+  for (const name of new Set([...environmentsOf(validSettings(state) ?? { clusters: [] }), ...noted])) {
+    const contents = await readEnvironmentContents(github, name, call);
+    if (contents) environments.push({ name, ...contents });
+  }
+  return environments;
+}
+
+function planEnvironment(environment: Environment, planning: Planning): Removal {
+  const { call, remote, receipt } = planning;
+  const { name, secrets } = environment;
+  const reason = whyEnvironmentStays(environment, planning);
+  if (reason === undefined) {
+    const details = secrets.length > 0 ? [`With its secrets: ${secrets.join(", ")}.`] : [];
+    const apply = () => deleteEnvironment(remote.github, name, call);
+    return {
+      steps: [{ title: `Delete the environment ${name}`, details, manual: "Open Settings, Environments.", apply }],
+    };
+  }
+
+  const kept = [{ title: `The environment ${name}`, manual: reason }];
+  const stillOurs = receipt.filter((line) => line === `environment ${name}`);
+  return joinRemovals([{ kept, stillOurs }, ...secrets.map((secret) => planSecret(secret, name, planning))]);
+}
+
+function whyEnvironmentStays({ name, secrets, variables }: Environment, planning: Planning): string | undefined {
+  if (!planning.receipt.includes(`environment ${name}`))
+    return `${notCreated} Check its reviewers and branches, which setup may have set.`;
+
+  const user = planning.running.find((workflow) => usesEnvironment(workflow, name));
+  if (user) return describeUse(user);
+
+  const contents = [...secrets.filter((secret) => whySecretStays(secret, name, planning)), ...variables];
+  return contents.length > 0 ? `Deleting it would delete ${contents.join(", ")} too.` : undefined;
+}
+
+function planSecret(name: string, environment: string | undefined, planning: Planning): Removal {
+  const { call, remote, receipt } = planning;
+  const subject = `secret ${name} in ${environment ?? "the repository"}`;
+  const reason = whySecretStays(name, environment, planning);
+  if (reason !== undefined) {
+    const stillOurs = receipt.filter((line) => line === secretCreation(name, environment));
+    return { kept: [{ title: `The ${subject}`, manual: reason }], stillOurs };
+  }
+
+  const manual = environment ? "Open Settings, Environments." : "Open Settings, Secrets and variables, Actions.";
+  const apply = () => deleteSecret(remote.github, { name, environment }, call);
+  return { steps: [{ title: `Delete the ${subject}`, manual, apply }] };
+}
+
+function whySecretStays(name: string, environment: string | undefined, { receipt, running }: Planning) {
+  if (name === snapshotKey) return "It decrypts your backups. Delete it only if you have another copy.";
+  if (!receipt.includes(secretCreation(name, environment))) {
+    return name === talosconfig
+      ? `${notCreated} Delete it yourself, because it gives access to your nodes.`
+      : notCreated;
+  }
+
+  const canRead = (workflow: Workflow) => environment === undefined || usesEnvironment(workflow, environment);
+  const user = running.find(
+    (workflow) => canRead(workflow) && workflow.secrets.some((used) => used.toUpperCase() === name),
+  );
+  return user && describeUse(user);
+}
+
+function keepsClusterSecret({ name, secrets }: Environment, planning: Planning): boolean {
+  const isForCluster = (secret: string) =>
+    [talosconfig, snapshotKey].includes(secret) || planning.receipt.includes(secretCreation(secret, name));
+  return secrets.some((secret) => isForCluster(secret) && whySecretStays(secret, name, planning) !== undefined);
+}
+
+/** An expression can name any environment, as that of our job `operate` does. */
+function usesEnvironment({ text }: Workflow, name: string): boolean {
+  const jobs = Object.values<{ environment?: string | { name?: string } } | null>(
+    parse(text, { logLevel: "silent" }).jobs,
+  );
+  const used = jobs.map((job) => String(Object(job?.environment).name ?? job?.environment ?? "").toLowerCase());
+  return used.some((each) => each === name.toLowerCase() || each.includes("${{"));
+}
+
+function describeUse(workflow: Workflow): string {
+  if (!isMaintained(workflow)) return `${workflow.path} can use it.`;
+  return `${workflow.path} stays on for your own jobs, and uses it until you merge the pull request.`;
+}

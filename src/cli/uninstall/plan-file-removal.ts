@@ -1,0 +1,63 @@
+/** The files leave as they came: in a pull request, or without a token in the working tree. */
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import { readCodeOwners } from "../doctor/code-owners.ts";
+import { planFiles } from "../setup/plan-files.ts";
+import { restoreOwners } from "../setup/plan-protection.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { isMaintained } from "./plan-workflows.ts";
+import { joinRemovals, notCreated, type Removal } from "./removal.ts";
+import { removeJobs } from "./remove-jobs.ts";
+import type { UninstallState } from "./uninstall-state.ts";
+
+interface FileChange extends Removal {
+  /** A file without text is deleted. */
+  readonly file?: readonly [path: string, text: string | undefined];
+}
+
+/** Plans the workflows, the settings and the lines in CODEOWNERS. */
+export async function planFileRemoval(
+  call: CommandCall,
+  state: UninstallState,
+  { keepsOwners }: { readonly keepsOwners: boolean },
+): Promise<Removal> {
+  const changes = [
+    ...planWorkflowFiles(state),
+    await planSettings(call, state),
+    await planOwners(call, state, keepsOwners),
+  ];
+  const desired = new Map(changes.flatMap(({ file }) => (file ? [file] : [])));
+  return joinRemovals([{ steps: await planFiles(call, state, desired) }, ...changes]);
+}
+
+function planWorkflowFiles({ workflows }: UninstallState): readonly FileChange[] {
+  return workflows.filter(isMaintained).map((workflow) => {
+    const remaining = removeJobs(workflow);
+    const steps = (remaining?.detached ?? []).map((job) => ({
+      title: `Check your job ${job} in ${workflow.path} before you merge`,
+      manual: "It needed a job of talos-chatops, and will now run without it.",
+    }));
+    return { file: [workflow.path, remaining?.text], steps };
+  });
+}
+
+async function planSettings(call: CommandCall, { files, receipt, workflows }: UninstallState): Promise<FileChange> {
+  if ((await files.read(defaultSettingsPath, call)) === undefined) return {};
+
+  const stillOurs = receipt.filter((line) => line === `file ${defaultSettingsPath}`);
+  const keep = (manual: string) => ({ kept: [{ title: `The file ${defaultSettingsPath}`, manual }], stillOurs });
+  if (stillOurs.length === 0) return keep(`${notCreated} Delete it last, unless you go on using the CLI.`);
+
+  const user = workflows.find((workflow) => !isMaintained(workflow));
+  return user ? keep(`${user.path} needs it.`) : { file: [defaultSettingsPath, undefined] };
+}
+
+async function planOwners(call: CommandCall, { files }: UninstallState, keepsOwners: boolean): Promise<FileChange> {
+  const { path, text } = await readCodeOwners(files, call);
+  const restored = restoreOwners(text);
+  if (restored === text) return {};
+  if (!keepsOwners) return { file: [path, restored] };
+
+  const manual =
+    "Without them, a writer could add a workflow that reads the secrets. When those are gone, run uninstall again.";
+  return { kept: [{ title: `The lines of talos-chatops in ${path}`, manual }] };
+}

@@ -1,0 +1,151 @@
+/** Everything on GitHub except the workflows' state. The secrets go first, because the branch's protection guards them. */
+import { deleteRuleset, findRuleset, listRequiredChecks, rulesetName } from "../../adapters/github/branch-rules.ts";
+import { deleteLabel, dismissIssue, listMarkedIssues } from "../../adapters/github/clean-repository.ts";
+import { findLabel } from "../../adapters/github/configure-repository.ts";
+import { deleteBranch, listProposedBranches } from "../../adapters/github/setup-pull-request.ts";
+import { labelsOf } from "../setup/plan-repository.ts";
+import { receiptVariable, writeReceipt } from "../setup/receipt.ts";
+import type { RemoteState } from "../setup/setup-state.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { planCredentials } from "./plan-credentials.ts";
+import { planFileRemoval } from "./plan-file-removal.ts";
+import { joinRemovals, notCreated, type Removal } from "./removal.ts";
+import { type UninstallState, validSettings } from "./uninstall-state.ts";
+
+/** Plans the repository's side. Without a token, it plans only the files in the working tree. */
+export async function planGitHub(call: CommandCall, state: UninstallState): Promise<Removal> {
+  const { remote } = state;
+  if (remote === undefined) {
+    const manual =
+      "Run gh auth login or set GITHUB_TOKEN, pass --repository unless it is your remote origin, and run uninstall again.";
+    const unread = [{ title: "GitHub: there is no token, or no repository", manual }];
+    return { ...(await planFileRemoval(call, state, { keepsOwners: true })), unread };
+  }
+
+  const credentials = await planCredentials(call, state, remote);
+  const { environmentInUse, hasTalosconfig } = credentials;
+  const removal = joinRemovals([
+    credentials,
+    await planRuleset(call, state, remote, environmentInUse),
+    await planIssues(call, remote),
+    await planLabels(call, state, remote),
+    await planBranches(call, remote),
+    await planRequiredChecks(call, remote),
+    await planFileRemoval(call, state, { keepsOwners: environmentInUse !== undefined }),
+    planForkApproval(state),
+    hasTalosconfig ? { kept: [certificate] } : {},
+  ]);
+  return joinRemovals([removal, planReceipt(call, state, remote, removal.stillOurs)]);
+}
+
+const certificate = {
+  title: "The admin certificate from TALOSCONFIG stays valid, because Talos can't revoke it",
+  manual:
+    "If setup issued it, it expires after one year. If anyone may have a copy, replace the CA with talosctl rotate-ca.",
+};
+
+async function planRuleset(
+  call: CommandCall,
+  { receipt }: UninstallState,
+  { github }: RemoteState,
+  environmentInUse: string | undefined,
+): Promise<Removal> {
+  const ruleset = await findRuleset(github, call);
+  if (ruleset === undefined) return {};
+
+  const subject = `ruleset "${rulesetName}"`;
+  const stillOurs = receipt.filter((line) => line === `ruleset ${rulesetName}`);
+  const keep = (manual: string) => ({ kept: [{ title: `The ${subject}`, manual }], stillOurs });
+  if (stillOurs.length === 0) return keep(notCreated);
+  if (ruleset.hasOtherRules) return keep("It has rules that setup didn't add. Edit it under Settings, Rules.");
+  if (environmentInUse)
+    return keep(`It protects the secrets that stay in ${environmentInUse}. When they are gone, run uninstall again.`);
+
+  const apply = () => deleteRuleset(github, ruleset.id, call);
+  return { steps: [{ title: `Delete the ${subject}`, manual: "Open Settings, Rules.", apply }] };
+}
+
+async function planIssues(call: CommandCall, { github, login }: RemoteState): Promise<Removal> {
+  const steps = (await listMarkedIssues(github, login, call)).map(({ number, title }) => ({
+    title: `Close the issue #${number}: ${title}`,
+    manual: "Open Issues.",
+    apply: () => dismissIssue(github, number, call),
+  }));
+  return { steps };
+}
+
+async function planLabels(call: CommandCall, state: UninstallState, { github }: RemoteState): Promise<Removal> {
+  const created = state.receipt.flatMap((line) => /^label (.+)$/.exec(line)?.[1] ?? []);
+  const parts: Removal[] = [];
+  for (const name of new Set([...created, ...labelsOf(validSettings(state)?.bot)])) {
+    if ((await findLabel(github, name, call)).kind === "missing") continue;
+
+    const step = {
+      title: `Delete the label ${name}`,
+      manual: "Open Issues, Labels.",
+      apply: () => deleteLabel(github, name, call),
+    };
+    parts.push(
+      created.includes(name) ? { steps: [step] } : { kept: [{ title: `The label ${name}`, manual: notCreated }] },
+    );
+  }
+  return joinRemovals(parts);
+}
+
+/** The branch of the pull request that removes the files stays until that is merged or closed. */
+async function planBranches(call: CommandCall, { github }: RemoteState): Promise<Removal> {
+  const ofSetup = await listProposedBranches(github, "setup", call);
+  const ofUninstall = (await listProposedBranches(github, "uninstall", call)).filter(({ pull }) => !pull?.isOpen);
+
+  const parts = [...ofSetup, ...ofUninstall].map(({ name, pull, isDisposable }): Removal => {
+    if (!isDisposable)
+      return { kept: [{ title: `The branch ${name}`, manual: "It has commits that no pull request has." }] };
+
+    const details = pull?.isOpen ? [`That closes ${pull.url}.`] : [];
+    const apply = () => deleteBranch(github, name, call);
+    return { steps: [{ title: `Delete the branch ${name}`, details, manual: "Open Code, Branches.", apply }] };
+  });
+  return joinRemovals(parts);
+}
+
+/** `setup` requires no check, so these rules are the owner's. */
+async function planRequiredChecks(call: CommandCall, { github, branch }: RemoteState): Promise<Removal> {
+  const required = await listRequiredChecks(github, branch.name, call);
+  const ours = new Set(required.filter((name) => /^talos (plan|drift|sync)( \/ |$)/.test(name)));
+  const steps = [...ours].map((name) => ({
+    title: `Stop requiring the check "${name}" for ${branch.name}`,
+    manual:
+      "Every pull request would wait for it, also the one that removes the files. Open Settings, Rules or Branches.",
+  }));
+  return { steps };
+}
+
+function planForkApproval({ receipt }: UninstallState): Removal {
+  if (!receipt.includes("fork approval")) return {};
+
+  const title = 'The setting "Require approval for all external contributors"';
+  const manual = "It keeps forks off your runners. To turn it off, open Settings, Actions, General.";
+  return { kept: [{ title, manual }] };
+}
+
+/** The receipt goes last, so that a run after an interruption still knows what is ours. */
+function planReceipt(
+  call: CommandCall,
+  { receipt }: UninstallState,
+  remote: RemoteState,
+  stillOurs: readonly string[],
+): Removal {
+  const left = receipt.filter((line) => stillOurs.includes(line));
+  const title = left.length > 0 ? `Update the variable ${receiptVariable}` : `Delete the variable ${receiptVariable}`;
+  const step = {
+    title,
+    manual: "Open Settings, Secrets and variables, Actions.",
+    apply: () => writeReceipt(call, remote, left),
+  };
+
+  const kept = {
+    title: `The variable ${receiptVariable}`,
+    manual: "It tells the next uninstall what setup has created.",
+  };
+  return { steps: left.length < receipt.length ? [step] : [], kept: left.length > 0 ? [kept] : [] };
+}

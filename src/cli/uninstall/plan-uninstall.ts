@@ -1,0 +1,87 @@
+/** Takes what was read of GitHub and the clusters, and returns all steps in an order that is safe to interrupt. */
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasBackups } from "../doctor/check-settings.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { OpenedClusters } from "./open-clusters.ts";
+import { planApps } from "./plan-apps.ts";
+import { type ClusterRemoval, planCluster } from "./plan-cluster.ts";
+import { planGitHub } from "./plan-github.ts";
+import { planWorkflows, refuseActiveRuns, usesAction } from "./plan-workflows.ts";
+import { refuseBusy } from "./refuse-busy.ts";
+import { joinRemovals, type Removal } from "./removal.ts";
+import { type UninstallState, validSettings } from "./uninstall-state.ts";
+
+export interface UninstallPlan extends Required<Removal> {
+  /** Calls `work` while it holds the lock of every cluster. It first checks again that nothing is running. */
+  underLocks(work: () => Promise<void>): Promise<void>;
+}
+
+/** Plans the whole removal. @throws UserError `lock_held` or `operation_refused` during an operation */
+export async function planUninstall(
+  call: CommandCall,
+  state: UninstallState,
+  opened: OpenedClusters,
+): Promise<UninstallPlan> {
+  for (const cluster of opened.clusters) refuseBusy(call, cluster);
+  await refuseActiveRuns(call, state);
+
+  const clusters = opened.clusters.map((cluster) => planCluster(call, cluster));
+  const removal = joinRemovals([
+    await planWorkflows(call, state),
+    ...clusters.map(({ contents }) => contents),
+    await planGitHub(call, state),
+    ...clusters.map(({ lock }) => lock),
+    await planApps(call, state),
+    planUpgraders(state),
+    ...(validSettings(state)?.clusters ?? []).flatMap((cluster) => [planAlerts(cluster), planBackups(cluster)]),
+    { unread: opened.unread },
+  ]);
+  return { ...removal, underLocks: (work) => underLocks(clusters, () => refuseActiveRuns(call, state).then(work)) };
+}
+
+/** A repository doesn't show what its owner has turned off or removed for us. */
+function planUpgraders({ activeWorkflows }: UninstallState): Removal {
+  if (!activeWorkflows.some((workflow) => usesAction(workflow) && !workflow.isOffline)) return {};
+
+  const title = "Turn on tuppr or another upgrader again, if you turned it off for talos-chatops";
+  return { steps: [{ title, manual: "First set its versions to those that your nodes run now." }] };
+}
+
+/** The URL of Alertmanager is often a secret that only the workflows have, so a person ends the alerts. */
+function planAlerts({ name, notifications = [] }: Cluster): Removal {
+  if (!notifications.some(({ type }) => type === "alertmanager")) return {};
+
+  const title = `Our alerts in the Alertmanager of ${name}, if one is firing`;
+  const details = ["They are TalosOperationFailed, TalosOperationPaused and TalosTaskFailed, and last 30 days."];
+  return { kept: [{ title, details, manual: "Silence them, or restart Alertmanager, which then forgets them." }] };
+}
+
+function planBackups(cluster: Cluster): Removal {
+  const { artifact, directory, s3, recipients } = cluster.snapshots;
+  if (!hasBackups(cluster)) return {};
+
+  const places = [s3?.url, directory, artifact && "the workflow artifacts"].filter(Boolean).join(" and ");
+  const details = [
+    ...(recipients.length > 0 ? ["Keep their key. If setup created it, it is in ~/.talos."] : []),
+    ...(artifact ? ["Artifacts expire, so download those that you need."] : []),
+  ];
+  return {
+    kept: [
+      {
+        title: `The etcd backups of ${cluster.name} in ${places}`,
+        details,
+        manual: "talos-chatops takes no new backups.",
+      },
+    ],
+  };
+}
+
+async function underLocks(clusters: readonly ClusterRemoval[], work: () => Promise<void>): Promise<void> {
+  try {
+    for (const cluster of clusters) await cluster.acquire();
+    await work();
+  } finally {
+    // A lock that can't be released expires by itself, and that error must not hide the first one.
+    await Promise.allSettled(clusters.map((cluster) => cluster.release()));
+  }
+}

@@ -1,0 +1,59 @@
+/** Stops our workflows, so that no run needs a secret or takes the lock between `uninstall` and the merge. */
+import { listDisabledWorkflows } from "../../adapters/github/actions-settings.ts";
+import { disableWorkflow, findActiveRun } from "../../adapters/github/clean-repository.ts";
+import { UserError } from "../../shared/errors.ts";
+import { versionVariable } from "../../shared/workflow-version.ts";
+import { isOurs, type Workflow } from "../doctor/read-workflow.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { Removal } from "./removal.ts";
+import { removeJobs } from "./remove-jobs.ts";
+import type { UninstallState } from "./uninstall-state.ts";
+
+/** Tells whether the workflow uses the action. */
+export const usesAction = ({ uses }: Workflow): boolean => uses.some(isOurs);
+
+/** Tells whether `setup` maintains the workflow. */
+export const isMaintained = (workflow: Workflow): boolean => usesAction(workflow) && workflow.version !== undefined;
+
+/** Tells whether `uninstall` deletes the whole file, because `setup` maintains it and the owner has no job in it. */
+export const isOnlyOurs = (workflow: Workflow): boolean => isMaintained(workflow) && removeJobs(workflow) === undefined;
+
+/** Plans to turn off the workflows that reach the nodes, unless that would stop a job of the owner. */
+export async function planWorkflows(call: CommandCall, { remote, activeWorkflows }: UninstallState): Promise<Removal> {
+  const handWritten = activeWorkflows.filter((workflow) => usesAction(workflow) && !isMaintained(workflow));
+  const yours = handWritten.map(({ path }) => ({
+    title: `Remove talos-chatops from ${path}, then run uninstall again`,
+    manual: `You maintain this workflow yourself, because it has no ${versionVariable}.`,
+  }));
+  if (remote === undefined) return { steps: yours };
+
+  const disabled = await listDisabledWorkflows(remote.github, call);
+  const isOff = (path: string) => disabled.kind === "found" && disabled.value.includes(path);
+  const steps = activeWorkflows
+    .filter((workflow) => isOnlyOurs(workflow) && !workflow.isOffline && !isOff(workflow.path))
+    .map(({ path }) => ({
+      title: `Turn off the workflow ${path}`,
+      manual: "Open Actions, select the workflow, and choose Disable workflow.",
+      apply: () => disableWorkflow(remote.github, path, call),
+    }));
+  return { steps: [...steps, ...yours] };
+}
+
+/**
+ * Throws `lock_held` while a run that can reach the nodes is executing a job.
+ *
+ * That job has its secrets already. If it is waiting for the lock, it would start its operation after `uninstall`.
+ */
+export async function refuseActiveRuns(call: CommandCall, { remote, clients, activeWorkflows }: UninstallState) {
+  if (remote === undefined) return;
+
+  for (const { path } of activeWorkflows.filter((workflow) => usesAction(workflow) && !workflow.isOffline)) {
+    const run = await findActiveRun(remote.github, path, call);
+    if (run === undefined) continue;
+
+    throw new UserError(`Nothing was changed: the workflow run ${run.url} is in progress`, {
+      code: "lock_held",
+      hint: `Wait until it has ended: gh run watch ${run.id} --repo ${clients.repository}`,
+    });
+  }
+}

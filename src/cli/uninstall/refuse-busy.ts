@@ -1,0 +1,56 @@
+import { isStopped } from "../../operations/state/operation-record.ts";
+import { quoteIfNeeded } from "../../report/text/shell-quote.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { formatCommandLine } from "./format-command-line.ts";
+import type { OpenedCluster } from "./open-clusters.ts";
+
+/**
+ * Throws if anyone holds the cluster's lock, if an operation waits to be resumed, or if one has left a node cordoned.
+ *
+ * An operation that has failed or was cancelled doesn't count by itself, because its journal stays until the next one.
+ * @throws UserError `lock_held`, `operation_refused`
+ */
+export function refuseBusy(
+  call: CommandCall,
+  { cluster, lock, kubernetesNodes }: Pick<OpenedCluster, "cluster" | "lock" | "kubernetesNodes">,
+): void {
+  const line = (command: string) => formatCommandLine(call, command, "--cluster", cluster.name);
+  const refuse = (code: "lock_held" | "operation_refused", reason: string, hint: string) =>
+    new UserError(`Nothing was changed: ${reason}`, { code, hint });
+
+  if (lock.kind === "person") {
+    throw refuse(
+      "lock_held",
+      `${lock.holder.name} has locked ${cluster.name}`,
+      `Ask them, then run: ${line("unlock")}`,
+    );
+  }
+  if (lock.kind === "operation" && !lock.expired) {
+    throw refuse(
+      "lock_held",
+      `${lock.holder.name} is running an operation on ${cluster.name}`,
+      `Wait for it, or stop it with: ${line("abort")}`,
+    );
+  }
+
+  const { record } = lock;
+  const cordoned = kubernetesNodes
+    .filter(({ cordon, unschedulable }) => cordon && unschedulable)
+    .map(({ name }) => name);
+  if (cordoned.length > 0) {
+    const byHand = `kubectl uncordon ${cordoned.map(quoteIfNeeded).join(" ")}`;
+    const hint = record
+      ? `Finish it with: ${line("continue")}\nOr repair the node yourself, and run: ${byHand}`
+      : `Check the node, then run: ${byHand}`;
+    throw refuse("operation_refused", `an unfinished operation has left ${cordoned.join(", ")} cordoned`, hint);
+  }
+  if (record?.owesAfterJobs) {
+    const reason = `the operation "${record.command}" on ${cluster.name} has yet to run its final Jobs`;
+    throw refuse("operation_refused", reason, `Run them with: ${line("continue")}`);
+  }
+  if (record && !isStopped(record)) {
+    const hint = `Finish it with: ${line("continue")}\nOr cancel it with: ${line("abort")}`;
+    throw refuse("operation_refused", `the operation "${record.command}" on ${cluster.name} is unfinished`, hint);
+  }
+}

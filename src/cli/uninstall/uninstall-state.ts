@@ -1,0 +1,69 @@
+/** What `uninstall` reads before it plans: the workflows, the settings and the receipt. */
+import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
+import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
+import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import { readWorkflows, type Workflow } from "../doctor/read-workflow.ts";
+import { readReceipt, receiptVariable } from "../setup/receipt.ts";
+import { readSetupState, type SetupState } from "../setup/setup-state.ts";
+import type { CommandCall } from "../terminal/command.ts";
+
+export interface UninstallState extends SetupState {
+  /** All workflows of the default branch, also those without talos-chatops. */
+  readonly activeWorkflows: readonly Workflow[];
+  /** The files of the latest revision that has settings. */
+  readonly clusterFiles: RepositoryFiles;
+  /** Undefined if there never were any, and the error if they are invalid. */
+  readonly settings: Settings | UserError | undefined;
+  /** Empty without a token. */
+  readonly receipt: readonly string[];
+}
+
+/** Reads the repository. @throws UserError `github_failed` if the token can't read the receipt */
+export async function readUninstallState(call: CommandCall): Promise<UninstallState> {
+  const state = await readSetupState(call, "uninstall");
+  const { remote, local } = state;
+
+  const receipt = remote ? await readReceipt(call, remote) : [];
+  if (receipt === undefined) {
+    throw new UserError(`Nothing was changed: the token can't read the variable ${receiptVariable}`, {
+      code: "github_failed",
+      hint: "Use a repository admin's token with the scopes repo and workflow.",
+    });
+  }
+
+  const current = remote ? openRepositoryFiles(remote.github, remote.branch.sha) : local.files;
+  const clusterFiles = await findClusterFiles(call, state, current);
+  const activeWorkflows = await readWorkflows(current, call);
+  return { ...state, activeWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
+}
+
+/** Returns the settings if they are valid. */
+export function validSettings({ settings }: UninstallState): Settings | undefined {
+  return settings instanceof UserError ? undefined : settings;
+}
+
+/** Takes the default branch, else the working tree, else the last commit before the settings were deleted. */
+async function findClusterFiles(call: CommandCall, { remote, local }: SetupState, current: RepositoryFiles) {
+  if (remote === undefined || (await current.read(defaultSettingsPath, call)) !== undefined) return current;
+
+  const sha = await findCommitBeforeDeletion(
+    remote.github,
+    { sha: remote.branch.sha, path: defaultSettingsPath },
+    call,
+  );
+  const isInWorkingTree = (await local.files.read(defaultSettingsPath, call)) !== undefined;
+  return sha === undefined || isInWorkingTree ? local.files : openRepositoryFiles(remote.github, sha);
+}
+
+async function tryToRead({ signal }: CommandCall, files: RepositoryFiles): Promise<UninstallState["settings"]> {
+  try {
+    return await readSettings(files, { signal });
+  } catch (error) {
+    if (!isAboutFiles(error)) throw error;
+    return error.code === "settings_missing" ? undefined : error;
+  }
+}

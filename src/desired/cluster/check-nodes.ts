@@ -1,0 +1,52 @@
+import type { CommandProblem, ParsedCommand, PlacedSelector } from "../../chatops/parsed-command.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
+import { hasNodes, type KnownCluster } from "./choose-cluster.ts";
+
+/** Reports the first selector with an unknown cluster or node, and suggests the nearest name. */
+export function checkNodes(
+  { command, selectors }: Exclude<ParsedCommand, { kind: "problem" }>,
+  clusters: readonly KnownCluster[],
+): CommandProblem | undefined {
+  for (const placed of selectors) {
+    const problem = checkSelector(placed, command.cluster, clusters);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+function checkSelector(
+  placed: PlacedSelector,
+  commandCluster: string | undefined,
+  clusters: readonly KnownCluster[],
+): CommandProblem | undefined {
+  const { selector, offset, length } = placed;
+  const slash = selector.indexOf("/");
+  const clusterName = slash === -1 ? commandCluster : selector.slice(0, slash);
+  const candidates = clusterName === undefined ? clusters : clusters.filter(({ name }) => name === clusterName);
+
+  if (candidates.length === 0) {
+    const at = slash === -1 ? { offset, length } : { offset, length: slash };
+    return {
+      code: "node_unknown",
+      message: "There is no such cluster",
+      ...at,
+      ...suggest(clusterName ?? "", clusters),
+    };
+  }
+  if (candidates.some((cluster) => hasNodes(cluster, [selector]))) return undefined;
+
+  const names = candidates.flatMap(({ nodes }) => nodes);
+  const start = slash + 1;
+  const suggestion = suggest(selector.slice(start), names, ["all", "controlplane", "workers"]);
+  const at = { offset: offset + start, length: length - start };
+  return { code: "node_unknown", message: "Unknown node", ...at, ...suggestion };
+}
+
+function suggest(text: string, known: readonly { readonly name: string }[], groups: readonly string[] = []) {
+  const nearest = nearestName(text, [...known.map(({ name }) => name), ...groups]);
+  if (nearest !== undefined) return { nearest };
+
+  const names = known.slice(0, 10).map(({ name }) => name);
+  const more = known.length > names.length ? ` and ${known.length - names.length} more` : "";
+  return { hint: `There are ${names.join(", ")}${more}.` };
+}

@@ -1,0 +1,63 @@
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Cluster, NodeEntry } from "./cluster.ts";
+
+type KnownNode = Pick<NodeEntry, "name" | "role">;
+
+/** The workers that the settings let an operation do without, by name. */
+export interface OptionalWorkers {
+  readonly excluded: readonly string[];
+  readonly mayBeOff: readonly string[];
+}
+
+/** Resolves `operations.exclude` and `operations.mayBeOff`. @throws as `selectWorkers` */
+export function findOptionalWorkers({ name, operations }: Cluster, nodes: readonly KnownNode[]): OptionalWorkers {
+  return {
+    excluded: selectWorkers(name, nodes, operations.exclude, "operations.exclude"),
+    mayBeOff: selectWorkers(name, nodes, operations.mayBeOff, "operations.mayBeOff"),
+  };
+}
+
+/** Says what is wrong with one selector of `operations.exclude` or `operations.mayBeOff`, in the words of a settings error. */
+export function findWrongSelector(cluster: string, nodes: readonly KnownNode[], selector: string) {
+  try {
+    const controlPlane = selectNodes(cluster, nodes, [selector]).find(({ role }) => role === "controlplane");
+    return controlPlane && { message: `names a control plane node: ${controlPlane.name}`, hint: "Name only workers." };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { message: `matches no node: ${selector}`, hint: error.hint };
+  }
+}
+
+/**
+ * Names the workers that the selectors match.
+ *
+ * @param source the flag or setting that has the selectors
+ * @throws UserError `node_unknown`, or `input_invalid` for a control plane node
+ */
+export function selectWorkers(
+  cluster: string,
+  nodes: readonly KnownNode[],
+  selectors: readonly string[] | undefined,
+  source: string,
+): readonly string[] {
+  if (selectors === undefined || selectors.length === 0) return [];
+
+  const selected = select(cluster, nodes, selectors, source);
+  const controlPlane = selected.find(({ role }) => role === "controlplane");
+  if (controlPlane === undefined) return selected.map(({ name }) => name);
+
+  throw new UserError(`${source}: Cannot leave out ${controlPlane.name}, which is a control plane node`, {
+    code: "input_invalid",
+    hint: `Name only workers. If ${controlPlane.name} is dead, run \`replace ${controlPlane.name}\`.`,
+  });
+}
+
+function select(cluster: string, nodes: readonly KnownNode[], selectors: readonly string[], source: string) {
+  try {
+    return selectNodes(cluster, nodes, selectors);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    throw new UserError(`${source}: ${error.message}`, { code: error.code, hint: error.hint });
+  }
+}

@@ -1,0 +1,88 @@
+/** The settings' variables and definitions in, the values that one node's templates see out. */
+
+import { UserError } from "../../shared/errors.ts";
+import { placeholder } from "../../talos/tree/placeholder.ts";
+import type { ConfigSources, Definition } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { type InlineNames, type InlineValue, renderInline } from "../templates/jinja/index.ts";
+import { parseDataFile, parseDefinitions } from "./parse-data-file.ts";
+
+/** What the templates of the settings' variables see, besides `files`. */
+export type VariableScope = {
+  readonly node: { readonly name: string; readonly role: string; readonly address: string; readonly schematic: string };
+  readonly cluster: { readonly name: string };
+};
+
+type Sources = Pick<ConfigSources, "variables" | "definitions" | "definitionFiles">;
+type FileAccess = {
+  readonly files: RepositoryFiles;
+  readonly signal?: AbortSignal;
+  readonly allowsPlaceholders?: boolean;
+};
+
+/**
+ * Computes the `ENV.*` variables and top-level names for one node's templates.
+ *
+ * Each value is a small template: `{{ node.role }}`, `{{ files['talos/version.yaml'].talos }}`.
+ */
+export async function nodeVariables(sources: Sources, scope: VariableScope, revision: FileAccess) {
+  const files = new Map<string, InlineValue>();
+  for (const file of valueFiles(sources))
+    files.set(file, parseDataFile(await read(file, revision), file, { asText: true }));
+
+  const data: [string, InlineValue][] = [];
+  for (const file of sources.definitionFiles ?? [])
+    data.push(...Object.entries(parseDefinitions(await read(file, revision), file)));
+
+  const names = { ...scope, files: Object.fromEntries(files) };
+  const unknown = (name: string) => (revision.allowsPlaceholders ? placeholder(name) : null);
+  const variables = Object.entries(sources.variables).map(
+    ([name, text]) => [name, render(name, text ?? unknown(name) ?? "", names)] as const,
+  );
+  const definitions = Object.entries(sources.definitions).map(
+    ([name, value]) => [name, define(name, value ?? unknown(name), names)] as const,
+  );
+  return { environment: Object.fromEntries(variables), definitions: Object.fromEntries([...data, ...definitions]) };
+}
+
+/** Lists the files that values name as `files['path']`. */
+export function valueFiles({ variables, definitions }: Sources): ReadonlySet<string> {
+  const texts = [...Object.values(variables), ...Object.values(definitions)].filter(
+    (value) => typeof value === "string",
+  );
+  return new Set(texts.flatMap((text) => text.match(/(?<=\bfiles\[\s*["'])[^"']+/g) ?? []));
+}
+
+async function read(file: string, revision: FileAccess): Promise<string> {
+  const text = await revision.files.read(file, revision);
+  if (text !== undefined) return text;
+
+  throw new UserError(`Cannot read values from ${file}: there is no such file`, {
+    code: "file_missing",
+    hint: "Check the path in the settings. It starts at the repository root.",
+  });
+}
+
+/**
+ * Renders a definition.
+ *
+ * A single expression keeps its type. As text, `false` would count as true in an `if`.
+ */
+function define(name: string, value: Definition, names: InlineNames): InlineValue {
+  if (typeof value !== "string") return value;
+
+  const text = render(name, value, names);
+  const expression = /^\{\{[-+]?((?:(?!\{\{).)*?)[-+]?\}\}$/.exec(value)?.[1];
+  if (expression === undefined || text === "") return text;
+  return JSON.parse(render(name, `{{ (${expression}) | tojson }}`, names));
+}
+
+function render(name: string, source: string, names: InlineNames): string {
+  if (!/\{[{%]/.test(source)) return source;
+  try {
+    return renderInline(source, names, { name: `variable ${name} of the settings` });
+  } catch (error) {
+    // Drop the location: it is inside the variable, not in a file.
+    throw error instanceof UserError ? new UserError(error.message, { code: error.code, hint: error.hint }) : error;
+  }
+}

@@ -1,0 +1,77 @@
+import { once } from "../../shared/memoize.ts";
+import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import {
+  Float,
+  type RenderedText,
+  type RenderOptions,
+  readTemplateSettings,
+  renderTemplate,
+  type TemplateSettings,
+} from "../templates/jinja/index.ts";
+
+/** Shared by all nodes of one revision. Each file is read once, and rendered once for equal values. */
+export interface RenderContext {
+  readonly files: RepositoryFiles;
+  readonly templates: TemplateSettings;
+  /** Needed only for a schematic whose id can't be computed offline. */
+  readonly factory?: ImageFactory;
+  /** With topf and talhelper, the running version decides the form of the config (default: the version in Git). */
+  readonly runningVersion?: string;
+  /** Decides the form of a generated config if the repository names no version (default: Talos 1.13). */
+  readonly assumedVersion?: string;
+  /** Generates topf's base in the form of Talos 1.13 at most, as a topf from before Talos 1.14 does. */
+  readonly hasOlderTopf?: boolean;
+  /** Placeholders stand for what the repository lacks, such as a secrets bundle. Only an offline diff sets this. */
+  readonly allowsPlaceholders?: boolean;
+  readonly signal: AbortSignal;
+  render(file: string, values: Pick<RenderOptions, "environment" | "definitions" | "strict">): Promise<RenderedText>;
+}
+
+/**
+ * Reads a revision's template settings, and returns a context that caches its reads and renders.
+ *
+ * @param options.templateSettings takes the place of the revision's `.minijinja.toml`
+ */
+export async function openRenderContext(
+  source: RepositoryFiles,
+  { signal, factory, templateSettings }: Pick<RenderContext, "signal" | "factory"> & { templateSettings?: string },
+): Promise<RenderContext> {
+  const texts = new Map<string, Promise<string | undefined>>();
+  const lists = new Map<string, Promise<readonly string[]>>();
+  const results = new Map<string, Promise<RenderedText>>();
+  const files: RepositoryFiles = {
+    revision: source.revision,
+    read: (path) => once(texts, path, () => source.read(path, { signal })),
+    list: (directory, options) =>
+      once(lists, `${options?.links} ${directory}`, () => source.list(directory, { ...options, signal })),
+  };
+
+  const settingsFiles = templateSettings === undefined ? files : { read: async () => templateSettings };
+  const templates = await readTemplateSettings(settingsFiles, { signal });
+  const render: RenderContext["render"] = (file, values) =>
+    once(results, JSON.stringify([file, values], withType), () =>
+      renderFile(file, { ...values, files, settings: templates, signal }),
+    );
+  return { files, templates, factory, signal, render };
+}
+
+/**
+ * Tags a scalar with its type, for a cache key.
+ *
+ * Plain JSON has no bigint, and can't tell `1.0` from `1` or NaN from null.
+ */
+function withType(_: string, value: unknown): unknown {
+  if (value instanceof Float) return `float ${value.value}`;
+  return typeof value === "object" ? value : `${typeof value} ${value}`;
+}
+
+/**
+ * Renders a file as a template, unless it has no Jinja syntax. Rendering would add a final newline to plain YAML, and
+ * Jinja can't parse 1Password's `{{ op://… }}`.
+ */
+async function renderFile(file: string, options: RenderOptions): Promise<RenderedText> {
+  const text = file.endsWith(".j2") ? "" : ((await options.files.read(file, {})) ?? "");
+  if (text === "" || /\{[%#]|\{\{(?! *op:\/\/)/.test(text)) return renderTemplate(file, options);
+  return { text, origins: text.split("\n").map((_, index) => ({ file, line: index + 1 })) };
+}

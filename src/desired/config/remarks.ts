@@ -1,0 +1,57 @@
+import { type Note, UserError } from "../../shared/errors.ts";
+import type { ConfigNode } from "../../talos/tree/config-node.ts";
+
+export type RemarkLocation = Pick<ConfigNode, "origin">;
+
+/** Creates the error for something that can't be read or converted, at its file and line. */
+export function refusal({ origin }: RemarkLocation, message: string, hint: string): UserError {
+  return new UserError(message, { code: "config_invalid", hint, location: origin });
+}
+
+/** Collects problems, so that one run lists them all. Nodes share files, so each is kept once. */
+export class Remarks {
+  /** The first refusal, for a caller that stops at one. It has a location, if one is known. */
+  firstError: UserError | undefined;
+  private readonly notes = new Map<string, Note>();
+
+  get all(): readonly Note[] {
+    return [...this.notes.values()];
+  }
+
+  get hasErrors(): boolean {
+    return this.all.some(({ severity }) => severity === "error");
+  }
+
+  add(note: Note): void {
+    this.notes.set(JSON.stringify([note.message, note.location]), note);
+  }
+
+  warn(code: string, { origin }: RemarkLocation, message: string, hint?: string): void {
+    this.add({ code, severity: "warning", message, hint, location: origin });
+  }
+
+  refuse({ code, message, hint, location }: UserError, place?: RemarkLocation): void {
+    const problem = { code, hint, location: location ?? place?.origin };
+    this.firstError ??= new UserError(message, problem);
+    this.add({ ...problem, severity: "error", message });
+  }
+
+  /**
+   * Runs a step. If it throws a `UserError`, records that and returns undefined.
+   *
+   * @param place used if the error has no location
+   */
+  async attempt<Result>(place: RemarkLocation, step: () => Result | Promise<Result>): Promise<Result | undefined> {
+    try {
+      return await step();
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      this.refuse(error, place);
+      return undefined;
+    }
+  }
+}
+
+/** Returns where a value starts in its file: for a map or list, at its key if it has one. */
+export const startPositionOf = (node: ConfigNode) =>
+  node.kind === "scalar" ? node.origin : (node.keyOrigin ?? node.origin);

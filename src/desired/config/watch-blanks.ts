@@ -1,0 +1,77 @@
+/** Names the undefined variables behind a problem. Unless it is strict, a template prints them as nothing. */
+import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
+import type { Blank } from "../templates/jinja/index.ts";
+import type { RenderContext } from "./open-render-context.ts";
+
+type Problem = Pick<Note, "message" | "hint" | "location">;
+
+/**
+ * Returns a context that remembers what its templates leave blank, and functions that add this to their problems.
+ *
+ * `explainNotes` also warns of each blank that no error mentions: the config may be valid, but not what was meant.
+ */
+export function watchBlanks(source: RenderContext) {
+  const found = new Map<string, Blank>();
+  const render: RenderContext["render"] = async (file, values) => {
+    const rendered = await source.render(file, values);
+    for (const blank of rendered.blanks ?? []) found.set(`${formatLocation(blank.location)} ${blank.name}`, blank);
+    return rendered;
+  };
+
+  // Files are rendered at once, so sorting keeps the order stable.
+  const blanks = () =>
+    [...found].toSorted(([a], [b]) => a.localeCompare(b, "en", { numeric: true })).map(([, blank]) => blank);
+  return {
+    context: { ...source, render },
+    explainError: (error: UserError) => explainError(error, blanks()),
+    explainNotes: (notes: readonly Note[]) => explainNotes(notes, blanks()),
+  };
+}
+
+function explainError(error: UserError, blanks: readonly Blank[]): UserError {
+  const { code, location } = error;
+  const [nearby] = blanks.filter((blank) => blank.location.file === location?.file);
+  if (nearby === undefined) return error;
+
+  if (blanks.some((blank) => isAt(blank, location))) {
+    const { message, hint } = explain(error, blanks);
+    return new UserError(message, { code, hint, location });
+  }
+
+  // An empty value can break the YAML of another line, and some errors have no line.
+  const hint = `${error.hint ?? ""} Also check ${formatLocation(nearby.location)}: ${nearby.name} is undefined.`;
+  return new UserError(error.message, { code, hint: hint.trim(), location });
+}
+
+function explainNotes(notes: readonly Note[], blanks: readonly Blank[]): readonly Note[] {
+  const isError = ({ severity }: Note) => severity === "error";
+  const unmentioned = blanks.filter((blank) => !notes.some((note) => isError(note) && isAt(blank, note.location)));
+  return [
+    ...notes.map((note) => (isError(note) ? { ...note, ...explain(note, blanks) } : note)),
+    ...unmentioned.map(toWarning),
+  ];
+}
+
+function explain({ message, hint, location }: Problem, blanks: readonly Blank[]): Problem {
+  const names = blanks.filter((blank) => isAt(blank, location)).map(({ name }) => name);
+  const [first] = names;
+  if (first === undefined) return { message, hint };
+
+  const subject = names.length === 1 ? `${first} is` : `${names.join(" and ")} are`;
+  return { message: `${message}. ${subject} undefined`, hint: hintFor(first) };
+}
+
+function toWarning({ name, location }: Blank): Note {
+  const message = `${name} is undefined, so the template prints nothing for it`;
+  return { code: "variable_undefined", severity: "warning", message, hint: hintFor(name), location };
+}
+
+function isAt(blank: Blank, location: SourceLocation | undefined): boolean {
+  return blank.location.file === location?.file && blank.location.line === location.line;
+}
+
+function hintFor(name: string): string {
+  const variable = /^ENV\.(\w+)$/.exec(name)?.[1];
+  const target = variable ? `${variable} to config.variables` : "it to config.definitions";
+  return `Add ${target} in the settings, or add \`| default('…')\` in the template.`;
+}

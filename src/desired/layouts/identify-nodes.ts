@@ -1,0 +1,226 @@
+/** Reads each node's role and address from its patches, unless the settings have them. */
+
+import pMap from "p-map";
+import { UserError } from "../../shared/errors.ts";
+import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
+import { parseYaml } from "../../talos/tree/parse-yaml.ts";
+import { placeholder } from "../../talos/tree/placeholder.ts";
+import type { Cluster, Node, NodeEntry, Role } from "../cluster/cluster.ts";
+import { layerPath, nodeSources } from "../cluster/node-sources.ts";
+import { findAddress } from "../config/find-address.ts";
+import { nodeVariables } from "../config/node-variables.ts";
+import type { RenderContext } from "../config/open-render-context.ts";
+import { watchBlanks } from "../config/watch-blanks.ts";
+import { discoverNodes } from "./discover-nodes.ts";
+import { refuseUnfinished } from "./render-node.ts";
+import { layoutOf } from "./table.ts";
+
+/** A node that can't be identified stays in the list, so that its error is reported. */
+export type IdentifiedNode = Node | { readonly name: string; readonly error: UserError };
+
+/** Files may come from the GitHub API, which has rate limits. */
+const concurrency = 16;
+
+/** Determines the role and address of every node: from the settings, its patches, topf.yaml or talconfig.yaml. */
+export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
+  if (layoutOf(cluster.config).hasNodeList) return identifyListedNodes(cluster, context);
+
+  const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
+  const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);
+  return pMap(cluster.nodes, (entry) => identify(cluster, entry, shared, context), {
+    concurrency,
+    signal: context.signal,
+  });
+}
+
+async function identifyListedNodes(
+  { config, nodes }: Cluster,
+  context: RenderContext,
+): Promise<readonly IdentifiedNode[]> {
+  const found = await discoverNodes(config, context.files, context);
+  return nodes.map((entry) => {
+    const listed = found.nodes.find(({ fileName }) => fileName === (entry.fileName ?? entry.name));
+    const { name, role, address } = { ...listed, ...entry };
+    if (listed && role && address) return { name, role, address };
+
+    const hint = "Add it there, or remove it from the settings.";
+    return {
+      name,
+      error: found.problem ?? new UserError(`${config.base} has no node ${name}`, { code: "node_unknown", hint }),
+    };
+  });
+}
+
+async function identify(
+  cluster: Cluster,
+  entry: NodeEntry,
+  shared: readonly ConfigNode[],
+  source: RenderContext,
+): Promise<IdentifiedNode> {
+  const { name } = entry;
+  if (entry.role !== undefined && entry.address !== undefined)
+    return { name, role: entry.role, address: entry.address };
+  const { base, patches } = nodeSources(cluster, name);
+  const hasOwnFile = [base, ...patches.map(({ path }) => path)].join().includes("{node}");
+  if (entry.role !== undefined && !hasOwnFile && source.allowsPlaceholders)
+    return { name, role: entry.role, address: unknownAddress(name) };
+
+  const { context, explainError } = watchBlanks(source);
+  try {
+    const layers = await readLayers(cluster, entry, context);
+    const documents: ConfigNode[] = [];
+    const explain = (error: unknown) => {
+      // A missing value is the likelier cause of a broken template.
+      if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, name));
+      throw error;
+    };
+
+    for (const layer of layers)
+      documents.push(...(await renderLayer(cluster, entry, layer.path, context).catch(explain)));
+
+    const role =
+      entry.role ??
+      layers.find((layer) => layer.role)?.role ??
+      machineType(documents) ??
+      (await sharedRole(cluster, entry, context)) ??
+      missingRole(name, layers);
+    return { name, role, address: entry.address ?? readAddress(name, documents, shared, layers, context) };
+  } catch (error) {
+    if (error instanceof UserError) return { name, error: explainError(error) };
+    throw error;
+  }
+}
+
+interface NodeLayer {
+  readonly path: string;
+  /** Set if the path contains `{role}`. */
+  readonly role?: Role;
+}
+
+const roles: readonly Role[] = ["controlplane", "worker"];
+
+/** Finds the files that belong to this node alone. Throws `file_missing` if there are none. */
+async function readLayers(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<readonly NodeLayer[]> {
+  const { base, patches, roleNames } = nodeSources(cluster, entry.name);
+  const patterns = [base, ...patches.map((patch) => patch.path)].filter((path) => path.includes("{node}"));
+  const name = entry.fileName ?? entry.name;
+  const candidates = patterns.flatMap((pattern): readonly NodeLayer[] => {
+    if (!pattern.includes("{role}")) return [{ path: pattern.replaceAll("{node}", name) }];
+    const possible = entry.role === undefined ? roles : [entry.role];
+    return possible.map((role) => ({ path: layerPath(pattern, { name, role }, roleNames), role }));
+  });
+
+  const found = await Promise.all(candidates.map((layer) => context.files.read(layer.path)));
+  const layers = candidates.filter((_, index) => found[index] !== undefined);
+  if (layers.length > 0) return layers;
+
+  const paths = list(candidates);
+  const reason = paths === "" ? "it has no patch of its own" : `there is no ${paths}`;
+  throw new UserError(`Cannot determine the role and address of ${entry.name}: ${reason}`, {
+    code: "file_missing",
+    hint: `Add the file, or set the role and address of ${entry.name} in the settings.`,
+  });
+}
+
+async function renderLayer(
+  cluster: Cluster,
+  entry: NodeEntry,
+  path: string,
+  context: RenderContext,
+): Promise<readonly ConfigNode[]> {
+  const { name, role = "", address = "" } = entry;
+  const sources = nodeSources(cluster, name);
+  if (sources.plainPatches && path !== sources.base)
+    return parseYaml((await context.files.read(path, context)) ?? "", { file: path });
+
+  const place = { name: sources.fileName, role: role || "controlplane" };
+  const definitionFiles = (sources.definitionFiles ?? []).map((file) => layerPath(file, place, sources.roleNames));
+  const scope = { node: { name, role, address, schematic: "" }, cluster: { name: cluster.name } };
+  const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
+
+  // The schematic isn't known yet, so some names may be undefined.
+  const rendered = await context.render(path, { ...values, strict: false });
+  return parseYaml(rendered.text, { file: path, origins: rendered.origins });
+}
+
+/**
+ * Renders the files that all nodes share, and skips the broken ones.
+ *
+ * Shared files only help to choose an address. Their errors are reported when the node is rendered.
+ */
+async function renderShared(
+  cluster: Cluster,
+  entry: NodeEntry,
+  context: RenderContext,
+): Promise<readonly ConfigNode[]> {
+  const { base, patches } = cluster.config;
+  const paths = [base, ...patches.flatMap(({ path, inline }) => (inline ? [] : path))].filter(
+    (path) => !path.includes("{"),
+  );
+  const documents = paths.map(async (path) => {
+    try {
+      return await renderLayer(cluster, entry, path, context);
+    } catch (error) {
+      if (error instanceof UserError) return [];
+      throw error;
+    }
+  });
+  return (await Promise.all(documents)).flat();
+}
+
+/** Reads the role from the shared files, but only if their machine.type doesn't depend on the role. */
+async function sharedRole(cluster: Cluster, entry: NodeEntry, context: RenderContext): Promise<Role | undefined> {
+  if (cluster.config.patches.some(({ path }) => path.includes("{role}"))) return undefined;
+
+  const [first, second] = await Promise.all(
+    roles.map(async (role) => machineType(await renderShared(cluster, { ...entry, role }, context))),
+  );
+  return first === second ? first : undefined;
+}
+
+/** Reads the role from the last machine.type. `init` and `join` are the old names of the two roles. */
+function machineType(documents: readonly ConfigNode[]): Role | undefined {
+  const type = documents.flatMap((document) => scalarAt(document, "machine.type")?.text ?? []).at(-1);
+  if (type === "controlplane" || type === "init") return "controlplane";
+  return type === "worker" || type === "join" ? "worker" : undefined;
+}
+
+function missingRole(name: string, layers: readonly NodeLayer[]): never {
+  throw new UserError(`Cannot determine the role of ${name}: ${list(layers)} sets no machine.type`, {
+    code: "settings_invalid",
+    hint: `Set machine.type there, or write role: controlplane or role: worker for ${name} into the settings.`,
+    location: layers[0] && { file: layers[0].path },
+  });
+}
+
+function readAddress(
+  name: string,
+  documents: readonly ConfigNode[],
+  shared: readonly ConfigNode[],
+  layers: readonly NodeLayer[],
+  { allowsPlaceholders }: RenderContext,
+): string {
+  const finding = findAddress(documents, shared);
+  if (finding.kind === "found") return finding.address;
+  if (isIpAddress(name)) return name;
+  if (allowsPlaceholders) return unknownAddress(name);
+
+  const reason =
+    finding.kind === "none"
+      ? `${list(layers)} gives it no static address that the cluster uses`
+      : `${list(layers)} gives it ${finding.addresses.join(" and ")}, and none of them has the default route`;
+  throw new UserError(`Cannot determine the address of ${name}: ${reason}`, {
+    code: "settings_invalid",
+    hint: `Set the IP address or hostname of ${name} in the settings.`,
+    location: layers[0] && { file: layers[0].path },
+  });
+}
+
+function unknownAddress(name: string): string {
+  return placeholder(`${name}/address`);
+}
+
+function list(layers: readonly NodeLayer[]): string {
+  return layers.map((layer) => layer.path).join(", ");
+}

@@ -1,0 +1,70 @@
+import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import { buildScalar } from "../../talos/tree/build-map.ts";
+import { type ConfigNode, type ScalarNode, scalarAt } from "../../talos/tree/config-node.ts";
+import { standIn } from "../../talos/tree/placeholder.ts";
+import type { RenderContext } from "../config/open-render-context.ts";
+import type { ReferenceBase } from "../sops/adapt-references.ts";
+import { readWithReferences } from "../sops/read-with-references.ts";
+
+/** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */
+export type SecretsBundle = ReturnType<typeof pickValues>;
+
+/**
+ * Reads a secrets bundle from the repository without decrypting it. Encrypted values become references.
+ *
+ * If the context allows placeholders, they stand in for a bundle that is missing or unreadable.
+ */
+export async function readSecretsBundle(
+  file: string,
+  base: ReferenceBase,
+  { allowsPlaceholders }: Pick<RenderContext, "allowsPlaceholders"> = {},
+): Promise<SecretsBundle> {
+  const hint = "Commit the cluster's secrets bundle, encrypted with SOPS or with secret references as its values.";
+  try {
+    const [root] = await readWithReferences(file, base, hint);
+    return parseSecretsBundle(root, file);
+  } catch (error) {
+    if (allowsPlaceholders && isAboutFiles(error)) return standInBundle(file);
+    throw error;
+  }
+}
+
+/** Returns a bundle of placeholders, which is the same for every revision. `file` is only the origin of its values. */
+export function standInBundle(file: string): SecretsBundle {
+  const need = (path: string) => buildScalar(standIn(path), { file });
+  return pickValues(need, () => undefined);
+}
+
+/** Picks the values of a secrets bundle from its YAML. Throws `config_invalid` if a required one is missing. */
+export function parseSecretsBundle(root: ConfigNode | undefined, file: string): SecretsBundle {
+  const need = (path: string): ScalarNode => {
+    const node = scalarAt(root, path);
+    if (node !== undefined) return node;
+    throw new UserError(`Cannot use the secrets bundle ${file}: it has no ${path}`, {
+      code: "config_invalid",
+      hint: "Recover it with talosctl gen secrets --from-controlplane-config.",
+      location: { file },
+    });
+  };
+
+  return pickValues(need, (path) => scalarAt(root, path));
+}
+
+function pickValues(need: (path: string) => ScalarNode, find: (path: string) => ScalarNode | undefined) {
+  const authority = (name: string) => ({ crt: need(`certs.${name}.crt`), key: need(`certs.${name}.key`) });
+  const aescbc = find("secrets.aescbcencryptionsecret");
+  const secretbox = "secrets.secretboxencryptionsecret";
+  return {
+    clusterId: need("cluster.id"),
+    clusterSecret: need("cluster.secret"),
+    bootstrapToken: need("secrets.bootstraptoken"),
+    secretbox: aescbc === undefined ? need(secretbox) : find(secretbox),
+    aescbc,
+    machineToken: need("trustdinfo.token"),
+    os: authority("os"),
+    etcd: authority("etcd"),
+    kubernetes: authority("k8s"),
+    aggregator: authority("k8saggregator"),
+    serviceAccountKey: need("certs.k8sserviceaccount.key"),
+  };
+}

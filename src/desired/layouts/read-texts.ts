@@ -1,0 +1,30 @@
+import pMap from "p-map";
+import { isAboutFiles } from "../../shared/errors.ts";
+import type { RenderContext } from "../config/open-render-context.ts";
+import type { Texts } from "../recipes/trace.ts";
+
+/** Checks whether a file may be a config or a recipe. */
+export function isCandidate(path: string): boolean {
+  const isText =
+    /\.(ya?ml|tpl|j2|jinja2?|json|toml|env|just|justfile|mk|sh|ps1|py|go|ts|nu|tf|tofu|hcl|nix)$|(^|\/)(go\.mod|requirements\.txt)$|(^|\/)[^./]+$/i;
+  const isSetAside = /(^|\/)([._]?archived?|clusterconfig|\.(?!talos|task|mise|just|config|bin|scripts)[^/]*)\//i;
+  // Dashboards and lock files are large enough to cost API calls of their own.
+  const isBulk = /dashboards?\/|grafana|-lock\.|\bcrds?\b/i;
+  return isText.test(path) && !isSetAside.test(path) && !isBulk.test(path);
+}
+
+/** Reads the files, with Unix line endings. */
+export async function readTexts(
+  { files, signal }: Pick<RenderContext, "files" | "signal">,
+  paths: readonly string[],
+): Promise<Texts> {
+  // If a layer is too large or not text, rendering reports it.
+  const read = (path: string) =>
+    files.read(path, { signal }).catch((error) => (isAboutFiles(error) ? "" : Promise.reject(error)));
+  const readEntry = async (path: string) => {
+    const text = (await read(path)) ?? "";
+    return [path, text.replaceAll("\r\n", "\n")] as const;
+  };
+
+  return new Map(await pMap(paths, readEntry, { concurrency: 16 }));
+}

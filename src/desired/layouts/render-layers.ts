@@ -1,0 +1,99 @@
+/** Renders the files that the settings list for a node, for the layouts that have no file of their own for that. */
+
+import { once } from "../../shared/memoize.ts";
+import { parsePatch } from "../../talos/merge/parse-patch.ts";
+import { resolveSchematicId } from "../../talos/schematic/schematic-id.ts";
+import { placeholder } from "../../talos/tree/placeholder.ts";
+import type { Cluster, Node, PatchLayer } from "../cluster/cluster.ts";
+import { layerPath, nodeSources } from "../cluster/node-sources.ts";
+import type { ConfigLayers, DesiredSchematic } from "../config/desired-node.ts";
+import { nodeVariables } from "../config/node-variables.ts";
+import type { RenderContext } from "../config/open-render-context.ts";
+import type { RenderedText } from "../templates/jinja/index.ts";
+
+type ReadBase = (render: Render, schematicId: string | undefined) => Promise<Pick<ConfigLayers, "base" | "notes">>;
+
+/** Renders a node's schematic, then its base with `readBase`, then its patches. */
+export async function renderLayers(
+  cluster: Cluster,
+  node: Node,
+  context: RenderContext,
+  readBase: ReadBase,
+): Promise<ConfigLayers> {
+  const schematic = await renderSchematic(cluster, node, context);
+  const render = await renderer(cluster, node, context, schematic?.id);
+  const { base, notes } = await readBase(render, schematic?.id);
+
+  const layers = nodeSources(cluster, node.name).patches.map((layer) =>
+    renderLayer(cluster, layer, node, render, context),
+  );
+  const patches = (await Promise.all(layers)).filter((patch) => patch !== undefined);
+  return { base, patches, schematic, talosVersion: cluster.talosVersion, notes };
+}
+
+/** Fills in a node's name and role in a path of the settings. */
+export function nodePath(path: string, cluster: Cluster, { name, role }: Node): string {
+  return layerPath(path, { name: nodeSources(cluster, name).fileName, role }, cluster.config.roleNames);
+}
+
+/** Nodes with the same role usually render the same files, and can share what is made from them. */
+const parsedPatches = new WeakMap<RenderedText, ReturnType<typeof parsePatch>>();
+const schematicIds = new WeakMap<RenderedText, Promise<string>>();
+
+/** Renders a file with one node's values. */
+export type Render = (path: string) => Promise<RenderedText>;
+
+async function renderer(cluster: Cluster, node: Node, context: RenderContext, schematic = ""): Promise<Render> {
+  const { strict, ...sources } = nodeSources(cluster, node.name);
+  const definitionFiles = (sources.definitionFiles ?? []).map((path) => nodePath(path, cluster, node));
+  const scope = { node: { ...node, schematic }, cluster: { name: cluster.name } };
+  const values = await nodeVariables({ ...sources, definitionFiles }, scope, context);
+
+  const options = strict === undefined ? values : { ...values, strict };
+  const mayHaveShellVariables = cluster.detected !== undefined && context.allowsPlaceholders;
+  return async (path) => {
+    const rendered = await context.render(path, options);
+    return mayHaveShellVariables ? withUnknownImages(rendered) : rendered;
+  };
+}
+
+/** Replaces the shell variables in images by placeholders. Unlike other values, an image is parsed to build the node. */
+function withUnknownImages(rendered: RenderedText): RenderedText {
+  const replace = (line: string) =>
+    line.replace(/\$\{(\w+)\}|\$(\w+)/g, (_, braced, bare) => placeholder(braced ?? bare));
+  const text = rendered.text.replace(/^ *image: .*/gm, replace);
+  return text === rendered.text ? rendered : { ...rendered, text };
+}
+
+async function renderSchematic(
+  cluster: Cluster,
+  node: Node,
+  context: RenderContext,
+): Promise<DesiredSchematic | undefined> {
+  const { schematic } = nodeSources(cluster, node.name);
+  if (schematic === undefined) return undefined;
+
+  const file = nodePath(schematic, cluster, node);
+  const render = await renderer(cluster, node, context);
+  const rendered = await render(file);
+  const { text, origins } = rendered;
+  const id = await once(schematicIds, rendered, () => resolveSchematicId(text, { ...context, file, origins }));
+  return { id, text, file };
+}
+
+async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
+  const file = nodePath(layer.path, cluster, node);
+  if (layer.inline !== undefined) return parseInline(layer.inline, cluster.detected?.recipeFile ?? file);
+
+  const source = await context.files.read(file, context);
+  if (source === undefined && layer.optional) return undefined;
+  if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file });
+
+  const rendered = await render(file);
+  return once(parsedPatches, rendered, () => parsePatch(rendered.text, { file, origins: rendered.origins }));
+}
+
+/** Parses an inline patch. Its line numbers aren't those of the file, so it keeps none. */
+function parseInline(text: string, file: string) {
+  return parsePatch(text, { file, origins: text.split("\n").map(() => ({ file })) });
+}

@@ -1,0 +1,167 @@
+/** One node of talconfig.yaml comes in. The config that talhelper generates for it goes out. */
+
+import type { Note } from "../../../shared/errors.ts";
+import { generateConfig } from "../../../talos/generate/generate-config.ts";
+import { applyPatches } from "../../../talos/merge/apply-patches.ts";
+import { readPatchDocuments } from "../../../talos/merge/parse-patch.ts";
+import { buildMap } from "../../../talos/tree/build-map.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  scalarAt,
+  withText,
+} from "../../../talos/tree/config-node.ts";
+import { documentId, type MachineConfig } from "../../../talos/tree/machine-config.ts";
+import { refusal, startPositionOf } from "../../config/remarks.ts";
+import { adaptReferences } from "../../sops/adapt-references.ts";
+import type { SecretsBundle } from "../read-secrets-bundle.ts";
+import { requiredAt } from "../topf/topf-file.ts";
+import { fieldPatches } from "./field-patches.ts";
+import { type TalhelperNode, withNodeValues } from "./read-node.ts";
+import { type Patch, type PatchEntry, type PatchScope, readPatch } from "./read-patch.ts";
+import { flagAt, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
+import { hasMark } from "./variables.ts";
+import { kubernetesVersion, talosVersion, versionContract } from "./versions.ts";
+
+/** A patch, with the configs before and after it. These still have marks. */
+export interface PatchStep {
+  readonly patch: Patch;
+  readonly before: MachineConfig;
+  readonly after: MachineConfig;
+  readonly notes: readonly Note[];
+}
+
+/** talhelper merges with the Talos library that it was built with. */
+const mergeRules = { talosVersion: "v1.14.0" };
+
+/** Builds a node's config as talhelper would, with references for secrets. A patch that fails goes to the remarks. */
+export async function buildConfig(
+  node: TalhelperNode,
+  bundle: SecretsBundle,
+  talconfig: Talconfig,
+): Promise<{ readonly config: MachineConfig; readonly steps: readonly PatchStep[] }> {
+  const { remarks } = talconfig;
+  const steps: PatchStep[] = [];
+  let config = generate(node, bundle, talconfig);
+  const apply = (patch: Patch) => {
+    const step = applyPatch(config, patch, talconfig);
+    steps.push(step);
+    config = step.after;
+  };
+
+  await remarks.attempt(node.declaration, async () => (await fieldPatches(node, talconfig)).forEach(apply));
+  await remarks.attempt(node.declaration, () => removedFields(node, talconfig).forEach(apply));
+  for (const source of patchEntries(node, talconfig.root))
+    await remarks.attempt(source.entry, async () => apply(await readPatch(source, node, talconfig)));
+
+  return { config: await withoutMarks(config, node, talconfig), steps };
+}
+
+function generate({ role, image }: TalhelperNode, bundle: SecretsBundle, talconfig: Talconfig): MachineConfig {
+  const { root, file, variables } = talconfig;
+  const endpoint = requiredAt(root, "endpoint", scalarAt);
+  return generateConfig({
+    role,
+    bundle,
+    talosVersion: versionContract(talconfig),
+    kubernetesVersion: kubernetesVersion(talconfig),
+    clusterName: requiredAt(root, "clusterName", scalarAt),
+    endpoint: withText(endpoint, variables.withReferences(endpoint.text)),
+    installImage: withText(talosVersion(talconfig), image),
+    origin: { file },
+  });
+}
+
+function applyPatch(before: MachineConfig, patch: Patch, talconfig: Talconfig): PatchStep {
+  const documents = patch.documents.map((root) => withPlainKeys(root, talconfig));
+  const parsed = readPatchDocuments(documents, documents[0]?.origin?.file ?? talconfig.file);
+  const others = parsed.kind === "strategic" ? [] : before.documents.slice(1);
+  if (others.length > 0)
+    talconfig.remarks.warn(
+      "patch_outdated",
+      documents[0] ?? {},
+      "The last talhelper refuses this JSON patch, because the config has several documents. It is applied to the first",
+      "Write it as a strategic merge patch.",
+    );
+
+  const target = { documents: before.documents.filter((document) => !others.includes(document)) };
+  const { config, notes } = applyPatches(target, [parsed], mergeRules);
+  return { patch, before, after: { documents: [...config.documents, ...others] }, notes };
+}
+
+/** Refuses a secret in a key. An offline diff gets a stand-in for it. */
+function withPlainKeys(node: ConfigNode, talconfig: Talconfig): ConfigNode {
+  if (node.kind === "scalar") return node;
+  if (node.kind === "list") return mapChildren(node, (item) => withPlainKeys(item, talconfig));
+
+  const entries = [...node.entries].map(([key, child]) => {
+    if (hasMark(key) && !talconfig.allowsPlaceholders)
+      throw refusal(
+        { origin: startPositionOf(child) },
+        "A key needs a variable that is encrypted or not set",
+        "Set the variable in talenv.yaml. Only values can be secrets.",
+      );
+    return [talconfig.variables.withStandIns(key), withPlainKeys(child, talconfig)] as const;
+  });
+  return { ...node, entries: new Map(entries) };
+}
+
+/**
+ * Reads the fields that only older versions of talhelper have, for an offline diff.
+ *
+ * Anywhere else they are refused: only the user knows whether the nodes have what they say.
+ */
+function removedFields({ declaration, section }: TalhelperNode, talconfig: Talconfig): readonly Patch[] {
+  const toPatch = (map: ConfigNode | undefined, key: string): readonly Patch[] => {
+    const value = nodeAt(map, key);
+    if (value === undefined) return [];
+
+    const place = { origin: startPositionOf(value) };
+    if (!talconfig.allowsPlaceholders)
+      throw refusal(place, `talhelper no longer has ${key}`, "Move it to patches or schematic.");
+
+    const origin = place.origin ?? { file: talconfig.file };
+    const root = key === "extensions" ? buildMap({ machine: { install: { extensions: value } } }, origin) : value;
+    return [{ scope: "node", documents: [root], sources: [value] }];
+  };
+
+  const keys = ["extensions", "inlinePatch", "configPatches"];
+  return [declaration, section].flatMap((map) => keys.flatMap((key) => toPatch(map, key)));
+}
+
+function patchEntries({ declaration, section }: TalhelperNode, root: ConfigNode): readonly PatchEntry[] {
+  const from = (map: ConfigNode | undefined, key: string, scope: PatchScope) =>
+    talconfigItemsAt(map, key).map((entry) => ({ entry, scope, isManifest: key !== "patches" }));
+  const inherited = (key: string, override: string) =>
+    flagAt(declaration, override) && nodeAt(declaration, key) ? [] : from(section, key, "role");
+  return [
+    ...inherited("patches", "overridePatches"),
+    ...from(declaration, "patches", "node"),
+    ...from(root, "patches", "all"),
+    ...from(declaration, "extraManifests", "node"),
+    ...inherited("extraManifests", "overrideExtraManifests"),
+  ];
+}
+
+async function withoutMarks(
+  { documents }: MachineConfig,
+  node: TalhelperNode,
+  talconfig: Talconfig,
+): Promise<MachineConfig> {
+  const { variables, allowsPlaceholders } = talconfig;
+  const expand = (text: string, path: ConfigPath) => {
+    const known = withNodeValues(text, node, talconfig);
+    // The install image is read before secrets are resolved, so it can't have a reference.
+    const isImage = path.join(".") === "machine.install.image";
+    return isImage && allowsPlaceholders ? variables.withPlaceholders(known) : variables.withReferences(known);
+  };
+
+  const roots = documents.map(({ root }) =>
+    mapScalars(root, (value, path) => (hasMark(value.text) ? withText(value, expand(value.text, path)) : value)),
+  );
+  const adapted = await adaptReferences(roots, talconfig);
+  return { documents: adapted.flatMap((root) => (root.kind === "map" ? { id: documentId(root), root } : [])) };
+}

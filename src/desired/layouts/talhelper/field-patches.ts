@@ -1,0 +1,185 @@
+/** The fields of talconfig.yaml come in. Patches that do the same for one node go out. */
+
+import { atLeast } from "../../../talos/images/talos-version.ts";
+import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
+import {
+  type ConfigNode,
+  isEmpty,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  scalarAt,
+  withText,
+} from "../../../talos/tree/config-node.ts";
+import { includeFile } from "./include-file.ts";
+import { linkDocuments } from "./link-documents.ts";
+import type { TalhelperNode } from "./read-node.ts";
+import type { Patch, PatchScope } from "./read-patch.ts";
+import { hasAction, renderActions } from "./render-actions.ts";
+import { entriesOf, flagAt, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
+import { mark } from "./variables.ts";
+import { versionContract } from "./versions.ts";
+
+/** @param keys the fields that it comes from */
+type Draft = readonly [name: string, keys: string, ...documents: MapData[]];
+
+export const aescbcVariable = "aescbcencryptionsecret";
+
+/** Converts the fields of talconfig.yaml that apply to a node into patches. Empty patches are left out. */
+export async function fieldPatches(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Patch[]> {
+  const { root, file } = talconfig;
+  const toPatch = ([name, keys, ...data]: Draft, from: ConfigNode, scope: PatchScope): Patch => {
+    const sources = keys.split(" ").flatMap((key) => nodeAt(from, key) ?? []);
+    const documents = data.flatMap((fields) => {
+      if (fields["kind"]) return buildMap({ apiVersion: "v1alpha1", ...fields }, { file });
+      return withoutEmpty(buildMap(fields, { file })) ?? [];
+    });
+    return { name, scope, documents, sources };
+  };
+  const scopeOf = ([, keys]: Draft) => (keys.split(" ").some((key) => nodeAt(node.declaration, key)) ? "node" : "role");
+
+  return [
+    ...(await clusterDrafts(node, talconfig)).map((draft) => toPatch(draft, root, "all")),
+    ...(node.role === "controlplane" ? [toPatch(controlPlaneDraft(root), root, "role")] : []),
+    ...(await nodeDrafts(node, talconfig)).map((draft) => toPatch(draft, node.fields, scopeOf(draft))),
+  ].filter(({ documents }) => documents.length > 0);
+}
+
+function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
+  if (node.kind === "scalar") return node;
+  const isWritten = node.kind === "map" && node.origin?.line !== undefined;
+  const rest = node.kind === "map" && !isWritten ? mapChildren(node, withoutEmpty) : node;
+  return isEmpty(rest) && !isWritten ? undefined : rest;
+}
+
+const hasLinkDocuments = (talconfig: Talconfig) => atLeast(versionContract(talconfig).text, "1.12");
+
+async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
+  const { root, variables } = talconfig;
+  const { domain, clusterPodNets, clusterSvcNets, cniConfig, additionalMachineCertSans } = entriesOf(root);
+  const network = { dnsDomain: domain, podSubnets: clusterPodNets, serviceSubnets: clusterSvcNets, cni: cniConfig };
+  const inlineManifests = await withContents(talconfigItemsAt(root, "inlineManifests"), "contents", talconfig);
+  const aescbcEncryptionSecret = variables.known.has(aescbcVariable) ? mark(aescbcVariable) : undefined;
+
+  const written = scalarAt(node.declaration, "hostname");
+  const hostname = written && withText(written, mark(".Node.Host") + written.text.slice(node.host.length));
+  const naming = hasLinkDocuments(talconfig)
+    ? { kind: "HostnameConfig", auto: "off", hostname }
+    : { machine: { network: { hostname } } };
+
+  return [
+    ["cluster-network", "", { cluster: { network } }],
+    ["cert-sans", "", { machine: { certSANs: additionalMachineCertSans } }],
+    ["inline-manifests", "inlineManifests", { cluster: { inlineManifests } }],
+    ["etcd-encryption", "", { cluster: { aescbcEncryptionSecret } }],
+    ["hostname", "", flagAt(node.declaration, "ignoreHostname") ? {} : naming],
+  ];
+}
+
+function controlPlaneDraft(root: ConfigNode): Draft {
+  const keys = ["allowSchedulingOnControlPlanes", "allowSchedulingOnMasters"];
+  const allowSchedulingOnControlPlanes = keys.some((key) => flagAt(root, key)) || undefined;
+  const apiServer = { certSANs: nodeAt(root, "additionalApiServerCertSans") };
+  return ["control-plane", keys.join(" "), { cluster: { allowSchedulingOnControlPlanes, apiServer } }];
+}
+
+async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
+  const { fields, declaration, section } = node;
+  const { installDisk, installDiskSelector, machineDisks, kernelModules, nodeTaints, ingressFirewall } =
+    entriesOf(fields);
+  const each = (key: string, kind: string) =>
+    talconfigItemsAt(fields, key).map((item) => ({ kind, ...entriesOf(item) }));
+
+  const usesImageArguments = hasLinkDocuments(talconfig) || flagAt(fields, "machineSpec.useUKI");
+  const kernelArguments = "schematic.customization.extraKernelArgs";
+  const extraKernelArgs = usesImageArguments ? [] : talconfigItemsAt(fields, kernelArguments);
+  const overridesCertSANs = flagAt(declaration, "overrideMachineCertSANs") && nodeAt(declaration, "certSANs");
+  const certSANSources = overridesCertSANs ? [declaration] : [declaration, section];
+  const certSANs = certSANSources.flatMap((map) => talconfigItemsAt(map, "certSANs"));
+  const defaultAction = {
+    kind: "NetworkDefaultActionConfig",
+    ingress: scalarAt(ingressFirewall, "defaultAction") ?? "accept",
+  };
+
+  return [
+    [
+      "install-disk",
+      "installDisk installDiskSelector",
+      { machine: { install: { disk: installDisk, diskSelector: installDiskSelector } } },
+    ],
+    ["kernel-arguments", kernelArguments, { machine: { install: { extraKernelArgs } } }],
+    ["disks", "machineDisks", { machine: { disks: machineDisks } }],
+    ["kernel-modules", "kernelModules", { machine: { kernel: { modules: kernelModules } } }],
+    ["labels", "nodeLabels", { machine: { nodeLabels: labels(node, talconfig) } }],
+    ["annotations", "nodeAnnotations", { machine: { nodeAnnotations: rendered("nodeAnnotations", node, talconfig) } }],
+    ["taints", "nodeTaints", { machine: { nodeTaints: entriesOf(nodeTaints) } }],
+    [
+      "files",
+      "machineFiles",
+      { machine: { files: await withContents(talconfigItemsAt(fields, "machineFiles"), "content", talconfig) } },
+    ],
+    ["cert-sans", "certSANs", { machine: { certSANs } }],
+    ["nameservers", "nameservers disableSearchDomain", resolver(fields, talconfig)],
+    [
+      "firewall",
+      "ingressFirewall",
+      ingressFirewall ? defaultAction : {},
+      ...each("ingressFirewall.rules", "NetworkRuleConfig"),
+    ],
+    ["extension-services", "extensionServices", ...each("extensionServices", "ExtensionServiceConfig")],
+    ["volumes", "volumes", ...each("volumes", "VolumeConfig")],
+    ["user-volumes", "userVolumes", ...each("userVolumes", "UserVolumeConfig")],
+    ["network", "networkInterfaces", ...links(talconfigItemsAt(fields, "networkInterfaces"), talconfig)],
+  ];
+}
+
+/** Converts a node's labels. `nodeLabels` replaces the generated label of a control plane node. */
+function labels(node: TalhelperNode, talconfig: Talconfig): MapData {
+  const hasGenerated = node.role === "controlplane" && atLeast(versionContract(talconfig).text, "1.8");
+  const isReplaced = hasGenerated && nodeAt(node.fields, "nodeLabels") !== undefined;
+  const deletion = { "node.kubernetes.io/exclude-from-external-load-balancers": { $patch: "delete" } };
+  const nodeLabels = rendered("nodeLabels", node, talconfig);
+  return isReplaced ? { ...deletion, ...nodeLabels } : nodeLabels;
+}
+
+function rendered(key: string, node: TalhelperNode, talconfig: Talconfig): MapData {
+  const map = nodeAt(node.fields, key);
+  if (map === undefined) return {};
+
+  const result = mapScalars(map, (value) => {
+    if (!hasAction(value.text)) return value;
+    return withText(value, renderActions(value.text, value.origin ?? talconfig, node, talconfig).text);
+  });
+  return entriesOf(result);
+}
+
+function resolver(fields: ConfigNode, talconfig: Talconfig): MapData {
+  const nameservers = talconfigItemsAt(fields, "nameservers");
+  const disableDefault = flagAt(fields, "disableSearchDomain");
+  if (nameservers.length === 0 && !disableDefault) return {};
+
+  if (hasLinkDocuments(talconfig)) {
+    return {
+      kind: "ResolverConfig",
+      nameservers: nameservers.map((address) => ({ address })),
+      searchDomains: { disableDefault },
+    };
+  }
+  return { machine: { network: { nameservers, disableSearchDomain: disableDefault || undefined } } };
+}
+
+function links(interfaces: readonly ConfigNode[], talconfig: Talconfig): readonly MapData[] {
+  if (hasLinkDocuments(talconfig)) return linkDocuments(interfaces, talconfig);
+  return [{ machine: { network: { interfaces } } }];
+}
+
+/** Replaces `@FILE` by the file's text. */
+function withContents(items: readonly ConfigNode[], key: string, talconfig: Talconfig): Promise<readonly MapData[]> {
+  const read = async (item: ConfigNode): Promise<MapData> => {
+    const entry = scalarAt(item, key);
+    const rest = { ...entriesOf(item), skipEnvsubst: undefined };
+    if (!entry?.text.startsWith("@")) return rest;
+    return { ...rest, [key]: await includeFile(entry, { isVerbatim: flagAt(item, "skipEnvsubst") }, talconfig) };
+  };
+  return Promise.all(items.map(read));
+}

@@ -1,0 +1,131 @@
+import { posix } from "node:path";
+import {
+  type ConfigNode,
+  mapScalars,
+  type Origin,
+  type ScalarNode,
+  withText,
+} from "../../../talos/tree/config-node.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import { refusal } from "../../config/remarks.ts";
+import { readWithReferences } from "../../sops/read-with-references.ts";
+import { parseSopsFile } from "../../sops/sops-file.ts";
+import { isIgnored } from "./is-ignored.ts";
+import type { TalhelperNode } from "./read-node.ts";
+import { hasAction, renderActions } from "./render-actions.ts";
+import { splitComments } from "./split-comments.ts";
+import { isEncrypted, readTalhelperFile, type Talconfig } from "./talconfig.ts";
+import { hasMark } from "./variables.ts";
+
+/** The nodes that a patch is written for. */
+export type PatchScope = "all" | "role" | "node";
+
+export interface Patch {
+  /** Its subject, or its file's name without a number and `.yaml`. */
+  readonly name?: string;
+  readonly scope: PatchScope;
+  /** Secret variables are marks. */
+  readonly documents: readonly ConfigNode[];
+  /** The parts of the talconfig that it comes from. */
+  readonly sources: readonly ConfigNode[];
+  /** Set if it was written as text. All variables in it are marks, unless it is encrypted. */
+  readonly text?: string;
+  readonly file?: string;
+}
+
+export interface PatchEntry {
+  readonly entry: ConfigNode;
+  readonly scope: PatchScope;
+  /** An entry of `extraManifests` is always a path, and its file has no variables. */
+  readonly isManifest?: boolean;
+}
+
+/** Reads an inline patch or a patch file, renders its template actions, and turns its variables into marks. */
+export async function readPatch(source: PatchEntry, node: TalhelperNode, talconfig: Talconfig): Promise<Patch> {
+  const { entry, scope, isManifest } = source;
+  if (entry.kind !== "scalar") throw refusal(entry, "A patch isn't text", "Start it with |- or write @FILE.");
+  if (hasMark(entry.text))
+    throw refusal(entry, "Cannot read a patch that is encrypted as a whole", "Move it to a SOPS file of its own.");
+
+  const { variables } = talconfig;
+  const patch = { scope, sources: [entry] };
+  // Talos itself reads a path without @, so that file has no variables and no actions.
+  const isVerbatim = /^[\w./-]+$/.test(entry.text) && !isManifest;
+  if (!isVerbatim && !isManifest && !entry.text.startsWith("@")) {
+    const start = startOfText(entry, talconfig);
+    const { text, origins } = render(variables.markYaml(entry.text, start), start, node, talconfig);
+    return { ...patch, text, documents: parseYaml(variables.withPlainValues(text), { file: start.file, origins }) };
+  }
+
+  const file = patchPathOf(entry, talconfig);
+  if (await isLeftOut(file, talconfig)) return { ...patch, documents: [] };
+
+  const name = posix.basename(file).replace(/^\d+[-_]|\.(ya?ml|json|tpl)\b/g, "");
+  const written = await readTalhelperFile(file, talconfig.files);
+  const hasVariables = !isVerbatim && !isManifest;
+  if (isEncrypted(written)) {
+    talconfig.encrypted.set(file, parseSopsFile(written, file));
+    const documents = await readWithReferences(file, talconfig);
+    const expand = (root: ConfigNode) => mapScalars(root, (value) => expandScalar(value, node, talconfig));
+    return { ...patch, name, file, text: written, documents: hasVariables ? documents.map(expand) : documents };
+  }
+
+  talconfig.plain.add(file);
+  const start = { file, line: 1 };
+  const rendered = isVerbatim ? asWritten(written, start) : render(written, start, node, talconfig);
+  const text = hasVariables ? variables.markYaml(rendered.text, start) : rendered.text;
+  const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins });
+  return { ...patch, name, file, text, documents };
+}
+
+/** Checks whether an offline diff can do without a file: it isn't there because Git ignores it. Adds a note then. */
+export async function isLeftOut(file: string, { files, remarks, allowsPlaceholders }: Talconfig): Promise<boolean> {
+  const isMissing = allowsPlaceholders && (await files.read(file)) === undefined;
+  if (!isMissing || !(await isIgnored(file, files))) return false;
+
+  remarks.add({
+    code: "file_ignored",
+    severity: "info",
+    message: `Git ignores ${file}, so the configs are compared without it`,
+  });
+  return true;
+}
+
+/** A block of text starts below its `|`. */
+function startOfText({ origin }: ScalarNode, { file }: Talconfig): Start {
+  return { file, line: (origin?.line ?? 0) + 1 };
+}
+
+type Start = Origin & { readonly line: number };
+
+function render(text: string, start: Start, node: TalhelperNode, talconfig: Talconfig) {
+  const hasActions = hasAction(text) && splitComments(text).some((part) => !part.isComment && hasAction(part.text));
+  return hasActions ? renderActions(text, start, node, talconfig) : asWritten(text, start);
+}
+
+function asWritten(text: string, { file, line }: Start) {
+  return { text, origins: text.split("\n").map((_, index) => ({ file, line: line + index })) };
+}
+
+/** Expands a value that an encrypted patch has in plain text. */
+function expandScalar(value: ScalarNode, node: TalhelperNode, talconfig: Talconfig): ScalarNode {
+  const { variables } = talconfig;
+  const origin = value.origin ?? { file: talconfig.file };
+  const rendered = hasAction(value.text) ? renderActions(value.text, origin, node, talconfig) : value;
+  const text = variables.withPlainValues(variables.markText(rendered.text, origin));
+  return text === value.text ? value : withText(value, text);
+}
+
+/** Resolves an entry such as `@FILE` to a path from the repository root. Refuses a path outside of it. */
+export function patchPathOf(entry: ScalarNode, { folder, file, variables }: Talconfig): string {
+  const written = variables
+    .withPlainValues(variables.markText(entry.text, entry.origin ?? { file }))
+    .replace(/^@/, "")
+    .trim();
+  if (hasMark(written))
+    throw refusal(entry, "A path needs a variable that is encrypted or not set", "Set the variable in talenv.yaml.");
+
+  const path = posix.join(folder, written);
+  if (!written.startsWith("/") && !path.startsWith("../")) return path;
+  throw refusal(entry, `${written} is outside the repository`, "Move it into the repository, and use a relative path.");
+}

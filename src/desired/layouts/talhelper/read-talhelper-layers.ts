@@ -1,0 +1,155 @@
+/** talconfig.yaml comes in. One node's config goes out, as `talhelper genconfig` would write it. */
+
+import { blobId } from "../../../shared/blob-id.ts";
+import { type Note, UserError } from "../../../shared/errors.ts";
+import { once } from "../../../shared/memoize.ts";
+import { atLeast } from "../../../talos/images/talos-version.ts";
+import { type ConfigNode, scalarAt } from "../../../talos/tree/config-node.ts";
+import { hasPlaceholder, placeholder } from "../../../talos/tree/placeholder.ts";
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { nodeSources } from "../../cluster/node-sources.ts";
+import type { ConfigLayers } from "../../config/desired-node.ts";
+import { nodeVariables } from "../../config/node-variables.ts";
+import type { RenderContext } from "../../config/open-render-context.ts";
+import { Remarks, refusal } from "../../config/remarks.ts";
+import type { DiscoveredNodes } from "../layout.ts";
+import { buildConfig, type PatchStep } from "./build-config.ts";
+import { readBundle } from "./read-bundle.ts";
+import { readNode, type TalhelperNode } from "./read-node.ts";
+import { readTalhelperNodes } from "./read-talhelper-nodes.ts";
+import { readTalconfig, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
+import { traceOrigins } from "./trace-origins.ts";
+import { hasMark, type Shell, type Variable } from "./variables.ts";
+import { isUnknown, talosVersion, versionContract } from "./versions.ts";
+
+/** Builds one node's config from a talconfig. Its patches are already applied, because talhelper has its own rules. */
+export async function readTalhelperLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
+  const { base: file, envFiles, secretsBundle: secretFile } = cluster.config;
+  const remarks = new Remarks();
+  const shell = await openShell(cluster, node, context);
+  const reading = { ...context, shell, remarks, defaultVersion: cluster.talosVersion };
+  const talconfig = await readTalconfig({ file, envFiles, secretFile }, reading);
+
+  const entry = await readNode(await findDeclaration(cluster, node, talconfig), talconfig);
+  const { bundle } = await readBundle(talconfig);
+  const { config, steps } = await buildConfig(entry, bundle, talconfig);
+  refuseNewerForm(steps, talconfig);
+  if (remarks.firstError) throw remarks.firstError;
+
+  const { id, text } = entry.schematic;
+  const desired = talosVersion(talconfig);
+  return {
+    base: traceOrigins(config, talconfig),
+    patches: [],
+    schematic: text === undefined ? undefined : { id, text, file },
+    talosVersion: context.runningVersion ?? (isUnknown(desired) ? undefined : desired.text),
+    notes: [
+      ...remarks.all,
+      ...steps.flatMap(({ patch, notes }) => (patch.text === undefined ? [] : notes)),
+      ...listPlaceholders(talconfig),
+      ...checkVersion(talconfig),
+      ...checkAddress(entry, cluster, node, talconfig),
+    ],
+  };
+}
+
+/** Offers only the variables that the settings name, so that a pull request can't read any other. */
+async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<Shell> {
+  const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
+  const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
+
+  const variables = new Map<string, Variable>();
+  for (const name of cluster.secrets.environment ?? [])
+    variables.set(name, { kind: "shell", text: `ref+env://${name}+`, origin: undefined });
+  for (const [name, text] of Object.entries(environment))
+    variables.set(name, { kind: "plain", text, origin: undefined });
+
+  const referTo: Shell["referTo"] = (name, place, source) => {
+    // A placeholder is shown in any field, so it must not hold the value itself.
+    const version = source && (source.version ?? blobId(source.text).slice(0, 8));
+    if (context.allowsPlaceholders) return placeholder(version ? `${name}/${version}` : name);
+    throw refusal(
+      place,
+      `No env file sets ${name}`,
+      "Set it in talenv.yaml or talenv.sops.yaml. To read it from the environment, list it under secrets.environment.",
+    );
+  };
+  return { variables, referTo };
+}
+
+/** The files of a render context belong to one cluster. */
+const discovered = new WeakMap<Talconfig["files"], Promise<DiscoveredNodes>>();
+
+async function findDeclaration(
+  cluster: Cluster,
+  { name }: Node,
+  { root, file, files }: Talconfig,
+): Promise<ConfigNode> {
+  const { nodes, problem } = await once(discovered, files, () => readTalhelperNodes(cluster.config, files, {}));
+  const { fileName } = nodeSources(cluster, name);
+  const position = nodes.find((node) => node.fileName === fileName)?.position;
+  const declaration = talconfigItemsAt(root, "nodes")[position ?? -1];
+  if (declaration !== undefined) return declaration;
+
+  const hint = "Add it there, or remove it from the settings.";
+  throw problem ?? new UserError(`${file} has no node ${name}`, { code: "node_unknown", hint });
+}
+
+function listPlaceholders({ variables }: Talconfig): readonly Note[] {
+  const names = [...variables.known].filter(([, { text }]) => hasPlaceholder(text)).map(([name]) => name);
+  if (names.length === 0) return [];
+
+  const message = `No env file sets ${names.join(", ")}. Placeholders stand for them`;
+  return [{ code: "layout_gap", severity: "info", message }];
+}
+
+function checkVersion(talconfig: Talconfig): readonly Note[] {
+  const version = talosVersion(talconfig);
+  const location = version.origin;
+  if (isUnknown(version)) {
+    const message = `talosVersion is unknown, so the configs have the form of Talos ${versionContract(talconfig).text}`;
+    return [{ code: "layout_gap", severity: "info", message, location }];
+  }
+  if (!atLeast(version.text, "1.14")) return [];
+
+  const message =
+    "talhelper knows only an alpha of Talos 1.14. Here, the configs keep the form of 1.13, which 1.14 accepts";
+  return [{ code: "form_outdated", severity: "warning", message, location }];
+}
+
+/** The documents that take the place of generated fields in the form of Talos 1.14. */
+const newerKind = /\b(Kube(?!Span|StaticPod|\w+Manifest)\w+|Discovery\w+|UnattendedInstall)Config\b/;
+
+/**
+ * Ends a node's offline diff if a patch changes or deletes a document that only the form of Talos 1.14 has.
+ *
+ * talhelper generates the form of an alpha of 1.14, so such a patch may work there although it conflicts here.
+ */
+function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): void {
+  const version = talosVersion(talconfig);
+  const isOlder = !isUnknown(version) && !atLeast(version.text, "1.14");
+  if (isOlder || !talconfig.allowsPlaceholders) return;
+
+  const kinds = steps.flatMap(({ patch }) => patch.documents.map((root) => scalarAt(root, "kind")?.text));
+  const kind = newerKind.exec([...kinds, talconfig.remarks.firstError?.message].join(" "))?.[0];
+  if (kind === undefined) return;
+
+  throw new UserError(`A patch uses ${kind} of Talos 1.14, but a talconfig gets the form of 1.13`, {
+    code: "layout_unknown",
+    location: version.origin,
+  });
+}
+
+/** Warns if a node is contacted by its hostname. Refuses a name that was made up, which might be another machine's. */
+function checkAddress(entry: TalhelperNode, cluster: Cluster, node: Node, talconfig: Talconfig): readonly Note[] {
+  const written = scalarAt(entry.declaration, "ipAddress");
+  const isContactedByName = node.address === nodeSources(cluster, node.name).fileName;
+  if (talconfig.allowsPlaceholders || !isContactedByName || !written || !hasMark(written.text)) return [];
+
+  if (node.address !== entry.host)
+    throw refusal(written, `The address of ${node.name} is a secret`, "Set the node's address in the settings.");
+
+  const message = `The ipAddress of ${node.name} is a secret, so the node is contacted by its name`;
+  const hint = "If DNS doesn't know the name, set the node's address in the settings.";
+  return [{ code: "address_secret", severity: "warning", message, hint, location: written.origin }];
+}

@@ -1,0 +1,60 @@
+import { UserError } from "../../../shared/errors.ts";
+import { type ConfigNode, type Origin, scalarAt } from "../../../talos/tree/config-node.ts";
+import { refusal } from "../../config/remarks.ts";
+import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
+import { type GoValue, Placeholder, Struct } from "../../templates/go/values.ts";
+import { type TalhelperNode, withNodeValues } from "./read-node.ts";
+import type { Talconfig } from "./talconfig.ts";
+import { hasMark } from "./variables.ts";
+
+/** An action that only prints a field or a text. */
+const simpleAction = /\{\{-?\s*(\.[.\w]+|(env\s+)?"[^"]*"|`[^`]*`)\s*-?\}\}/g;
+
+/** Checks whether a text has a template action. 1Password's `{{ op://… }}` is a secret reference instead. */
+export const hasAction = (text: string): boolean => /\{\{(?! *op:\/\/)/.test(text);
+
+/**
+ * Renders the Go template actions in a text, and returns the origin of each line.
+ *
+ * talhelper's templates can read the whole config. These can read the fields of `templateData`.
+ */
+export function renderActions(source: string, { file, line = 1 }: Origin, node: TalhelperNode, talconfig: Talconfig) {
+  const { variables } = talconfig;
+  const inFile = (inText = 1) => ({ file, line: line + inText - 1 });
+  const place = { origin: inFile(source.slice(0, source.indexOf("{{")).split("\n").length) };
+  const unsupported = (reason: string, origin = place.origin) =>
+    refusal({ origin }, `Cannot render this template (${reason})`, "Write its result instead.");
+
+  // A function has to compute with values instead of marks.
+  const computes = source.replace(simpleAction, "").includes("{{");
+  const known = (text: string) => (computes ? variables.withPlainValues(withNodeValues(text, node, talconfig)) : text);
+  const toValue = (text: string) => (hasMark(known(text)) ? new Placeholder(known(text)) : known(text));
+  const text = known(source);
+  if (computes && /\{\{(?:(?!\}\}).)*\uE000/.test(text)) throw unsupported("it computes with a secret");
+  if (computes) talconfig.computed.push(place);
+
+  const names = text.match(/(?<=\benv\s{1,9}")\w+(?=")/g) ?? [];
+  const environment = new Map(names.map((name) => [name, toValue(variables.markOne(name, place.origin))]));
+  try {
+    const rendered = renderGoTemplate(text, { file, data: templateData(node, talconfig, toValue), environment });
+    return { text: rendered.text, origins: rendered.origins.map((origin) => origin && inFile(origin.line)) };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    throw unsupported(error.message.replace(`Cannot render ${file}: `, ""), inFile(error.location?.line));
+  }
+}
+
+function templateData(node: TalhelperNode, { root }: Talconfig, toValue: (text: string) => GoValue): Struct {
+  const at = (map: ConfigNode, key: string) => toValue(scalarAt(map, key)?.text ?? "");
+  return new Struct({
+    MachineConfig: new Struct({
+      MachineType: node.role,
+      MachineInstall: new Struct({ InstallImage: toValue(node.image), InstallDisk: at(node.fields, "installDisk") }),
+      MachineNetwork: new Struct({ NetworkHostname: at(node.fields, "hostname") }),
+    }),
+    ClusterConfig: new Struct({
+      ClusterName: at(root, "clusterName"),
+      ControlPlane: new Struct({ Endpoint: at(root, "endpoint") }),
+    }),
+  });
+}

@@ -1,0 +1,180 @@
+/** Reads talconfig.yaml with its variables. Nothing is decrypted. */
+import { posix } from "node:path";
+import { parseBoolean } from "../../../talos/fields/parse-scalar.ts";
+import {
+  type ConfigNode,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  type ScalarNode,
+  scalarAt,
+  withText,
+} from "../../../talos/tree/config-node.ts";
+import { goScalar } from "../../../talos/tree/go-scalar.ts";
+import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { RenderContext } from "../../config/open-render-context.ts";
+import { type RemarkLocation, type Remarks, refusal } from "../../config/remarks.ts";
+import { readRequired } from "../../sops/read-with-references.ts";
+import { parseSopsFile, type SopsFile, sopsVersionOf, withReferences } from "../../sops/sops-file.ts";
+import { print } from "../../templates/go/values.ts";
+import { dropIgnored } from "./drop-ignored.ts";
+import { findBeside } from "./talenv.ts";
+import { hasMark, mark, type Shell, Variables } from "./variables.ts";
+
+export interface TalhelperPaths {
+  readonly file: string;
+  /** Default: the talenv files next to `file`. */
+  readonly envFiles: readonly string[] | undefined;
+  readonly secretFile: string | undefined;
+}
+
+interface Reading
+  extends Pick<
+    RenderContext,
+    "files" | "signal" | "factory" | "allowsPlaceholders" | "runningVersion" | "assumedVersion"
+  > {
+  readonly shell: Shell;
+  readonly remarks: Remarks;
+  /** Applies if the talconfig has no `talosVersion`. */
+  readonly defaultVersion?: string;
+}
+
+export interface Talconfig extends Reading {
+  readonly file: string;
+  readonly folder: string;
+  /** Plain variables have their values, and secret ones are marks. Patches are as written. */
+  readonly root: ConfigNode;
+  readonly written: ConfigNode;
+  /** It may not exist. */
+  readonly bundleFile: string;
+  readonly variables: Variables;
+  /** The encrypted files that were read so far, by path. */
+  readonly encrypted: Map<string, SopsFile>;
+  /** The plain files that were read so far. */
+  readonly plain: Set<string>;
+  /** The templates so far that do more than print a value. */
+  readonly computed: RemarkLocation[];
+}
+
+/** Reads a talconfig and its env files, substitutes the variables, and finds the secrets bundle. */
+export async function readTalconfig(
+  { file, envFiles, secretFile }: TalhelperPaths,
+  reading: Reading,
+): Promise<Talconfig> {
+  const { files, shell, remarks } = reading;
+  const folder = posix.dirname(file);
+  const variables = new Variables(folder, shell, remarks);
+  const encrypted = new Map<string, SopsFile>();
+  const plain = new Set<string>();
+
+  const source = parseSopsFile(await readTalhelperFile(file, files), file);
+  const written = markEncrypted(source, variables);
+  if (source.metadata) encrypted.set(file, source);
+  else plain.add(file);
+
+  for (const path of envFiles ?? (await findBeside(file, "talenv", files))) {
+    const text = await readTalhelperFile(path, files);
+    if (isEncrypted(text)) {
+      const sops = parseSopsFile(text, path);
+      encrypted.set(path, sops);
+      variables.readEncrypted(sops);
+    } else {
+      plain.add(path);
+      variables.readPlain(path, text);
+    }
+  }
+
+  const root = dropIgnored(substitute(written, variables, file), remarks);
+  const found = secretFile ?? (await findBeside(file, "talsecret", files)).at(-1);
+  const bundleFile = found ?? posix.join(folder, "talsecret.sops.yaml");
+  return { ...reading, file, folder, root, written, bundleFile, variables, encrypted, plain, computed: [] };
+}
+
+/** Makes each encrypted value of the talconfig a variable of its own. */
+function markEncrypted(source: SopsFile, variables: Variables): ConfigNode {
+  const { file, metadata } = source;
+  const [root] = withReferences(source);
+  if (root?.kind !== "map")
+    throw refusal({ origin: { file } }, `${file} isn't a YAML map`, "Start it with clusterName.");
+  if (metadata === undefined) return root;
+
+  return mapScalars(root, (node, path) => {
+    if (!node.text.startsWith("ref+sops://")) return node;
+    const name = `/${path.join("/")}`;
+    variables.known.set(name, {
+      kind: "encrypted",
+      text: node.text,
+      origin: node.origin,
+      version: sopsVersionOf(node),
+    });
+    return withText(node, mark(name));
+  });
+}
+
+/** Checks whether a file's text is encrypted with SOPS. */
+export const isEncrypted = (text: string): boolean =>
+  text.includes("ENC[AES256_GCM,") && /^[ \t]*"?sops["_:]/m.test(text);
+
+/** Reads a file that must exist, with Unix line endings. */
+export async function readTalhelperFile(file: string, files: RepositoryFiles): Promise<string> {
+  return (await readRequired(file, files)).replaceAll("\r\n", "\n");
+}
+
+function substitute(node: ConfigNode, variables: Variables, file: string): ConfigNode {
+  const expand = (text: string) => variables.withPlainValues(variables.markText(text, node.origin ?? { file }));
+  if (node.kind === "list") return mapChildren(node, (item) => substitute(item, variables, file));
+  if (node.kind === "map") {
+    const entries = [...node.entries].map(
+      ([key, child]) => [expand(key), key === "patches" ? child : substitute(child, variables, file)] as const,
+    );
+    return { ...node, entries: new Map(entries) };
+  }
+
+  const text = expand(node.text);
+  if (text === node.text) return respell(node);
+  // Without quotes, a variable can be a number or a list.
+  const parsed = node.quoted ? undefined : parseYaml(text, { file, origins: [node.origin] })[0];
+  return respell(parsed ?? withText(node, text));
+}
+
+/** Spells a scalar as talhelper does. It decodes and encodes the file, so `1.10` becomes `1.1`. */
+function respell(node: ConfigNode): ConfigNode {
+  if (node.kind !== "scalar" || /^0o[0-7]{3}$/.test(node.text)) return node;
+  const value = goScalar(node);
+  return value === null || typeof value === "string" ? node : { ...node, value, text: print(value) };
+}
+
+/**
+ * Reads a value that rendering needs. Refuses one with an encrypted or unset variable.
+ *
+ * Pass the talconfig if a placeholder is good enough for an offline diff.
+ */
+export function talconfigPlainAt(
+  map: ConfigNode | undefined,
+  key: string,
+  { allowsPlaceholders }: Pick<Talconfig, "allowsPlaceholders"> = {},
+): ScalarNode | undefined {
+  const node = scalarAt(map, key);
+  if (node === undefined || !hasMark(node.text) || allowsPlaceholders) return node;
+  throw refusal(node, `${key} needs a variable that is encrypted or not set`, "Set the variable in talenv.yaml.");
+}
+
+/** Reads a boolean, or returns `fallback` if the key is missing. Refuses any other value. */
+export function flagAt(map: ConfigNode | undefined, key: string, fallback = false): boolean {
+  const node = talconfigPlainAt(map, key);
+  const value = node === undefined ? fallback : parseBoolean(node.text);
+  if (value !== undefined) return value;
+  throw refusal(node ?? {}, `${key} isn't a boolean`, "Write true or false.");
+}
+
+/** Reads a list's items, without nulls. A missing key gives none, and any other value is refused. */
+export function talconfigItemsAt(map: ConfigNode | undefined, key: string): readonly ConfigNode[] {
+  const list = nodeAt(map, key);
+  if (list === undefined) return [];
+  if (list.kind !== "list") throw refusal(list, `${key} isn't a list`, "Write one entry per line.");
+  return list.items.filter((item) => item.kind !== "scalar" || item.value !== null);
+}
+
+/** Returns a map's entries as an object. Anything else gives an empty one. */
+export const entriesOf = (map: ConfigNode | undefined) => Object.fromEntries(map?.kind === "map" ? map.entries : []);

@@ -1,0 +1,44 @@
+import {
+  type ConfigNode,
+  childrenOf,
+  mapChildren,
+  type Origin,
+  type ScalarNode,
+  scalarAt,
+} from "../../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
+import type { Talconfig } from "./talconfig.ts";
+
+/**
+ * Points each part of a config to the line that a person would edit.
+ *
+ * A value that is one variable gets its line in the env file. A generated map or list gets the line of its content.
+ */
+export function traceOrigins({ documents }: MachineConfig, talconfig: Talconfig): MachineConfig {
+  const traced = documents.map((document) => {
+    const root = trace(document.root, talconfig);
+    return root.kind === "map" ? { ...document, root, origin: root.origin } : document;
+  });
+  return { documents: traced };
+}
+
+function trace(node: ConfigNode, talconfig: Talconfig): ConfigNode {
+  if (node.kind === "scalar") return { ...node, origin: definitionOf(node, talconfig) ?? node.origin };
+
+  const traced = mapChildren(node, (child) => trace(child, talconfig));
+  if (traced.origin?.line !== undefined) return traced;
+
+  const origins = [...childrenOf(traced)].map(([, child]) => child.origin);
+  return { ...traced, origin: origins.find((origin) => origin?.line !== undefined) ?? traced.origin };
+}
+
+function definitionOf({ text, origin }: ScalarNode, { variables, written }: Talconfig): Origin | undefined {
+  const isOnLine = (other: Origin | undefined) => other?.file === origin?.file && other?.line === origin?.line;
+  const variable = variables.uses.findLast((use) => isOnLine(use.origin))?.variable;
+  if (variable === undefined) return undefined;
+
+  // The images are built from the versions.
+  const isVersion = ["talosVersion", "kubernetesVersion"].some((key) => isOnLine(scalarAt(written, key)?.origin));
+  const isSecret = variable.kind === "encrypted";
+  return isVersion || isSecret || text === variable.text ? variable.origin : undefined;
+}

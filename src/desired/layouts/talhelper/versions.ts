@@ -1,0 +1,54 @@
+import { atLeast } from "../../../talos/images/talos-version.ts";
+import { buildScalar } from "../../../talos/tree/build-map.ts";
+import { type ScalarNode, withGuess, withText } from "../../../talos/tree/config-node.ts";
+import { hasPlaceholder, placeholder } from "../../../talos/tree/placeholder.ts";
+import { refusal } from "../../config/remarks.ts";
+import { type Talconfig, talconfigPlainAt } from "./talconfig.ts";
+import { hasMark } from "./variables.ts";
+
+/** The last released talhelper generates configs up to this version. */
+const newestForm = "v1.13.0";
+/** The generator starts here. */
+const oldestForm = "v1.4.0";
+
+/** Reads `talosVersion`, with a leading `v`. In an offline diff, it may be unknown. */
+export function talosVersion(talconfig: Talconfig): ScalarNode {
+  const node = readVersion("talosVersion", talconfig, talconfig.defaultVersion);
+  return isUnknown(node) ? node : withText(node, node.text.replace(/^v?/, "v"));
+}
+
+/** Reads `kubernetesVersion`. In an offline diff, it may be unknown. */
+export const kubernetesVersion = (talconfig: Talconfig): ScalarNode => readVersion("kubernetesVersion", talconfig);
+
+/** Checks whether a version is a secret or a placeholder. */
+export const isUnknown = ({ text }: ScalarNode): boolean => hasMark(text) || hasPlaceholder(text);
+
+/** There is no default: talhelper's own depends on which talhelper is installed. */
+function readVersion(key: string, talconfig: Talconfig, fallback?: string): ScalarNode {
+  const { root, file, allowsPlaceholders } = talconfig;
+  const node = talconfigPlainAt(root, key, talconfig);
+  if (node !== undefined) return withText(node, node.text);
+  if (fallback !== undefined || allowsPlaceholders) return buildScalar(fallback ?? placeholder(key), { file });
+  throw refusal(root, `Cannot use ${file}: ${key} is missing`, "Add the version that the nodes run.");
+}
+
+/**
+ * Returns the version that decides the form of the config.
+ *
+ * As in talhelper, that is the version in Git. But a node that runs an older Talos would reject that form.
+ */
+export function versionContract(talconfig: Talconfig): ScalarNode {
+  const { runningVersion, assumedVersion = newestForm } = talconfig;
+  const desired = talosVersion(talconfig);
+  if (isUnknown(desired)) return withGuess(desired, formOf(assumedVersion, talconfig));
+
+  const isBehind = runningVersion !== undefined && !atLeast(runningVersion, desired.text);
+  return withText(desired, formOf(isBehind ? runningVersion : desired.text, talconfig));
+}
+
+function formOf(version: string, { allowsPlaceholders }: Talconfig): string {
+  if (atLeast(version, "1.14")) return newestForm;
+
+  const isTooOld = /^v1\.[0-3]\./.test(version);
+  return isTooOld && allowsPlaceholders ? oldestForm : version;
+}

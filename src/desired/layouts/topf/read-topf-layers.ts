@@ -1,0 +1,157 @@
+/** topf.yaml comes in. One node's generated config and its patches go out. */
+
+import type { Note } from "../../../shared/errors.ts";
+import { generateConfig } from "../../../talos/generate/generate-config.ts";
+import { emptySchematic } from "../../../talos/images/image-reference.ts";
+import { atLeast } from "../../../talos/images/talos-version.ts";
+import { sopsValue } from "../../../talos/references/check-references.ts";
+import { resolveSchematicId } from "../../../talos/schematic/schematic-id.ts";
+import { buildScalar } from "../../../talos/tree/build-map.ts";
+import { type ConfigNode, type ScalarNode, scalarAt, withGuess, withText } from "../../../talos/tree/config-node.ts";
+import { hasPlaceholder, placeholder } from "../../../talos/tree/placeholder.ts";
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { nodeSources } from "../../cluster/node-sources.ts";
+import type { ConfigLayers, DesiredSchematic } from "../../config/desired-node.ts";
+import { nodeVariables } from "../../config/node-variables.ts";
+import type { RenderContext } from "../../config/open-render-context.ts";
+import { readRequired } from "../../sops/read-with-references.ts";
+import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
+import { type GoValue, Placeholder } from "../../templates/go/values.ts";
+import { readSecretsBundle, type SecretsBundle, standInBundle } from "../read-secrets-bundle.ts";
+import { type Render, readPatches } from "./read-patches.ts";
+import { templateData } from "./template-data.ts";
+import {
+  checkKeys,
+  hasSecureBoot,
+  isSecret,
+  pathOf,
+  plainAt,
+  providerError,
+  readTopfFile,
+  requiredAt,
+  type TopfFile,
+  topfError,
+} from "./topf-file.ts";
+
+/** Generates one node's base config from topf.yaml, and reads its schematic and patches. */
+export async function readTopfLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
+  const file = cluster.config.base;
+  const topf = await readTopfFile(file, context.files);
+  const entry = findEntry(topf, nodeSources(cluster, node.name).fileName);
+  const version = desiredVersion(topf, entry, cluster, context);
+  const isKnown = !hasPlaceholder(version.text);
+  const talosVersion = context.runningVersion ?? (isKnown ? version.text : (context.assumedVersion ?? assumedTalos));
+  const environment = await readEnvironment(cluster, node, context);
+
+  const spent = { work: 0 };
+  const renderer = (schematicId: string): Render => {
+    const data = templateData(topf, entry, { schematicId, talosVersion });
+    return async (path) =>
+      renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment, spent });
+  };
+
+  const written = inherited(topf, entry, "schematicId");
+  let schematic: DesiredSchematic | undefined;
+  if (written?.text.startsWith("@")) {
+    const schematicFile = pathOf(topf, withText(written, written.text.slice(1)));
+    schematic = await readSchematic(schematicFile, renderer(written.text), context);
+  }
+  const schematicId = schematic?.id ?? written?.text ?? emptySchematic;
+
+  const form = context.hasOlderTopf && atLeast(talosVersion, "1.14") ? "v1.13.0" : talosVersion;
+  const base = generateConfig({
+    role: requiredAt(entry, "role").text === "worker" ? "worker" : "controlplane",
+    bundle: await readBundle(topf, cluster, context),
+    talosVersion: plainAt(topf.root, "versionContract") ?? (isKnown ? withText : withGuess)(version, form),
+    kubernetesVersion: requiredAt(topf.root, "kubernetesVersion"),
+    clusterName: requiredAt(topf.root, "clusterName", scalarAt),
+    endpoint: requiredAt(topf.root, "clusterEndpoint", scalarAt),
+    installImage: withText(version, `${installer(topf, entry)}/${schematicId}:v${version.text.replace(/^v/, "")}`),
+    origin: { file },
+  });
+
+  const patches = await readPatches(topf, entry, renderer(schematicId));
+  const notes = [
+    ...checkKeys(topf, entry),
+    ...checkAddress(entry, node),
+    ...(isKnown ? [] : [assumedVersion(file, form)]),
+  ];
+  return { base, patches, schematic, talosVersion: isKnown ? talosVersion : undefined, notes };
+}
+
+function findEntry({ nodes, root }: TopfFile, host: string): ConfigNode {
+  const entry = nodes.find((node) => plainAt(node, "host")?.text === host);
+  if (entry === undefined) throw topfError(root, `it has no node ${host}`, "Add it, or remove it from the settings.");
+  return entry;
+}
+
+function inherited({ root }: TopfFile, entry: ConfigNode, key: string): ScalarNode | undefined {
+  return plainAt(entry, key) ?? plainAt(root, key);
+}
+
+/**
+ * Reads the Talos version from topf.yaml or the settings. There is no default: topf's own depends on which topf is
+ * installed.
+ */
+function desiredVersion(topf: TopfFile, entry: ConfigNode, cluster: Cluster, context: RenderContext): ScalarNode {
+  const text = cluster.talosVersion ?? (context.allowsPlaceholders ? placeholder("talosVersion") : undefined);
+  const fallback = text === undefined ? undefined : buildScalar(text, { file: topf.file });
+  return inherited(topf, entry, "talosVersion") ?? fallback ?? requiredAt(topf.root, "talosVersion");
+}
+
+/** Decides the form of the config in an offline diff, if nothing names a version. */
+const assumedTalos = "v1.13.0";
+
+function assumedVersion(file: string, form: string): Note {
+  const message = `${file} has no talosVersion, so this diff uses the defaults of Talos ${form}`;
+  return { code: "layout_gap", severity: "info", message };
+}
+
+async function readEnvironment(cluster: Cluster, node: Node, context: RenderContext) {
+  const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
+  const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
+  const secrets = (cluster.secrets.environment ?? []).map(
+    (name) => [name, new Placeholder(`secretref+env://${name}+`)] as const,
+  );
+  return new Map<string, GoValue>([...secrets, ...Object.entries(environment)]);
+}
+
+async function readSchematic(file: string, render: Render, context: RenderContext): Promise<DesiredSchematic> {
+  const { text, ...lines } = file.endsWith(".tpl")
+    ? await render(file)
+    : { text: await readRequired(file, context.files) };
+  if (text.includes(sopsValue))
+    throw topfError(
+      { origin: { file } },
+      "a schematic can't be encrypted",
+      "Decrypt it, or set schematicId to its id.",
+    );
+
+  return { id: await resolveSchematicId(text, { ...context, file, ...lines }), text, file };
+}
+
+async function readBundle(topf: TopfFile, { config }: Cluster, context: RenderContext): Promise<SecretsBundle> {
+  if (config.secretsBundle !== undefined) return readSecretsBundle(config.secretsBundle, topf, context);
+
+  const provider = scalarAt(topf.root, "secretsProvider");
+  if (provider !== undefined && context.allowsPlaceholders) return standInBundle(topf.file);
+  if (provider !== undefined) throw providerError("secretsProvider", provider);
+
+  const file = pathOf(topf, plainAt(topf.root, "secretsPath") ?? { text: "secrets.yaml" });
+  return readSecretsBundle(file, topf, context);
+}
+
+function installer(topf: TopfFile, entry: ConfigNode): string {
+  const factory = inherited(topf, entry, "factory")?.text ?? "factory.talos.dev";
+  const platform = inherited(topf, entry, "platform")?.text ?? "metal";
+  return `${factory}/${platform}-installer${[topf.root, entry].some(hasSecureBoot) ? "-secureboot" : ""}`;
+}
+
+function checkAddress(entry: ConfigNode, { name, address }: Node): readonly Note[] {
+  const ip = scalarAt(entry, "ip");
+  if (ip === undefined || !isSecret(ip) || address !== scalarAt(entry, "host")?.text) return [];
+
+  const message = `The ip of ${name} is a secret, so the node is contacted by its name`;
+  const hint = "If DNS doesn't know the name, set the node's address in the settings.";
+  return [{ code: "address_secret", severity: "warning", message, hint, location: ip.origin }];
+}

@@ -1,0 +1,259 @@
+/** What the programs in a recipe would print. The output of any other program is unknown. */
+import { posix } from "node:path";
+import { parseArgs, parseEnv } from "node:util";
+import { matchGlob } from "../../chatops/select-nodes.ts";
+import {
+  exportedVariables,
+  exportVariable,
+  followShell,
+  type Shell,
+  type ShellResult,
+  subshell,
+  success,
+  write,
+} from "./follow-shell.ts";
+import { followYq } from "./follow-yq.ts";
+import { root } from "./trace.ts";
+
+type Program = (args: readonly string[], input: string, shell: Shell) => ShellResult | undefined;
+
+/** Predicts a program's result: by the table below, else as a shell script of the repository, else as unknown. */
+export function followProgram(words: readonly string[], input: string, shell: Shell): ShellResult {
+  const [path = "", ...args] = words;
+  const name = posix.basename(path).replace(/\.exe$/, "");
+  const program = programs.find(([pattern]) => pattern.test([name, ...args, ""].join(" ")))?.[1];
+  return program?.(args, input, shell) ?? script(words, input, shell) ?? unknownProgram(words, input, shell);
+}
+
+const programs: readonly (readonly [RegExp, Program])[] = [
+  [/^minijinja-cli /, minijinja],
+  [/^talosctl .*\b(apply-config|apply|(machineconfig|mc) patch) /, patchConfig],
+  [/^talosctl .*get machinetypes? /, (_, __, { trace }) => trace.node.role && success(trace.node.role)],
+  [/^(talosctl validate|gum (log|confirm)|rm|mkdir|chmod|sleep|which|command -v) /, () => success()],
+  [/^(op inject|vals eval|akeyless-inject\S*) /, injectSecrets],
+  [/^(op run|infisical run|doppler run|bws run|fnox exec|mise (exec|x)|gum spin|envconsul|exec|env) /, wrapped],
+  [/^sops exec-(env|file) /, (args, input, shell) => followShell(args.at(-1) ?? "", subshell(shell), input)],
+  [
+    /^(ba)?sh (\S+ )*-c /,
+    (args, input, shell) => followShell(args[args.indexOf("-c") + 1] ?? "", subshell(shell), input),
+  ],
+  [/^(ba)?sh /, followProgram],
+  [/^(source|\.) /, source],
+  [/^curl .*\/schematics /, postSchematic],
+  [
+    /^[jy]q .*\.id (\| (strings|select\(.*\)) |\/\/ empty )*$/,
+    (_, input, { trace }) => (trace.marks(input)[0]?.kind === "schematic" ? success(input) : undefined),
+  ],
+  [/^yq /, followYq],
+  [/^(helmfile|kubectl apply) /, recordEnvironment],
+  [/^grep -\w*q/, grep],
+  [/^find \S+ (-type f )?-name \S+ (-type f )?(-print |-quit |-printf %h |-exec dirname \{\} ; )*$/, find],
+  [
+    /^(head -(n ?)?1|sort) $/,
+    (_, input, { trace }) => (trace.known(input)?.trim().includes("\n") === false ? success(input) : undefined),
+  ],
+  [/^cat /, (args, input, shell) => success(args.map((file) => read(file, input, shell)).join("") || input)],
+  [/^echo /, (args) => success(`${args.filter((arg) => !/^-[ne]$/.test(arg)).join(" ")}\n`)],
+  [/^printf %s(\\n)? /, (args) => success(args.slice(1).join("\n"))],
+  [/^(base|dir)name [^\uE000]*\uE000/, () => undefined],
+  [/^basename /, ([path = "", ending]) => success(posix.basename(path, ending))],
+  [/^dirname /, (args) => success(posix.dirname(args.at(-1) ?? ""))],
+  [/^pwd /, (_, __, { folder }) => success(posix.join(root, folder))],
+  [/^git rev-parse --show-toplevel /, () => success(root)],
+  [/^mktemp /, (_, __, { trace }) => success(trace.temporary(""))],
+];
+
+function script(words: readonly string[], input: string, shell: Shell): ShellResult | undefined {
+  const text = shell.trace.texts.get(shell.trace.path(shell.folder, words[0] ?? ""));
+  if (text === undefined) return undefined;
+  const isShellScript = /^#!.*\b(ba)?sh\b/.test(text) || words[0]?.endsWith(".sh");
+  if (!isShellScript) return undefined;
+
+  return followShell(text, subshell(shell, { args: words, variables: exportedVariables(shell) }), input);
+}
+
+/** Marks a program's output as unknown. It may change any config that passes through it, also in place. */
+function unknownProgram(words: readonly string[], input: string, { trace, folder }: Shell): ShellResult {
+  const command = words.join(" ");
+  const isAfterUnknown = trace.marks(input).some(({ kind }) => kind === "unknown");
+  const unknown = trace.unknown(isAfterUnknown ? `${input} | ${command}` : command);
+
+  const lacksInput = input !== "" && trace.layers(input).length === 0;
+  const editsInPlace = /^(g?sed|yq|perl) (.* )?(-[a-zA-Z]?i|--in-?place)/.test(command);
+  const isConfig = (path: string) => trace.layers(trace.written.get(path) ?? "").length > 0;
+  const files = words
+    .map((word) => trace.path(folder, word))
+    .filter((path) => isConfig(path) || path.startsWith("../tmp/") || (editsInPlace && trace.texts.has(path)));
+  const contentOf = (path: string) => trace.written.get(path) ?? (trace.texts.has(path) ? trace.read("", path) : "");
+  const layers = lacksInput ? [] : trace.layers(input + files.map(contentOf).join(""));
+
+  for (const path of files) trace.written.set(path, contentOf(path) + unknown);
+  if (/^talosctl .*patch (mc|machineconfig)/.test(command)) {
+    for (const applied of trace.applied) applied.config += unknown;
+  }
+  return { output: trace.mark({ kind: "config", layers }) + unknown, ok: undefined };
+}
+
+/** Parses a program's arguments. `valued` lists the options that take a value, each with its letter after a colon. */
+export function readOptions(args: readonly string[], valued: string) {
+  const entries = valued.split(" ").map((option) => {
+    const [name = "", short] = option.split(":");
+    if (short) return [name, { type: "string", short }] as const;
+    return [name, { type: "string" }] as const;
+  });
+  const { tokens, positionals } = parseArgs({
+    args: [...args],
+    options: Object.fromEntries(entries),
+    strict: false,
+    tokens: true,
+  });
+  const options = tokens.filter((token) => token.kind === "option");
+  const values = (...names: string[]) =>
+    options.flatMap(({ name, value = "" }) => (names.includes(name) ? [value] : []));
+  return { positionals, options, values };
+}
+
+function read(file: string | undefined, input: string, { trace, folder }: Shell): string {
+  return file === undefined || file === "-" || file === "/dev/stdin" ? input : trace.read(folder, file);
+}
+
+/** Records how minijinja-cli would render one file. */
+function minijinja(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
+  const { trace, folder } = shell;
+  const { positionals, options, values } = readOptions(
+    args,
+    "define:D output:o format:f autoescape:a config-file select syntax:s",
+  );
+  const [text = input, ...data] = positionals.map((file) => read(file, input, shell));
+  const [layer, second] = trace.layers(text);
+  if (layer === undefined || layer.template || second) return undefined;
+
+  const variables = exportedVariables(shell);
+  const configFile = values("config-file")[0] ?? variables.get("MINIJINJA_CONFIG_FILE");
+  const definitions = values("define").map((given) => {
+    const [name = "", ...value] = (given.includes("=") ? given : `${given}:=true`).split("=");
+    return [name, value.join("=")] as const;
+  });
+  const template = {
+    variables,
+    definitions: new Map(definitions),
+    dataFiles: data
+      .flatMap((content) => (trace.describe(content) ? [] : trace.layers(content)))
+      .flatMap((dataLayer) => (dataLayer.template ? [] : dataLayer.file)),
+    options: options
+      .filter(({ name }) => !/^(define|output|format|env|strict|config-file)$/.test(name))
+      .map(({ name, value }) => (value === undefined ? name : `${name}=${value}`))
+      .concat(configFile ? `config-file=${trace.path(configFile.includes("/") ? folder : "", configFile)}` : []),
+  };
+
+  const config = trace.mark({ kind: "config", layers: [{ file: layer.file, template }] });
+  const unclear = trace.describe([text, ...data].join(" "));
+  return write(values("output")[0], config + (unclear && trace.unknown(unclear)), shell);
+}
+
+/** Joins the layers that talosctl would patch together. For an apply, it records them in the trace. */
+function patchConfig(args: readonly string[], input: string, shell: Shell): ShellResult {
+  const { trace } = shell;
+  const { positionals, values } = readOptions(
+    args,
+    "patch:p config-patch file:f output:o nodes:n endpoints:e mode:m talosconfig context timeout",
+  );
+
+  const applies = positionals[1] !== "patch";
+  const patches = values("patch", "config-patch").map((patch) =>
+    /^@|\.ya?ml$/.test(patch) ? read(patch.replace(/^@/, ""), input, shell) : trace.unknown(`--patch ${patch}`),
+  );
+  const parts = [read(applies ? values("file")[0] : positionals[2], input, shell), ...patches];
+  const extra = positionals
+    .slice(applies ? 1 : 3)
+    .filter((arg) => !/^(?!.*(patch|@)).*(insecure|dry.run|mode)/i.test(trace.describe(arg)));
+
+  const layers = trace.layers(parts[0] ?? "").length === 0 ? [] : trace.layers(parts.join(""));
+  const isJoined = (part: string) =>
+    trace.marks(part).filter((mark) => mark.kind === "config" && mark.layers.length > 0).length > 1;
+  const unclear = trace.describe([...parts, ...extra, parts.some(isJoined) ? "(files joined as text)" : ""].join(" "));
+  const config = trace.mark({ kind: "config", layers }) + (unclear && trace.unknown(unclear));
+  if (!applies) return write(values("output")[0], config, shell);
+
+  trace.applied.push({
+    config,
+    address: values("nodes").map((address) => trace.known(address)?.match(/^[a-z\d]([a-z\d.-]*[a-z\d])?$/i)?.[0])[0],
+  });
+  return success();
+}
+
+/**
+ * Passes the config on unchanged.
+ *
+ * Secret references stay in the config. talos-chatops resolves them after merging.
+ */
+function injectSecrets(args: readonly string[], input: string, shell: Shell): ShellResult {
+  const { values } = readOptions(args, args[0] === "eval" ? "in-file:f" : "in-file:i out-file:o");
+  return write(values("out-file")[0], read(values("in-file")[0], input, shell), shell);
+}
+
+/** Records the variables that a program would get. Its output is unknown. */
+function recordEnvironment(_: readonly string[], __: string, shell: Shell): undefined {
+  shell.trace.environments.push(exportedVariables(shell));
+}
+
+/** Follows the command inside a wrapper such as `env A=b …` or `op run -- …`. */
+function wrapped(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
+  const start = args.includes("--") ? args.indexOf("--") + 1 : args.findIndex((arg) => !/^-|=/.test(arg));
+  const child = subshell(shell);
+  for (const [name = "", ...value] of args.slice(0, start).map((arg) => arg.split("=")))
+    exportVariable(child, name, value.join("="));
+  return start < 0 ? undefined : shell.program(args.slice(start), input, child);
+}
+
+function source([name = ""]: readonly string[], _: string, shell: Shell): ShellResult | undefined {
+  const text = shell.trace.texts.get(shell.trace.path(shell.folder, name));
+  if (!name.endsWith(".env")) return text === undefined ? undefined : followShell(text, shell);
+  loadDotenv(name, shell);
+  return success();
+}
+
+/** Exports a dotenv file's variables. Likely secrets, encrypted values and values with `$` become unknown. */
+export function loadDotenv(name: string, shell: Shell): void {
+  const { trace } = shell;
+  const file = trace.path(shell.folder, name);
+  for (const [key, value = ""] of Object.entries(parseEnv(trace.texts.get(file) ?? ""))) {
+    const isSecret = /secret|token|password|key$/i.test(`${file} ${key}`) && !value.includes("://");
+    const isUnknown = isSecret || /\$|^ENC\[/.test(value);
+    const marked = isUnknown ? trace.unknown(file) : trace.lookup(file, [key], value);
+    exportVariable(shell, key, marked);
+  }
+}
+
+function postSchematic(args: readonly string[], input: string, shell: Shell): ShellResult | undefined {
+  const body = read(args.find((arg) => arg.startsWith("@"))?.slice(1), input, shell);
+  const [layer, second] = shell.trace.layers(body);
+  if (!layer || second || shell.trace.describe(body)) return undefined;
+  return success(shell.trace.mark({ kind: "schematic", layer }));
+}
+
+/** Decides only what needs no regular expression: plain text, or a pattern whose first word is missing. */
+function grep(
+  [flags = "", pattern = "", file = ""]: readonly string[],
+  _: string,
+  { trace, folder }: Shell,
+): ShellResult {
+  const text = /^-[qEFs]+$/.test(flags) ? trace.texts.get(trace.path(folder, file)) : undefined;
+  const start = /^(?!.*\|)\^?([\w :/-]+)(?![*?{\\])/.exec(pattern)?.[1] ?? "";
+  const found = text?.includes(start);
+  return { output: "", ok: found && start !== pattern ? undefined : found };
+}
+
+function find(args: readonly string[], _: string, { trace, folder }: Shell): ShellResult | undefined {
+  if (trace.known(args.join()) === undefined) return undefined;
+
+  const start = posix.join(root, trace.path(folder, args[0] ?? ""), "/");
+  const name = args[args.indexOf("-name") + 1] ?? "";
+  const found = [...trace.texts.keys()]
+    .map((path) => `${root}/${path}`)
+    .filter((path) => path.startsWith(start) && matchGlob(name, posix.basename(path)));
+
+  const printsFolders = args.includes("%h") || args.includes("dirname");
+  const lines = printsFolders ? found.map((path) => posix.dirname(path)) : found;
+  return success(lines.join("\n"));
+}

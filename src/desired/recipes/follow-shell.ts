@@ -1,0 +1,369 @@
+/** Follows a shell script without running anything. What depends on an unknown condition becomes unknown itself. */
+import { posix } from "node:path";
+import {
+  type Assignment,
+  type Command,
+  type For,
+  type ParameterExpansionPart,
+  parse,
+  type Redirection,
+  type SyntaxNode,
+  type Word,
+  type WordPart,
+} from "unbash";
+import { matchGlob } from "../../chatops/select-nodes.ts";
+import { root, type Trace } from "./trace.ts";
+
+export interface Shell {
+  readonly trace: Trace;
+  readonly program: (words: readonly string[], input: string, shell: Shell) => ShellResult;
+  readonly variables: Map<string, string>;
+  readonly exported: Set<string>;
+  readonly functions: Map<string, SyntaxNode>;
+  /** The names that the current function has declared. */
+  readonly locals?: string[];
+  /** `$0`, `$1`, … */
+  args: readonly string[];
+  folder: string;
+  /** The current command may or may not run. */
+  uncertain?: boolean;
+  /** `exit`, `return`, `break` or `continue`, until it takes effect. */
+  jump?: string;
+}
+
+export interface ShellResult {
+  readonly output: string;
+  /** Undefined if only a real run could tell. */
+  readonly ok: boolean | undefined;
+}
+
+/** Creates the result of a command that succeeded. */
+export const success = (output = ""): ShellResult => ({ output, ok: true });
+const status = (ok: boolean | undefined): ShellResult => ({ output: "", ok });
+const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
+
+/** Separates the items of an array, and the words of an expansion. */
+const separator = "\uE002";
+
+/**
+ * Predicts a script's result, and updates `shell` as the script would. After a syntax error, the output is unknown.
+ */
+export function followShell(script: string, shell: Shell, input = ""): ShellResult {
+  const syntax = parse(script);
+  return syntax.errors?.length ? success(shell.trace.unknown(script)) : follow(syntax, shell, input);
+}
+
+/** Copies a shell, so that changes to its variables don't reach the original. */
+export function subshell(shell: Shell, changes: Partial<Shell> = {}): Shell {
+  const { variables, exported } = shell;
+  return { ...shell, variables: new Map(variables), exported: new Set(exported), uncertain: false, ...changes };
+}
+
+/** Returns the exported variables, which a child process would get. */
+export function exportedVariables({ variables, exported }: Shell): Map<string, string> {
+  return new Map([...variables].filter(([name]) => exported.has(name)));
+}
+
+/** Sets a variable, and marks it as exported. */
+export function exportVariable(shell: Shell, name: string, value: string): void {
+  shell.variables.set(name, value);
+  shell.exported.add(name);
+}
+
+function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellResult {
+  const next = (child: SyntaxNode | undefined) => follow(child, shell, input);
+  switch (node?.type) {
+    case undefined:
+      return success();
+    case "Script":
+    case "CompoundList":
+      return node.commands.reduce((before, child) => (shell.jump ? before : join(before, next(child))), success());
+    case "Statement":
+      return next(node.command);
+    case "BraceGroup":
+      return next(node.body);
+    case "Subshell":
+      return follow(node.body, subshell(shell), input);
+    case "Function":
+      shell.functions.set(node.name.value, node.body);
+      return success();
+    case "Command":
+      return redirect(node.redirects, shell, input, (text) => command(node, shell, text));
+    case "Redirected":
+      return redirect(node.redirects, shell, input, (text) => follow(node.command, shell, text));
+    case "Pipeline": {
+      const last = node.commands.reduce((before, child) => follow(child, shell, before.output), success(input));
+      return node.prefixes.some(({ type }) => type === "Negation") ? { ...last, ok: not(last.ok) } : last;
+    }
+    case "AndOr":
+      return chain(node.commands, (index) => node.operators[index] === "||", shell, next);
+    case "TestLogical":
+      return chain(node.operands, () => node.operator === "||", shell, next);
+    case "If": {
+      const branches = [node, ...node.elif].map((arm): Branch => [() => next(arm.clause).ok, arm.then]);
+      return branch([...branches, [() => true, node.else]], shell, next);
+    }
+    case "Case": {
+      const matches = (pattern: Word) => testCondition([expand(node.word, shell), "==", expand(pattern, shell)], shell);
+      const any = (results: readonly ShellResult["ok"][]) =>
+        results.includes(undefined) ? undefined : results.includes(true);
+      const branches = node.items.map((item): Branch => [() => any(item.pattern.map(matches)), item.body]);
+      return branch(branches, shell, next);
+    }
+    case "For":
+      return loop(node, shell);
+    case "While":
+      return next(node.clause).ok === (node.kind === "until") ? success() : maybe(shell, () => next(node.body));
+    case "TestCommand":
+    case "TestGroup":
+      return next(node.expression);
+    case "TestNot":
+      return status(not(next(node.operand).ok));
+    case "TestUnary":
+      return status(testCondition([node.operator, expand(node.operand, shell)], shell));
+    case "TestBinary":
+      return status(testCondition([expand(node.left, shell), node.operator, expand(node.right, shell)], shell));
+    case "ArithmeticFor":
+    case "Select":
+      return maybe(shell, () => next(node.body));
+    default:
+      return status(undefined);
+  }
+}
+
+type Next = (node: SyntaxNode | undefined) => ShellResult;
+type Branch = readonly [condition: () => ShellResult["ok"], body: SyntaxNode | undefined];
+
+function join(first: ShellResult, second: ShellResult): ShellResult {
+  return { output: first.output + second.output, ok: second.ok };
+}
+
+/** Follows a step that may or may not run. What it prints, writes or assigns is marked as unknown. */
+function maybe(shell: Shell, step: () => ShellResult): ShellResult {
+  const { uncertain = false } = shell;
+  shell.uncertain = true;
+  const { output, ok } = step();
+
+  // An exit or a failing return guards against errors. Any other jump may skip what follows.
+  shell.uncertain = uncertain || (shell.jump !== undefined && shell.jump !== "exit" && ok !== false);
+  shell.jump = undefined;
+  return { output: output && output + shell.trace.unknown("(under a condition)"), ok: undefined };
+}
+
+/** Follows commands that are joined by `&&` and `||`. */
+function chain(nodes: readonly SyntaxNode[], isOr: (index: number) => boolean, shell: Shell, next: Next): ShellResult {
+  const [first, ...rest] = nodes;
+  let result = next(first);
+  for (const [index, node] of rest.entries()) {
+    const isSkipped = shell.jump || result.ok === isOr(index);
+    if (isSkipped) continue;
+
+    const current = result.ok === undefined ? maybe(shell, () => next(node)) : next(node);
+    result = join(result, current);
+  }
+  return result;
+}
+
+/** Follows the first branch whose condition holds. If a condition is unknown, it follows both ways. */
+function branch([first, ...rest]: readonly Branch[], shell: Shell, next: Next): ShellResult {
+  if (first === undefined) return success();
+  const [condition, body] = first;
+  const taken = () => next(body);
+  const others = () => branch(rest, shell, next);
+
+  const ok = condition();
+  if (ok === undefined) return join(maybe(shell, taken), maybe(shell, others));
+  return ok ? taken() : others();
+}
+
+function loop({ name, wordlist, body }: For, shell: Shell): ShellResult {
+  let result = success();
+  for (const item of wordlist?.flatMap((word) => fields(word, shell)) ?? shell.args.slice(1)) {
+    shell.variables.set(name.value, item);
+    result = join(result, follow(body, shell));
+    const { jump } = shell;
+    if (jump === "continue" || jump === "break") shell.jump = undefined;
+    if (jump !== undefined && jump !== "continue") break;
+    // Nested loops would go on for ever, although no command is followed any more.
+    if (shell.trace.commandsLeft < 0) break;
+  }
+  return result;
+}
+
+/** Evaluates the arguments of `test`. Returns undefined if it can't tell. */
+function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"] {
+  const { trace } = shell;
+  const [first = "", second = "", third = ""] = words.map((word) => trace.known(word) ?? word);
+  if (first === "!") return not(testCondition(words.slice(1), shell));
+
+  if (words.length > 3 || trace.marks(words.join()).some(({ kind }) => kind === "unknown")) return undefined;
+  if (first === "-z" || first === "-n") return (second === "") === (first === "-z");
+  if (trace.known(words.join()) === undefined) return undefined;
+  if (/^(==?|!=)$/.test(second) && !/[[(]/.test(third)) return matchGlob(third, first) === (second !== "!=");
+  if (!/^-[defrs]$/.test(first)) return undefined;
+
+  const path = trace.path(shell.folder, second);
+  trace.probed.push(path);
+  const exists =
+    first === "-d"
+      ? [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`))
+      : trace.texts.has(path) || trace.written.has(path);
+  return !exists && trace.mayBeUntracked(path) ? undefined : exists;
+}
+
+function redirect(
+  redirects: readonly Redirection[],
+  shell: Shell,
+  input: string,
+  step: (input: string) => ShellResult,
+): ShellResult {
+  const [first, ...rest] = redirects.filter(
+    ({ descriptor }) => descriptor?.type !== "FileDescriptor" || descriptor.value < 2,
+  );
+  const { trace, folder } = shell;
+  if (first === undefined) return step(input);
+  if (first.type === "HereDoc") return redirect(rest, shell, trace.unknown("a here-document"), step);
+
+  const target = first.target === undefined ? "" : expand(first.target, shell);
+  if (first.operator[0] === "<") {
+    const redirected = first.type === "HereString" ? target : trace.read(folder, target);
+    return redirect(rest, shell, redirected, step);
+  }
+
+  const { output, ok } = redirect(rest, shell, input, step);
+  const before = first.operator.endsWith(">>") ? trace.read(folder, target) : "";
+  return { ...write(target, before + output, shell), ok };
+}
+
+/** Records output as a file in the trace, or returns it if it goes to stdout. */
+export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): ShellResult {
+  if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
+  trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown("(under a condition)") : ""));
+  return success();
+}
+
+/** Follows one simple command: assignments, a function, a builtin or a program. */
+function command(node: Command, shell: Shell, input: string): ShellResult {
+  if (shell.trace.commandsLeft-- <= 0) return { output: shell.trace.unknown("too many commands"), ok: undefined };
+
+  const assignments = node.prefix.filter((part) => part.type === "Assignment");
+  if (node.name === undefined) {
+    const values = assignments.map((assignment) => assign(assignment, shell));
+    const mayHaveFailed = (value: string) =>
+      /^(null|false|)$/.test(value) || shell.trace.marks(value).some(({ kind }) => kind === "unknown");
+    return status(values.some(mayHaveFailed) ? undefined : true);
+  }
+
+  const words = [node.name, ...node.args].flatMap((part) => {
+    if (part.type === "Word") return fields(part, shell);
+    assign(part, shell);
+    return [part.name];
+  });
+
+  const scope = assignments.length === 0 ? shell : subshell(shell);
+  for (const assignment of assignments) exportVariable(scope, assignment.name, assign(assignment, scope));
+  const body = shell.functions.get(words[0] ?? "");
+  if (body === undefined) return builtin(words, shell) ?? shell.program(words, input, scope);
+
+  const before = new Map(scope.variables);
+  const locals: string[] = [];
+  const result = follow(body, { ...scope, locals, args: [shell.args[0] ?? "", ...words.slice(1)] }, input);
+  for (const name of locals) scope.variables.set(name, before.get(name) ?? shell.trace.unknown(name));
+  return result;
+}
+
+function assign({ name, value, append, index, text }: Assignment, shell: Shell): string {
+  const before = append ? (shell.variables.get(name) ?? "") : "";
+  const after =
+    value.type === "Word"
+      ? before + expand(value, shell)
+      : [before, ...value.elements.flatMap((word) => fields(word, shell))].join(separator);
+  const result = shell.uncertain || index ? shell.trace.unknown(`${text} (under a condition)`) : after;
+  shell.variables.set(name, result);
+  return result;
+}
+
+function builtin([name = "", ...args]: readonly string[], shell: Shell): ShellResult | undefined {
+  if (name === "[" || name === "test") return status(testCondition(name === "[" ? args.slice(0, -1) : args, shell));
+  if (/^(exit|return|break|continue)$/.test(name)) {
+    shell.jump = name;
+    return status((args[0] ?? "0") === "0");
+  }
+  if (/^(read|mapfile|readarray|unset)$/.test(name)) {
+    for (const variable of args) shell.variables.set(variable, shell.trace.unknown(`${name} ${variable}`));
+    return status(undefined);
+  }
+
+  if (name === "export") for (const variable of args) shell.exported.add(variable);
+  else if (name === "local" || name === "declare") shell.locals?.push(...args);
+  else if (name === "cd") shell.folder = shell.trace.path(shell.folder, args.at(-1) ?? "");
+  else if (name === "shift") shell.args = shell.args.toSpliced(1, Number(args[0] ?? 1));
+  else if (!/^(readonly|set|shopt|trap|umask|true|false|:)$/.test(name)) return undefined;
+  return status(name !== "false");
+}
+
+/** Expands a word into arguments, with word splitting and globs. */
+function fields(word: Word, shell: Shell): readonly string[] {
+  const parts = word.parts?.map((part) => {
+    const text = expand(part, shell);
+    return part.type.endsWith("Expansion") ? text.replace(/\s+/g, separator) : text;
+  });
+  const text = parts?.join("") ?? word.value;
+
+  if (word.parts?.some(({ type }) => type === "Glob")) {
+    const { trace, folder } = shell;
+    const folders = folder === "" ? [folder, ...trace.startFolders] : [folder];
+    const found = folders.map((start) => matchFiles(trace.path(start, text), trace)).find((paths) => paths.length > 0);
+    if (found !== undefined) return found;
+  }
+
+  return text === "" && /^["']/.test(word.text) ? [""] : text.split(separator).filter(Boolean);
+}
+
+function matchFiles(pattern: string, { texts }: Trace): readonly string[] {
+  const [start = ""] = pattern.split(/[*?[]/);
+  const found = [...texts.keys()].filter((path) => path.startsWith(start) && posix.matchesGlob(path, pattern));
+  return found.map((path) => `${root}/${path}`);
+}
+
+function expand(part: Word | WordPart, shell: Shell): string {
+  switch (part.type) {
+    case "Word":
+    case "DoubleQuoted":
+      return part.parts?.map((child) => expand(child, shell)).join("") ?? ("value" in part ? part.value : "");
+    case "CommandExpansion":
+      return follow(part.script, subshell(shell)).output.trimEnd();
+    case "ProcessSubstitution":
+      return shell.trace.temporary(follow(part.script, subshell(shell)).output);
+    case "SimpleExpansion":
+      return parameter(part.text.slice(1), shell) ?? shell.trace.unknown(part.text);
+    case "ParameterExpansion":
+      return expandParameter(part, shell) ?? shell.trace.unknown(part.text);
+    default:
+      return "value" in part ? part.value : shell.trace.unknown(part.text);
+  }
+}
+
+function expandParameter(
+  { parameter: name, operation, prefix, index }: ParameterExpansionPart,
+  shell: Shell,
+): string | undefined {
+  const value = parameter(name, shell);
+  if (name === "BASH_SOURCE" && !operation) return shell.args[0];
+  const isUnsupported = prefix || (index && index.text !== "@");
+  if (isUnsupported || (operation && operation.type !== "Default")) return undefined;
+
+  if (operation?.operator === ":-") return value || expand(operation.operand, shell);
+  if (operation?.operator === ":=" && !shell.uncertain) {
+    const assigned = value || expand(operation.operand, shell);
+    shell.variables.set(name, assigned);
+    return assigned;
+  }
+  if (value === undefined || (operation && !operation.operator.endsWith("?"))) return undefined;
+  return index ? separator + value : value;
+}
+
+function parameter(name: string, { args, variables }: Shell): string | undefined {
+  if (name === "@") return separator + args.slice(1).join(separator);
+  return /^\d$/.test(name) ? (args[Number(name)] ?? "") : variables.get(name);
+}

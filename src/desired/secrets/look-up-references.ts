@@ -1,0 +1,98 @@
+import { UserError } from "../../shared/errors.ts";
+import { sopsValue } from "../../talos/references/check-references.ts";
+import { isReference } from "../../talos/references/find-references.ts";
+import type { SecretLookup, SecretReference, SecretStore } from "./secret-store.ts";
+
+export interface LookUpOptions {
+  readonly signal: AbortSignal;
+  readonly timeoutMs: number;
+}
+
+/** A pull request can contain any number of references. */
+const maxReferences = 2_000;
+
+export const settingFor: ReadonlyMap<string, string> = new Map([
+  ["ak", "secrets.akeyless"],
+  ["op", "secrets.onepassword or secrets.commands.op"],
+  ["env", "secrets.environment"],
+]);
+
+/** Calls each store once, in parallel. Returns a result for each reference. Throws `secret_store_failed`. */
+export async function lookUpReferences(
+  references: readonly SecretReference[],
+  stores: readonly SecretStore[],
+  options: LookUpOptions,
+): Promise<ReadonlyMap<string, SecretLookup>> {
+  if (references.length === 0) return new Map();
+  if (references.length > maxReferences) {
+    throw new UserError(`Cannot look up ${references.length} secrets: the limit is ${maxReferences}`, {
+      code: "secret_store_failed",
+    });
+  }
+
+  const groups = Map.groupBy(references, ({ scheme }) => scheme);
+  const answers = await withDeadline(options, [...groups.keys()], (signal) =>
+    Promise.all([...groups].map(([scheme, group]) => readStore(scheme, group, stores, signal))),
+  );
+  return new Map(answers.flat());
+}
+
+type Answer = readonly [reference: string, lookup: SecretLookup];
+
+async function readStore(
+  scheme: string,
+  references: readonly SecretReference[],
+  stores: readonly SecretStore[],
+  signal: AbortSignal,
+): Promise<readonly Answer[]> {
+  const store = stores.find((candidate) => candidate.scheme === scheme);
+  if (store === undefined) {
+    const reason = `no store is set up for ${scheme}://; add ${settingFor.get(scheme) ?? "one"} to the settings`;
+    return references.map(({ text }) => [text, { kind: "missing", reason }]);
+  }
+
+  const lookups = await store.read(references, { signal });
+  return references.map(({ text }, index) => {
+    const lookup = lookups[index];
+    if (lookup === undefined) throw new Error(`the store for ${scheme}:// left a reference unanswered`);
+    return [text, checkValue(lookup)];
+  });
+}
+
+/** Trims trailing newlines, as a shell does. Refuses values that would only fail later on the node. */
+function checkValue(lookup: SecretLookup): SecretLookup {
+  if (lookup.kind === "missing") return lookup;
+  const value = lookup.value.replace(/(?<![\r\n])[\r\n]+$/, "");
+  if (isReference(value)) return { kind: "missing", reason: "its value is another reference" };
+  if (value.startsWith(sopsValue)) return { kind: "missing", reason: "its value is still encrypted with SOPS" };
+  return value === "" ? { kind: "missing", reason: "its value is empty" } : { ...lookup, value };
+}
+
+/** Ends at the deadline even if a store ignores the signal. The first failure cancels the other stores. */
+async function withDeadline<T>(
+  { signal, timeoutMs }: LookUpOptions,
+  schemes: readonly string[],
+  read: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  signal.throwIfAborted();
+
+  const deadline = AbortSignal.timeout(timeoutMs);
+  const end = new AbortController();
+  const ended = AbortSignal.any([signal, deadline, end.signal]);
+  const { promise: aborted, reject } = Promise.withResolvers<never>();
+  ended.addEventListener("abort", () => reject(ended.reason), { once: true });
+
+  try {
+    return await Promise.race([read(ended), aborted]);
+  } catch (error) {
+    if (signal.aborted) throw signal.reason;
+    if (!deadline.aborted) throw error;
+    throw new UserError(`Cannot read secrets: ${schemes.join(", ")} timed out after ${timeoutMs / 1000} s`, {
+      code: "secret_store_failed",
+      hint: "Check that the secret stores can be reached from here.",
+      cause: error,
+    });
+  } finally {
+    end.abort();
+  }
+}

@@ -1,0 +1,219 @@
+import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
+import { checkReferences, formatField } from "../../talos/references/check-references.ts";
+import {
+  configuredSchemes,
+  type FoundReference,
+  findReferences,
+  knownSchemes,
+  wellKnownSchemes,
+} from "../../talos/references/find-references.ts";
+import type { ConfigNode, ConfigPath, ScalarNode } from "../../talos/tree/config-node.ts";
+import { childrenOf, mapChildren } from "../../talos/tree/config-node.ts";
+import type { ConfigDocument, MachineConfig } from "../../talos/tree/machine-config.ts";
+import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
+import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
+import type { SecretSettings } from "../cluster/cluster.ts";
+import { lookUpReferences, settingFor } from "./look-up-references.ts";
+import type { SecretLookup, SecretReference, SecretStore } from "./secret-store.ts";
+
+export type ResolvedConfig =
+  | { readonly kind: "resolved"; readonly config: MachineConfig }
+  /** The error lists the references that have no value. */
+  | { readonly kind: "failed"; readonly error: UserError };
+
+export interface ResolveOptions {
+  readonly stores: readonly SecretStore[];
+  readonly signal: AbortSignal;
+  /** For all look-ups together (default: 30 seconds). */
+  readonly timeoutMs?: number;
+}
+
+/**
+ * Replaces each scalar that holds references by a `Secret`. Every reference is looked up once for all configs.
+ * A config fails if anything that looks like a reference would be left in it.
+ *
+ * @returns one result for each config, in order.
+ * @throws UserError `secret_store_failed` when a store cannot be asked or does not answer in time.
+ */
+export async function resolveSecrets(
+  configs: readonly MachineConfig[],
+  options: ResolveOptions,
+): Promise<readonly ResolvedConfig[]> {
+  const { stores, signal, timeoutMs = 30_000 } = options;
+  const schemes = [...new Set([...wellKnownSchemes, ...stores.map((store) => store.scheme)])];
+
+  const problems = configs.map((config) => checkReferences(config, schemes)[0]);
+  const accepted = configs.filter((_, index) => problems[index] === undefined);
+  const lookups = await lookUpReferences(collectReferences(accepted, schemes), stores, { signal, timeoutMs });
+
+  const lookUp: LookUp = (text) => lookups.get(text);
+  const resolved = new SubtreeCache<ConfigNode>();
+  return configs.map((config, index) => {
+    const problem = problems[index];
+    if (problem)
+      return { kind: "failed", error: new UserError(problem.message, { ...problem, code: "secret_missing" }) };
+
+    const { documents, missing } = replaceReferences(config, schemes, lookUp, resolved);
+    if (missing.length > 0) return { kind: "failed", error: missingError(missing) };
+    return { kind: "resolved", config: { documents } };
+  });
+}
+
+const marked = new SubtreeCache<ConfigNode>();
+
+/** Makes each reference a `Secret` that holds its own text. This tells redaction where secrets are, without reading any. */
+export function markReferences(config: MachineConfig, stores: readonly SecretStore[]): MachineConfig {
+  const schemes = [...knownSchemes, ...stores.map((store) => store.scheme)];
+  return { documents: replaceReferences(config, schemes, (value) => ({ kind: "found", value }), marked).documents };
+}
+
+/** Finds `ak://`, `op://` and `env://` references that the settings have no store for. No store is contacted. */
+export function checkStores(config: MachineConfig, settings: SecretSettings): readonly Note[] {
+  const { akeyless, onepassword, environment, commands } = settings;
+  const lacksStore = ({ scheme, path }: SecretReference) =>
+    !commands[scheme] && { ak: !akeyless, op: !onepassword, env: !environment?.includes(path) }[scheme];
+
+  const references = collectReferences([config], configuredSchemes(settings)).filter(lacksStore);
+  return [...Map.groupBy(references, ({ scheme }) => scheme)].map(([scheme, group]) => {
+    const subject = scheme === "env" ? group.map(({ text }) => text).join(", ") : `${scheme}:// references`;
+    const action = scheme === "env" ? "Add each name to" : "Set";
+    return {
+      code: "secret_unresolvable",
+      severity: "error",
+      message: `The settings have no store for ${subject}`,
+      hint: `${action} ${settingFor.get(scheme)}.`,
+    };
+  });
+}
+
+type LookUp = (reference: string) => SecretLookup | undefined;
+
+function collectReferences(configs: readonly MachineConfig[], schemes: readonly string[]): readonly SecretReference[] {
+  const found = new Map<string, SecretReference>();
+  const visited = new Set<ConfigNode>();
+  const visit = (node: ConfigNode): void => {
+    if (visited.has(node)) return;
+    if (node.kind !== "scalar") {
+      visited.add(node);
+      for (const [, child] of childrenOf(node)) visit(child);
+      return;
+    }
+
+    for (const { scheme, path, text } of referencesOf(node, schemes)) found.set(text, { scheme, path, text });
+  };
+
+  for (const { documents } of configs) for (const { root } of documents) visit(root);
+  return [...found.values()];
+}
+
+function referencesOf(node: ScalarNode, schemes: readonly string[]) {
+  return typeof node.value === "string" ? findReferences({ text: node.value, quoted: node.quoted }, schemes) : [];
+}
+
+interface MissingReference {
+  readonly text: string;
+  readonly reason: string;
+  readonly place: string;
+  readonly origin: SourceLocation | undefined;
+}
+
+/** @param replaced the results of earlier calls with the same `lookUp` */
+function replaceReferences(
+  config: MachineConfig,
+  schemes: readonly string[],
+  lookUp: LookUp,
+  replaced: SubtreeCache<ConfigNode>,
+) {
+  const inputs = schemes.join();
+  const missing: MissingReference[] = [];
+  const documents = config.documents.map((document): ConfigDocument => {
+    const root = replace(document.root, []);
+    return root.kind === "map" ? { ...document, root } : document;
+
+    function replace(node: ConfigNode, path: ConfigPath): ConfigNode {
+      if (node.kind === "scalar") return insertSecrets(node, path);
+
+      const missingBefore = missing.length;
+      const result = replaced.get(node, inputs, () =>
+        mapChildren(node, (child, step) => replace(child, [...path, step])),
+      );
+      // Each config has to report its own missing references.
+      if (missing.length > missingBefore) replaced.forget(node);
+      return result;
+    }
+
+    function insertSecrets(node: ScalarNode, path: ConfigPath): ScalarNode {
+      const references = referencesOf(node, schemes);
+      if (references.length === 0 || typeof node.value !== "string") return node;
+
+      const written = node.value;
+      const pieces: SecretPiece[] = [];
+      let end = 0;
+      for (const reference of references) {
+        const { text, index, end: next } = reference;
+        const lookup = lookUp(text);
+        if (lookup === undefined) throw new Error("a reference was not looked up");
+        if (lookup.kind === "missing") {
+          missing.push({ text, reason: lookup.reason, place: formatField(document, path), origin: node.origin });
+          continue;
+        }
+
+        const inserted = insertedText(lookup, reference, node);
+        pieces.push({ text: written.slice(end, index) }, { text: inserted, reference: text });
+        end = next;
+      }
+      pieces.push({ text: written.slice(end) });
+
+      const texts = references.map(({ text }) => text);
+      const secret = new Secret(joinPieces(pieces), texts, pieces);
+      return { ...node, value: secret, text: secret.toString() };
+    }
+  });
+  return { documents, missing };
+}
+
+function insertedText(
+  { value, exact = value }: SecretLookup & { readonly kind: "found" },
+  { text, filter, index, end }: FoundReference,
+  node: ScalarNode,
+): string {
+  // Only marked, not resolved.
+  if (value === text) return text;
+  if (filter === "quote") return JSON.stringify(exact).slice(1, -1);
+  if (filter === "b64dec") return decodePem(value);
+
+  const isWholeQuotedValue = node.quoted && index === 0 && end === node.text.length;
+  return isWholeQuotedValue ? exact : value;
+}
+
+/** Decodes base64 only if it holds PEM: the redaction might not recognize a few odd bytes of another secret. */
+function decodePem(base64: string): string {
+  const text = Buffer.from(base64, "base64").toString();
+  return text.includes("-----BEGIN ") ? text : base64;
+}
+
+const maxNamed = 5;
+
+/** Groups the references by reason, because they usually fail for the same one. */
+function missingError(missing: readonly MissingReference[]): UserError {
+  const described = [...Map.groupBy(missing, ({ reason }) => reason)].map(([reason, references]) => {
+    const named = references.slice(0, maxNamed).map((reference) => nameReference(reference, missing.length === 1));
+    const more = references.length - named.length;
+    return `${named.join(", ")}${more === 0 ? "" : ` and ${more} more`}: ${reason}`;
+  });
+
+  const what = missing.length === 1 ? "the secret reference" : `${missing.length} secret references:`;
+  const message = `Cannot resolve ${what} ${described.join("; ")}`;
+  const location = missing.find(({ origin }) => origin !== undefined)?.origin;
+  return new UserError(message, {
+    code: "secret_missing",
+    hint: "Create the secret in its store, or correct the reference.",
+    location,
+  });
+}
+
+/** Names a reference and its place. For a single reference, the error's location already has the line. */
+function nameReference({ text, place, origin }: MissingReference, isSingle: boolean): string {
+  if (origin === undefined || isSingle) return `${text} (${place})`;
+  return `${text} (${place}, ${formatLocation(origin)})`;
+}

@@ -1,0 +1,33 @@
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+
+/** For example `ak://talos/MACHINE_TOKEN`. */
+export interface SecretReference {
+  readonly scheme: string;
+  /** What follows `://`. */
+  readonly path: string;
+  /** Scheme and path, without the delimiters around them. */
+  readonly text: string;
+}
+
+export type SecretLookup =
+  /** `exact` keeps its final newlines. It is used if the reference is a whole quoted value. */
+  | { readonly kind: "found"; readonly value: string; readonly exact?: string }
+  | { readonly kind: "missing"; readonly reason: string };
+
+/** Returns results in the order of the references. Throws `secret_store_failed` if the store is unreachable. */
+export interface SecretStore {
+  readonly scheme: string;
+  read(
+    references: readonly SecretReference[],
+    /** `files`: where to read SOPS files (default: the planned revision). */
+    options: { readonly signal: AbortSignal; readonly files?: RepositoryFiles },
+  ): Promise<readonly SecretLookup[]>;
+}
+
+/** Makes the stores that read from the repository, such as SOPS, read another revision. */
+export function storesAt(files: RepositoryFiles, stores: readonly SecretStore[]): readonly SecretStore[] {
+  return stores.map((store) => ({
+    ...store,
+    read: (references, options) => store.read(references, { ...options, files }),
+  }));
+}

@@ -1,0 +1,83 @@
+/** Checks `after` and `soak`, which put the clusters in an order. */
+
+import { nearestName } from "../../shared/nearest-name.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { type SettingsDocument, settingsError } from "./settings-problem.ts";
+
+/** How long a merge counts as an approval: two weekly maintenance windows. */
+export const approvalDays = 14;
+
+/** @throws UserError `settings_invalid` if a cluster would wait for ever, or its `soak` has no effect */
+export function checkOrder(source: SettingsDocument, clusters: readonly Cluster[]): void {
+  const refuse = ({ name }: Cluster, key: string, problem: Problem | undefined) => {
+    if (problem) throw settingsError(source, { path: ["clusters", name, key], ...problem });
+  };
+
+  for (const cluster of clusters) refuse(cluster, "after", findWrongAfter(cluster, clusters));
+  // These follow the chains, so they need an order without cycles.
+  for (const cluster of clusters) refuse(cluster, "soak", findWrongSoak(cluster, clusters));
+}
+
+interface Problem {
+  readonly message: string;
+  readonly hint: string;
+}
+
+function findWrongAfter(cluster: Cluster, clusters: readonly Cluster[]): Problem | undefined {
+  const { name, after = [] } = cluster;
+  const others = clusters.filter((other) => other !== cluster).map((other) => other.name);
+  if (after.includes(name)) return { message: "names the cluster itself", hint: "Name the cluster that goes first." };
+
+  const unknown = after.find((earlier) => !others.includes(earlier));
+  if (unknown !== undefined) {
+    const nearest = nearestName(unknown, others);
+    const hint = nearest ? `Did you mean ${nearest}?` : "Name another cluster of this file.";
+    return { message: `names an unknown cluster: ${unknown}`, hint };
+  }
+
+  const cycle = findCycle([cluster], clusters, new Set());
+  if (cycle)
+    return { message: `is a cycle: ${cycle.join(" after ")}`, hint: "Remove after from the one that goes first." };
+
+  const unsynced = [cluster, ...clustersBefore(cluster, clusters)].find(({ onMerge }) => onMerge === "plan");
+  if (after.length === 0 || unsynced === undefined) return undefined;
+  return {
+    message: `orders merges, but no merge syncs ${unsynced.name}`,
+    hint: `Set onMerge of ${unsynced.name} to sync or ask.`,
+  };
+}
+
+/** Extends the path until it is back at its start, and returns the names on it. */
+function findCycle(path: readonly Cluster[], clusters: readonly Cluster[], seen: Set<Cluster>): string[] | undefined {
+  for (const earlier of clustersBefore(path.at(-1) ?? {}, clusters)) {
+    if (earlier === path[0]) return [...path, earlier].map(({ name }) => name);
+    if (seen.has(earlier)) continue;
+
+    seen.add(earlier);
+    const cycle = findCycle([...path, earlier], clusters, seen);
+    if (cycle) return cycle;
+  }
+  return undefined;
+}
+
+function findWrongSoak(cluster: Cluster, clusters: readonly Cluster[]): Problem | undefined {
+  if (cluster.soakSeconds === undefined) return undefined;
+  if (cluster.after === undefined)
+    return { message: "has no effect without after", hint: "Set after, or remove soak." };
+
+  const expires = cluster.onMerge === "sync" && totalSoakSeconds(cluster, clusters) >= approvalDays * 86_400;
+  if (!expires) return undefined;
+  return {
+    message: `would hold a merge until its approval has expired, after ${approvalDays} days`,
+    hint: "Shorten it. The soak times of a chain add up.",
+  };
+}
+
+function totalSoakSeconds(cluster: Cluster, clusters: readonly Cluster[]): number {
+  const earlier = clustersBefore(cluster, clusters).map((other) => totalSoakSeconds(other, clusters));
+  return (cluster.soakSeconds ?? 0) + Math.max(0, ...earlier);
+}
+
+function clustersBefore({ after }: Pick<Cluster, "after">, clusters: readonly Cluster[]): readonly Cluster[] {
+  return clusters.filter(({ name }) => after?.includes(name));
+}

@@ -1,0 +1,238 @@
+/** Two revisions without settings come in. What an offline diff compares goes out, for the action and the CLI. */
+
+import { posix } from "node:path";
+import { UserError } from "../../shared/errors.ts";
+import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { hasNodes } from "../cluster/choose-cluster.ts";
+import type { Cluster, NodeEntry } from "../cluster/cluster.ts";
+import { unknownLayoutName } from "../cluster/cluster.ts";
+import { findChangedFiles } from "../cluster/find-changed-files.ts";
+import { configPaths } from "../cluster/neighbors.ts";
+import { standsForRole } from "../cluster/node-group.ts";
+import { layerPath } from "../cluster/node-sources.ts";
+import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts";
+import { isForOthers, mayBeTalosFile } from "../config/talos-files.ts";
+import { findPrograms } from "../layouts/programs/find-programs.ts";
+import { formatSettings } from "../layouts/proposal.ts";
+import { layoutOf } from "../layouts/table.ts";
+import { detectClusters } from "./detect-clusters.ts";
+import { readProposed } from "./propose-clusters.ts";
+
+/** A cluster as each revision has it. On a side that lacks it, it has no nodes. */
+export interface ClusterPair {
+  readonly cluster: Cluster;
+  readonly baseCluster: Cluster;
+}
+
+interface PairOptions {
+  /** Only the cluster with this name, on either side. */
+  readonly name?: string;
+  readonly selectors: readonly string[];
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Detects the clusters of both revisions, each on its own, and pairs them.
+ *
+ * Guessed clusters, and nodes that only one side understands, are left out, so that their files are compared
+ * one by one. Without any known layout, the result is one pair without nodes.
+ * @throws UserError `cluster_unknown` if no cluster has the given name
+ */
+export async function pairClusters(revisions: Revisions, options: PairOptions): Promise<readonly ClusterPair[]> {
+  const { signal } = options;
+  const [bases, heads] = await Promise.all([
+    detectClusters(revisions.base, signal),
+    detectClusters(revisions.head, signal),
+  ]);
+
+  const pairs: ClusterPair[] = [];
+  for (const match of matchClusters(heads, bases).filter(isRead)) {
+    const pair = withSharedForm(await completePair(match, revisions, signal));
+    const isTaken = pairs.some(({ cluster }) => cluster.name === pair.cluster.name);
+    const name = isTaken ? `${pair.cluster.name}-${pairs.length + 1}` : pair.cluster.name;
+    if (pair.cluster.nodes.length + pair.baseCluster.nodes.length > 0)
+      pairs.push({ ...pair, cluster: { ...pair.cluster, name } });
+  }
+
+  if (pairs.length === 0) return [await withoutLayout(revisions.head)];
+
+  // A file may be left only to a cluster that gets a diff.
+  const withNeighbors = (pair: ClusterPair) => {
+    const neighborPaths = pairs
+      .filter((other) => other !== pair)
+      .flatMap(sidesOf)
+      .flatMap(configPaths);
+    return { ...pair, cluster: { ...pair.cluster, neighborPaths } };
+  };
+  const complete = pairs.map(withNeighbors).map((pair) => withoutMoved(pair, heads, bases));
+  return choosePairs(complete, options);
+}
+
+const sidesOf = ({ cluster, baseCluster }: ClusterPair) => [cluster, baseCluster];
+
+/** Leaves the nodes that move to another cluster to that one's diff, and says so. They aren't removed. */
+function withoutMoved(pair: ClusterPair, heads: readonly Cluster[], bases: readonly Cluster[]): ClusterPair {
+  const { cluster, baseCluster } = pair;
+  const targetOf = (node: NodeEntry) => {
+    const stays = hasAddressOf(cluster, node) || cluster.nodes.some(({ name }) => name === node.name);
+    const wasInSeveral = bases.filter((base) => hasAddressOf(base, node)).length > 1;
+    if (stays || wasInSeveral) return undefined;
+    return heads.find((head) => head.name !== cluster.name && hasAddressOf(head, node))?.name;
+  };
+
+  const byTarget = Map.groupBy(baseCluster.nodes, targetOf);
+  const moves = [...byTarget].flatMap(([target, nodes]) =>
+    target === undefined ? [] : `Moved to the cluster ${target}: ${nodes.map(({ name }) => name).join(", ")}`,
+  );
+  if (moves.length === 0) return pair;
+  return {
+    cluster: { ...cluster, detected: { doubts: [], ...cluster.detected, moves } },
+    baseCluster: { ...baseCluster, nodes: byTarget.get(undefined) ?? [] },
+  };
+}
+
+function hasAddressOf({ nodes }: Cluster, node: NodeEntry): boolean {
+  const addressOf = ({ name, address = name }: NodeEntry) => address;
+  return isIpAddress(addressOf(node)) && nodes.some((other) => addressOf(other) === addressOf(node));
+}
+
+type Match =
+  | { readonly head: Cluster; readonly base?: Cluster }
+  | { readonly head?: undefined; readonly base: Cluster };
+
+/** With a guess on either side, a difference between the sides needn't be a change to the nodes. */
+function isRead({ head, base }: Match): boolean {
+  const hasBothSides = head !== undefined && base !== undefined;
+  // A role is never added or removed. It only gets its first patch, or loses its last.
+  return [head, base].every((side) => !side?.detected?.isGuess && (hasBothSides || !side?.nodes.some(standsForRole)));
+}
+
+/** Pairs the most similar clusters first. If each side has only one, they are the same. */
+function matchClusters(heads: readonly Cluster[], bases: readonly Cluster[]): readonly Match[] {
+  const isOnlyPair = heads.length === 1 && bases.length === 1;
+  const candidates = heads
+    .flatMap((head) => bases.map((base) => ({ head, base, score: similarity(head, base) })))
+    .filter(({ score }) => score > 0 || isOnlyPair)
+    .toSorted((a, b) => b.score - a.score);
+
+  const baseOf = new Map<Cluster, Cluster>();
+  const isPaired = (base: Cluster) => [...baseOf.values()].includes(base);
+  for (const { head, base } of candidates) if (!baseOf.has(head) && !isPaired(base)) baseOf.set(head, base);
+
+  return [
+    ...heads.map((head) => ({ head, base: baseOf.get(head) })),
+    ...bases.filter((base) => !isPaired(base)).map((base) => ({ base })),
+  ];
+}
+
+/** Clusters often use the same node names, so the same files count more. `main` is only a default name. */
+function similarity(head: Cluster, base: Cluster): number {
+  const isShared = (node: NodeEntry) =>
+    base.nodes.some(({ name, address }) => name === node.name || (address !== undefined && address === node.address));
+  const signs = [
+    [4, head.config.base === base.config.base],
+    [2, posix.dirname(head.config.base) === posix.dirname(base.config.base)],
+    [2, head.name === base.name && head.name !== "main"],
+    [1, head.nodes.some(isShared)],
+  ] as const;
+  return signs.reduce((sum, [weight, isSeen]) => (isSeen ? sum + weight : sum), 0);
+}
+
+async function completePair(match: Match, revisions: Revisions, signal: AbortSignal): Promise<ClusterPair> {
+  if (match.head === undefined) {
+    const [baseCluster, cluster] = await findOtherSide(match.base, revisions.base, revisions.head, signal);
+    return { cluster, baseCluster };
+  }
+  if (match.base === undefined) {
+    const [cluster, baseCluster] = await findOtherSide(match.head, revisions.head, revisions.base, signal);
+    return { cluster, baseCluster };
+  }
+
+  const [cluster, baseCluster] = await Promise.all([
+    withoutOverlooked(match.head, match.base, revisions.base, signal),
+    withoutOverlooked(match.base, match.head, revisions.head, signal),
+  ]);
+  return { cluster, baseCluster };
+}
+
+/** Gives both sides the guessed form that fits both. If none does, the form really changes. */
+function withSharedForm(pair: ClusterPair): ClusterPair {
+  const [forms, oldForms] = sidesOf(pair).map(({ detected }) => detected?.guessedForms);
+  const talosVersion = forms?.find((form) => oldForms?.includes(form));
+  if (talosVersion === undefined) return pair;
+
+  const withForm = (cluster: Cluster) => {
+    const generate = cluster.config.generate && { ...cluster.config.generate, talosVersion };
+    return { ...cluster, config: { ...cluster.config, generate } };
+  };
+  return { cluster: withForm(pair.cluster), baseCluster: withForm(pair.baseCluster) };
+}
+
+/** Finds out why the other revision lacks a cluster: it is broken there, not understood, or really absent. */
+async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
+  const { config } = cluster;
+  const absent = { ...cluster, nodes: [], config: { ...config, todo: [] } };
+  const otherPaths = new Set(await other.list("", { signal }));
+
+  // One file, such as topf.yaml, describes the whole cluster. Rendering says what is wrong with it.
+  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, cluster] as const;
+
+  const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
+  return [hasItsFiles || (await mayBeReplaced(own, other, signal)) ? absent : cluster, absent] as const;
+}
+
+/** Checks whether the other revision may build the same nodes in a way that isn't understood. */
+async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal): Promise<boolean> {
+  const { builders, mayBeInput } = await findPrograms(other, signal);
+  const includes = (path: string) =>
+    (mayBeTalosFile(path) && /talos/i.test(path)) ||
+    (!isForOthers(path) && (mayBeInput(path) || builders.some(({ isInput }) => isInput(path))));
+
+  const ownPaths = new Set(await own.list("", { signal }));
+  return (await findChangedFiles(other, own, { includes, signal })).some((path) => !ownPaths.has(path));
+}
+
+/** Leaves out the nodes that the other side has the files of, but doesn't list. They are neither new nor removed. */
+async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: RepositoryFiles, signal: AbortSignal) {
+  const paths = new Set(await otherFiles.list("", { signal }));
+  const hasOwnFiles = ({ patches = cluster.config.patches }: NodeEntry) =>
+    patches.some(({ path, optional }) => !optional && path.includes("{node}"));
+  const hasItsFiles = (node: NodeEntry) => hasOwnFiles(node) && filesOf(cluster, node).every((path) => paths.has(path));
+  const isOverlooked = (node: NodeEntry) =>
+    !other.nodes.some(({ name }) => name === node.name) && (standsForRole(node) || hasItsFiles(node));
+  return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
+}
+
+/** Lists the patches that a node must have. */
+function filesOf({ config }: Cluster, node: NodeEntry): readonly string[] {
+  const { name, fileName = name, role = "controlplane", patches = config.patches } = node;
+  const patterns = patches.filter(({ optional, inline }) => !optional && !inline).map(({ path }) => path);
+  const paths = patterns.map((path) => layerPath(path, { name: fileName, role }, config.roleNames));
+  return paths.length > 0 ? paths : [config.base];
+}
+
+function choosePairs(pairs: readonly ClusterPair[], { name, selectors }: PairOptions): readonly ClusterPair[] {
+  const named = pairs.filter((pair) => name === undefined || sidesOf(pair).some((side) => side.name === name));
+  if (named.length === 0) {
+    throw new UserError(`Cannot find cluster ${JSON.stringify(name)} in the repository`, {
+      code: "cluster_unknown",
+      hint: `It has ${pairs.map(({ cluster }) => cluster.name).join(", ")}.`,
+    });
+  }
+
+  const matching = named.filter((pair) => sidesOf(pair).some((side) => hasNodes(side, selectors)));
+  return matching.length > 0 ? matching : named;
+}
+
+async function withoutLayout(files: RepositoryFiles): Promise<ClusterPair> {
+  // Settings must name a base and a node. Neither is ever read.
+  const nodes = [{ name: "none", role: undefined, address: undefined }];
+  const [read] = await readProposed(
+    formatSettings([{ name: unknownLayoutName, folder: "", remarks: [], config: { base: "none" }, nodes }]),
+    files,
+  );
+  if (read === undefined) throw new Error("the settings lost their cluster");
+
+  const cluster = { ...read, nodes: [], detected: { doubts: [] } };
+  return { cluster, baseCluster: cluster };
+}

@@ -1,0 +1,92 @@
+/** A repository without settings comes in. What each layout finds in it goes out. */
+import pMap from "p-map";
+import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import { type Cluster, defaultSettingsPath } from "../cluster/cluster.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { usableName } from "../cluster/settings-schema.ts";
+import type { RenderContext } from "../config/open-render-context.ts";
+import { discoverNodes } from "../layouts/discover-nodes.ts";
+import { identifyNodes } from "../layouts/identify-nodes.ts";
+import { formatSettings, type Proposal } from "../layouts/proposal.ts";
+import { layouts } from "../layouts/table.ts";
+import type { Texts } from "../recipes/trace.ts";
+import { createTimeLimit } from "../templates/jinja/index.ts";
+import { readSettings } from "./read-settings.ts";
+
+/** A pull request can write recipes that take very long to follow. */
+const followLimitMs = 60_000;
+
+/**
+ * Finds the clusters in a repository's files, and proposes how to build their configs.
+ *
+ * @throws UserError `template_limit` if following the recipes takes too long
+ */
+export async function proposeClusters(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
+  const inTime = createTimeLimit(followLimitMs);
+  const found: Proposal[] = [];
+  for (const layout of layouts) found.push(...(await layout.detect({ texts, context, found, inTime })));
+
+  // A guess gives way to a later layout that has found the same folder.
+  const isKept = ({ folder, offline }: Proposal, index: number) =>
+    !offline?.isGuess || found.slice(index + 1).every((later) => later.folder !== folder || "base" in later.config);
+  const shorten = (proposal: Proposal) => ("base" in proposal.config ? shortenNodes(proposal, context) : proposal);
+  return withUniqueNames(await pMap(found.filter(isKept), shorten));
+}
+
+function withUniqueNames(proposals: readonly Proposal[]): readonly Proposal[] {
+  return proposals.map((proposal, index) => {
+    const isTaken = proposals.findIndex(({ name }) => name === proposal.name) < index;
+    return isTaken ? { ...proposal, name: `${proposal.name}-${index + 1}` } : proposal;
+  });
+}
+
+/** Reads settings that aren't written yet. */
+export async function readProposed(text: string, files: RepositoryFiles) {
+  return (await readSettings(withSettings(text, files))).clusters;
+}
+
+/** Returns a view of the files in which the settings file has this text. */
+export function withSettings(text: string, files: RepositoryFiles): RepositoryFiles {
+  const read: RepositoryFiles["read"] = async (path, options) =>
+    path === defaultSettingsPath ? text : files.read(path, options);
+  return { ...files, read };
+}
+
+/** Leaves out what the nodes' files already say, so that it can't get out of date. It asks for the other roles. */
+async function shortenNodes(proposal: Proposal, context: RenderContext): Promise<Proposal> {
+  const bare = proposal.nodes.map((node) => ({ ...node, role: undefined, address: undefined }));
+  const [cluster] = await readProposed(formatSettings([{ ...proposal, nodes: bare }]), context.files);
+  if (cluster === undefined) return proposal;
+
+  const identified = await identifyNodes(cluster, context);
+  const nodes = proposal.nodes.map((node) => {
+    const found = identified.find(({ name }) => name === usableName(node.name));
+    if (found === undefined || "error" in found) return node;
+    const isOther = isIpAddress(node.address ?? "") && node.address !== found.address;
+    return { ...node, role: undefined, address: isOther ? node.address : undefined };
+  });
+
+  const unread = identified.some((node) => "error" in node) ? await findWithoutRole(cluster, context) : [];
+  if (unread.length > 0) return askForRoles({ ...proposal, nodes }, unread);
+
+  const discovered = await discoverNodes(cluster.config, context.files, context);
+  const isDiscovered =
+    discovered.ambiguous.length === 0 &&
+    discovered.nodes.map(({ name }) => name).join() === nodes.map(({ name }) => usableName(name)).join();
+  const hasSettings = nodes.some(
+    ({ role, address, schematic, variables = {} }) => role || address || schematic || Object.keys(variables).length > 0,
+  );
+  return { ...proposal, nodes: isDiscovered && !hasSettings ? [] : nodes };
+}
+
+/** Names the nodes whose files don't tell their role. With placeholders, no other setting can be missing. */
+async function findWithoutRole(cluster: Cluster, context: RenderContext): Promise<readonly string[]> {
+  const nodes = await identifyNodes(cluster, { ...context, allowsPlaceholders: true });
+  return nodes.flatMap((node) => ("error" in node && node.error.code === "settings_invalid" ? node.name : []));
+}
+
+/** A role that the other nodes suggest stays, for an offline diff. The question keeps it from reaching the node. */
+function askForRoles(proposal: Proposal, names: readonly string[]): Proposal {
+  const question = `No file tells the role of ${names.join(", ")}. Check that each has the right role under nodes: controlplane or worker.`;
+  return { ...proposal, config: { ...proposal.config, todo: [question, ...(proposal.config.todo ?? [])] } };
+}

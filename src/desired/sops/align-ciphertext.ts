@@ -1,0 +1,42 @@
+import { UserError } from "../../shared/errors.ts";
+import { formatPath, mapScalars, type ScalarNode } from "../../talos/tree/config-node.ts";
+import { parseEncrypted, parseSopsFile } from "./sops-file.ts";
+
+/**
+ * Gives the old text of a re-encrypted file the new ciphertexts, so that a diff shows only what is known to differ.
+ *
+ * An edit with SOPS keeps the ciphertext of the other values, so a file that keeps none was encrypted again.
+ * SOPS doesn't hide lengths, so a value with another length has really changed, and keeps its old ciphertext.
+ * @returns undefined if the file wasn't re-encrypted
+ */
+export function alignCiphertext(file: string, old: string, now: string): string | undefined {
+  if (old === now || !old.includes("ENC[") || !now.includes("ENC[")) return undefined;
+
+  const [before, after] = [listEncrypted(file, old), listEncrypted(file, now)];
+  const pairs = [...before].flatMap(([path, value]) => {
+    const other = after.get(path);
+    return other && lengthOf(other) === lengthOf(value) ? [[value.text, other.text] as const] : [];
+  });
+  if (pairs.length < 2 || pairs.some(([from, to]) => from === to)) return undefined;
+
+  const replacements = new Map(pairs);
+  return old.replace(/ENC\[[^\]\s]*\]/g, (text) => replacements.get(text) ?? text);
+}
+
+const lengthOf = (node: ScalarNode) => parseEncrypted(node)?.data.length;
+
+function listEncrypted(file: string, text: string): ReadonlyMap<string, ScalarNode> {
+  const values = new Map<string, ScalarNode>();
+  try {
+    for (const [index, root] of parseSopsFile(text, file).documents.entries()) {
+      mapScalars(root, (node, path) => {
+        if (parseEncrypted(node)) values.set(formatPath([index, ...path]), node);
+        return node;
+      });
+    }
+  } catch (error) {
+    // Rendering reports the broken file.
+    if (!(error instanceof UserError)) throw error;
+  }
+  return values;
+}

@@ -1,0 +1,125 @@
+/** A SOPS file and age keys come in. Its documents go out, after the MAC is verified. */
+import { createDecipheriv, createHash } from "node:crypto";
+import { armor, Decrypter } from "age-encryption";
+import { UserError } from "../../shared/errors.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  mapScalars,
+  nodeAt,
+  type ScalarNode,
+  scalarAt,
+} from "../../talos/tree/config-node.ts";
+import { goScalar } from "../../talos/tree/go-scalar.ts";
+import { type EncryptedValue, parseEncrypted, type SopsFile } from "./sops-file.ts";
+
+/** Starts the MAC of a file with `mac_only_encrypted`. */
+const onlyEncryptedPrefix = "8a3fd2ad54ce66527b1034f3d147be0b0b975b3bf44f72c6fdadec8176f27d69";
+const restoreHint = "Restore the file from Git, and change it only with sops edit.";
+
+/**
+ * Decrypts a SOPS file and verifies its MAC. The result holds secrets as plain text.
+ * @param keys the text of an age key file
+ */
+export async function decryptSops(source: SopsFile, keys: string): Promise<readonly ConfigNode[]> {
+  const key = await openDataKey(source, keys);
+  const isPartial = scalarAt(source.metadata, "mac_only_encrypted")?.value === true;
+  const mac = createHash("sha512").update(isPartial ? onlyEncryptedPrefix : "", "hex");
+
+  const open = (node: ScalarNode, path: ConfigPath): ScalarNode => {
+    const encrypted = parseEncrypted(node);
+    const names = path.filter((step) => typeof step === "string");
+    if (encrypted === undefined) {
+      if (needsEncryption(source, node, names)) throw failed(source, "a value isn't encrypted", restoreHint, node);
+      if (!isPartial) mac.update(macText(node));
+      return node;
+    }
+
+    const bytes = decrypt(encrypted, key, `${names.join(":")}:`);
+    if (bytes === undefined) throw failed(source, "a value was changed or moved", restoreHint, node);
+    mac.update(bytes);
+    return { ...node, ...typed(bytes.toString(), encrypted.type) };
+  };
+
+  const documents = source.documents.map((root) => mapScalars(root, open));
+  if (readMac(source, key) === mac.digest("hex").toUpperCase()) return documents;
+  throw failed(source, "its MAC doesn't match its content", restoreHint);
+}
+
+async function openDataKey(source: SopsFile, keys: string): Promise<Uint8Array> {
+  const entries = nodeAt(source.metadata, "age");
+  const sealed = entries ? [...childrenOf(entries)].flatMap(([, entry]) => scalarAt(entry, "enc")?.text ?? []) : [];
+  if (sealed.length === 0) {
+    const hint = "Add an age recipient to .sops.yaml, and run sops updatekeys. Use only one key group.";
+    throw failed(source, "it isn't encrypted with SOPS and age", hint);
+  }
+
+  const identities = keys.replace(/#.*/g, "").match(/AGE-SECRET-KEY-[A-Z\d-]+/g) ?? [];
+  const hint = "Set $SOPS_AGE_KEY or $SOPS_AGE_KEY_FILE to the key of one of its recipients.";
+  if (identities.length === 0) throw failed(source, "there is no age key", hint);
+
+  for (const text of sealed) {
+    for (const identity of identities) {
+      // The library's errors may quote the key.
+      const key = await unseal(text, identity).catch(() => undefined);
+      if (key !== undefined) return key;
+    }
+  }
+  throw failed(source, "it is encrypted for other age keys", hint);
+}
+
+async function unseal(text: string, identity: string): Promise<Uint8Array> {
+  const decrypter = new Decrypter();
+  decrypter.addIdentity(identity);
+  return decrypter.decrypt(armor.decode(text));
+}
+
+/**
+ * Checks whether the file's `unencrypted_suffix` requires a value to be encrypted.
+ *
+ * Rules with a regular expression aren't evaluated: a pull request could write one that never ends.
+ */
+function needsEncryption({ metadata }: SopsFile, { value }: ScalarNode, names: readonly string[]): boolean {
+  const suffix = scalarAt(metadata, "unencrypted_suffix")?.text;
+  return suffix !== undefined && value !== null && value !== "" && !names.some((name) => name.endsWith(suffix));
+}
+
+function macText(node: ScalarNode): string {
+  const value = goScalar(node);
+  if (typeof value === "boolean") return value ? "True" : "False";
+  if (typeof value === "number") return value.toLocaleString("en", { useGrouping: false, maximumFractionDigits: 100 });
+  return String(value ?? "");
+}
+
+function decrypt({ data, iv, tag }: EncryptedValue, key: Uint8Array, place: string): Buffer | undefined {
+  try {
+    const cipher = createDecipheriv("aes-256-gcm", key, iv, { authTagLength: 16 });
+    cipher.setAAD(Buffer.from(place)).setAuthTag(tag);
+    return Buffer.concat([cipher.update(data), cipher.final()]);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Converts decrypted text to the type that SOPS recorded.
+ *
+ * Nothing authenticates the type. So it must not change a text that doesn't have that type.
+ */
+function typed(text: string, type: string): Pick<ScalarNode, "value" | "text" | "quoted"> {
+  if (type === "bool" && /^(True|False)$/.test(text))
+    return { value: text === "True", text: text.toLowerCase(), quoted: false };
+  const isNumber = type === "int" || type === "float";
+  return { value: isNumber ? Number(text) : text, text, quoted: !isNumber };
+}
+
+function readMac({ metadata }: SopsFile, key: Uint8Array): string | undefined {
+  const mac = parseEncrypted(nodeAt(metadata, "mac"));
+  return mac && decrypt(mac, key, scalarAt(metadata, "lastmodified")?.text ?? "")?.toString();
+}
+
+function failed({ file }: SopsFile, reason: string, hint: string, node?: ConfigNode): UserError {
+  const location = node?.origin ?? { file };
+  return new UserError(`Cannot decrypt ${file}: ${reason}`, { code: "secret_store_failed", hint, location });
+}

@@ -1,0 +1,84 @@
+/** What a SOPS file tells without a key. The format: https://getsops.io/docs/#encryption-protocol */
+import { createHash } from "node:crypto";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  mapChildren,
+  mapScalars,
+  nodeAt,
+  type ScalarNode,
+} from "../../talos/tree/config-node.ts";
+import { parseYaml } from "../../talos/tree/parse-yaml.ts";
+
+export interface SopsFile {
+  readonly file: string;
+  /** Without the metadata and encrypted comments. */
+  readonly documents: readonly ConfigNode[];
+  /** Undefined for a plain file. */
+  readonly metadata: ConfigNode | undefined;
+}
+
+/** Splits a YAML file into its documents and its SOPS metadata. It decrypts nothing, and also accepts a plain file. */
+export function parseSopsFile(text: string, file: string): SopsFile {
+  const all = parseYaml(text, { file });
+  const metadata = nodeAt(all[0], "sops.mac") && nodeAt(all[0], "sops");
+  if (metadata === undefined) return { file, documents: all, metadata };
+
+  const documents = all
+    .map((root) => (root.kind === "map" ? mapChildren(root, (node, key) => (key === "sops" ? undefined : node)) : root))
+    .map((root) => mapScalars(root, (node) => (parseEncrypted(node)?.type === "comment" ? undefined : node)));
+  return { file, documents, metadata };
+}
+
+export interface EncryptedValue {
+  /** As long as the value itself. */
+  readonly data: Buffer;
+  readonly iv: Buffer;
+  readonly tag: Buffer;
+  readonly type: string;
+}
+
+/** Parses an `ENC[AES256_GCM,…]` value. Returns undefined for anything else. */
+export function parseEncrypted(node: ConfigNode | undefined): EncryptedValue | undefined {
+  const text = node?.kind === "scalar" ? node.text : "";
+  const [, data, iv, tag, type] = /^ENC\[AES256_GCM,data:([^,]*),iv:([^,]+),tag:([^,]+),type:(\w+)\]$/.exec(text) ?? [];
+  const bytes = (base64 = "") => Buffer.from(base64, "base64");
+  return type === undefined ? undefined : { data: bytes(data), iv: bytes(iv), tag: bytes(tag), type };
+}
+
+/** Replaces each encrypted value by a `ref+sops://` reference to it. */
+export function withReferences({ file, documents, metadata }: SopsFile): readonly ConfigNode[] {
+  if (metadata === undefined) return documents;
+
+  const replace = (node: ScalarNode, path: ConfigPath): ScalarNode => {
+    const encrypted = parseEncrypted(node);
+    if (encrypted === undefined) return node;
+    const reference = `ref+sops://${encodePath(file.split("/"))}?version=${sopsVersionOf(node)}#/${encodePath(path)}+`;
+    // SOPS doesn't hide lengths, so a boolean isn't secret.
+    const value = encrypted.type === "bool" ? encrypted.data.length === "true".length : reference;
+    return { ...node, value, text: String(value), quoted: !["bool", "int", "float"].includes(encrypted.type) };
+  };
+
+  return documents.map((root) => mapScalars(root, replace));
+}
+
+/**
+ * Returns a short hash of the ciphertext.
+ *
+ * Changes when the value is encrypted again, so that an offline diff shows a new secret.
+ */
+export function sopsVersionOf({ text }: ScalarNode): string {
+  return createHash("sha256").update(text).digest("hex").slice(0, 8);
+}
+
+function encodePath(path: ConfigPath): string {
+  const encode = (text: string) => Buffer.from(text).toString("hex").replace(/../g, "%$&");
+  return path.map((step) => String(step).replace(/[^\w.-]+/g, encode)).join("/");
+}
+
+/** Finds the scalar at a path of map keys and list positions. A null counts as missing. */
+export function scalarBelow(node: ConfigNode | undefined, [step, ...rest]: readonly string[]): ScalarNode | undefined {
+  if (step === undefined) return node?.kind === "scalar" && node.value !== null ? node : undefined;
+  if (node?.kind === "list") return /^\d+$/.test(step) ? scalarBelow(node.items[Number(step)], rest) : undefined;
+  return node?.kind === "map" ? scalarBelow(node.entries.get(step), rest) : undefined;
+}

@@ -1,0 +1,123 @@
+/** A template and its variables in; the text and the origin of each line out. */
+import { posix } from "node:path";
+import { spendOn } from "../../../shared/diff-budget.ts";
+import { executeTemplate, type Template } from "./execute.ts";
+import { createTimeLimit, defaultTemplateLimits, type Limits } from "./limits.ts";
+import type { RenderedText } from "./output.ts";
+import { autoescapeFor, type TemplateFiles, type TemplateSettings } from "./settings.ts";
+import { limitExceeded, TemplateError, unsupported } from "./template-error.ts";
+import { type InlineNames, toValues } from "./values.ts";
+
+export interface RenderOptions {
+  readonly files: TemplateFiles;
+  /** What templates see as `ENV`. They never see the process environment. */
+  readonly environment: Readonly<Record<string, string>>;
+  /** Top-level variables, like `minijinja-cli -D name=value`. */
+  readonly definitions?: InlineNames;
+  readonly settings: TemplateSettings;
+  /** Refuse undefined values (default: from `settings`). */
+  readonly strict?: boolean;
+  readonly limits?: Partial<Limits>;
+  /** Folders that includes may come from (default: the template's folder). */
+  readonly roots?: readonly string[];
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * Renders a template file and its includes, and records the template line of each output line.
+ * @throws UserError `template_invalid`, `template_unsupported`, `template_limit` or `file_missing`
+ */
+export async function renderTemplate(path: string, options: RenderOptions): Promise<RenderedText> {
+  const { files, settings, signal } = options;
+  const limits = { ...defaultTemplateLimits, ...options.limits };
+  const withTimeLimit = createTimeLimit(limits.tookMs);
+  const templates: Templates = new Map();
+
+  let next = path;
+  while (true) {
+    const source = await files.read(next, signal ? { signal } : {});
+    signal?.throwIfAborted();
+    const autoescape = autoescapeFor(next, settings);
+    templates.set(next, source === undefined ? undefined : { path: next, source, autoescape });
+
+    try {
+      const render = () => renderLoaded(path, templates, limits, options);
+      return spendOn(path, isPlainText(templates.get(path)) ? render : () => withTimeLimit(render));
+    } catch (error) {
+      if (error instanceof TemplateError) throw error.toUserError(path);
+      if (!(error instanceof UnreadFile)) throw error;
+      next = error.path;
+    }
+  }
+}
+
+/** The time limit starts a thread, which costs more than a short file without tags or expressions can. */
+function isPlainText(template: Template | undefined): boolean {
+  return template !== undefined && template.source.length <= 10_000 && !/\{[{%#]/.test(template.source);
+}
+
+/** The files read so far. A missing file is `undefined`. */
+type Templates = Map<string, Template | undefined>;
+
+/** Rendering is synchronous, so that the time limit can interrupt it. It starts again after each new file is read. */
+class UnreadFile {
+  readonly path: string;
+
+  constructor(path: string) {
+    this.path = path;
+  }
+}
+
+function renderLoaded(path: string, templates: Templates, limits: Limits, options: RenderOptions): RenderedText {
+  const { settings, environment, definitions, strict = settings.strict, roots = [posix.dirname(path)] } = options;
+  const template = templates.get(path);
+  if (template === undefined) {
+    throw new TemplateError(
+      "there is no such file",
+      "Check the path. It starts at the repository root.",
+      "file_missing",
+    );
+  }
+
+  const load = (name: string, from: string) => {
+    if (!settings.include) return undefined;
+    const included = resolveInclude(name, from, roots);
+    if (templates.has(included)) return templates.get(included);
+    if (templates.size > limits.includes) throw limitExceeded(`more than ${limits.includes} files are included`);
+    throw new UnreadFile(included);
+  };
+
+  const variables = toValues({ ENV: environment, ...settings.definitions, ...definitions });
+  return executeTemplate(template, variables, { ...settings, strict, limits, load });
+}
+
+function resolveInclude(name: string, from: string, roots: readonly string[]): string {
+  const hint = "Move the file into the template's folder, and use a relative path.";
+  if (name.startsWith("/") || name.includes("\\")) throw unsupported("including an absolute path", hint);
+
+  const path = posix.join(posix.dirname(from), name, ".");
+  const isInRoots = roots.some((root) => `/${path}`.startsWith(posix.normalize(`/${root}/`)));
+  if (path.startsWith("../") || !isInRoots) {
+    throw unsupported("including a file from outside the template folders", hint);
+  }
+  if (`/${path}`.includes("/.")) throw unsupported("including a hidden file", "Remove the leading dot from its name.");
+  return path;
+}
+
+const inlineOptions = {
+  strict: true,
+  newline: false,
+  trimBlocks: false,
+  lstripBlocks: false,
+  limits: { ...defaultTemplateLimits, steps: 50_000, outputLength: 100_000, allocated: 1_000_000 },
+  load: () => undefined,
+};
+
+/** Renders a short string in strict mode, without `ENV` and includes. Errors refer to it by `name`. */
+export function renderInline(source: string, names: InlineNames, { name }: { readonly name: string }): string {
+  try {
+    return executeTemplate({ path: name, source, autoescape: "none" }, toValues(names), inlineOptions).text;
+  } catch (error) {
+    throw error instanceof TemplateError ? error.toUserError(name) : error;
+  }
+}

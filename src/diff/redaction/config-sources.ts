@@ -1,0 +1,98 @@
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  formatPath,
+  type ScalarNode,
+} from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
+import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
+import { normaliseDocument } from "../compare-configs.ts";
+import { documentPlace, isForSecrets, type Place, placeBelow } from "./classify-path.ts";
+import { writtenText } from "./placeholders.ts";
+
+/** `proposed`: by a pull request. Its text may be a guess, so it never decides what is shown of a node's config. */
+export type ConfigSource = "trusted" | "proposed";
+
+/** What is written in Git, and where. It holds no resolved secret. */
+export class ConfigSourceIndex {
+  /** Text that readers of a report can see anyway. */
+  readonly visibleTexts = new Set<string>();
+  /** The part of it that no pull request chose. */
+  readonly trustedTexts = new Set<string>();
+  readonly kinds = new Set<ConfigSource>();
+  private readonly trustedValues = new Set<string>();
+  private readonly trustedLines = new Set<string>();
+  private readonly referencePlaces = new Set<string>();
+  private readonly addedPaths = new SubtreeCache<void>();
+  private readonly addedPlaces = new SubtreeCache<void>();
+  private readonly onVisible: ((text: string) => void) | undefined;
+
+  constructor(onVisible?: (text: string) => void) {
+    this.onVisible = onVisible;
+  }
+
+  add({ documents }: MachineConfig, source: ConfigSource): void {
+    this.kinds.add(source);
+    for (const document of documents) {
+      this.addPaths(document.root, [], source);
+      this.addPlaces(normaliseDocument(document), documentPlace(document.id), source);
+    }
+  }
+
+  /** Checks that a trusted revision has this text at this place. */
+  hasValue(text: string, place: Place): boolean {
+    return this.trustedValues.has(valueKey(text, place));
+  }
+
+  /** Checks that a trusted revision has this line in a text at this place. */
+  hasLine(line: string, place: Place): boolean {
+    return this.trustedLines.has(valueKey(line, place));
+  }
+
+  hasReferenceAt({ path }: Place): boolean {
+    return this.referencePlaces.has(path);
+  }
+
+  addVisible(text: string, source: ConfigSource): void {
+    this.visibleTexts.add(text);
+    this.onVisible?.(text);
+    if (source === "trusted") this.trustedTexts.add(text);
+  }
+
+  /** Messages join keys into paths, which can spell a guess that no single key has. */
+  private addPaths(node: ConfigNode, path: ConfigPath, source: ConfigSource): void {
+    const text = formatPath(path);
+    this.addedPaths.get(node, `${source} ${text}`, () => {
+      const children = [...childrenOf(node)];
+      if (children.length === 0) this.addVisible(text, source);
+      for (const [step, child] of children) this.addPaths(child, [...path, step], source);
+    });
+  }
+
+  private addPlaces(node: ConfigNode, place: Place, source: ConfigSource): void {
+    this.addedPlaces.get(node, `${source} ${place.class} ${place.path}`, () => {
+      this.addVisible(place.key, source);
+      this.addVisible(node.origin?.file ?? "", source);
+      if (node.kind === "scalar") this.addScalar(node, place, source);
+      for (const [step, child] of childrenOf(node)) this.addPlaces(child, placeBelow(place, step), source);
+    });
+  }
+
+  private addScalar(node: ScalarNode, place: Place, source: ConfigSource): void {
+    const text = writtenText(node);
+    const hasReference = node.value instanceof Secret;
+    if (hasReference) this.referencePlaces.add(place.path);
+    if (hasReference || !isForSecrets(place)) this.addVisible(text, source);
+    if (source === "proposed") return;
+
+    this.trustedValues.add(valueKey(text, place));
+    if (place.class === "text") for (const line of text.split("\n")) this.trustedLines.add(valueKey(line, place));
+  }
+}
+
+/** Identifies a text at a place, for use in a set. */
+export function valueKey(text: string, { path }: Place): string {
+  return JSON.stringify([path, text]);
+}

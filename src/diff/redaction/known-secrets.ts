@@ -1,0 +1,211 @@
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
+import { type ConfigSource, ConfigSourceIndex } from "./config-sources.ts";
+import { byteForms, decodedBytes, encodedForms } from "./encoded-forms.ts";
+import { findShapes } from "./find-shapes.ts";
+import { isOrdinary } from "./looks-secret.ts";
+import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
+import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
+import type { SafeText } from "./redacted.ts";
+
+type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
+type Context = "setting" | "text" | "public";
+
+const maxCachedTexts = 1000;
+const maxCachedLength = 1000;
+
+export interface Scrubber {
+  /** Puts a placeholder in place of each secret that it finds, and of the ranges in `more`. */
+  replace(text: string, context: Context, more?: readonly ValueMatch[]): string;
+}
+
+/** The values that must not be shown. A form that is visible in Git isn't one: redacting it would confirm a guess. */
+export class KnownSecrets implements Scrubber {
+  readonly sources: ConfigSourceIndex;
+  /** The `valueKey` of each live value in the place of a reference. */
+  readonly liveValues = new Set<string>();
+  /** The subtrees whose secrets were learned, and those that were searched for image digests. */
+  readonly learnedTrees = new SubtreeCache<void>();
+  readonly searchedTrees = new SubtreeCache<void>();
+  /** Live values that Git lacks are hidden even in ordinary fields. */
+  hidesUnknown: boolean;
+  private readonly index = new ValueIndex();
+  private readonly proposed = new ValueIndex();
+  /** Caches the forms that occur in a set of texts from Git. */
+  private readonly formsInGit = new Map<ReadonlySet<string>, ReadonlySet<string>>();
+  /** Caches `text`, because the progress of an operation repeats the same words with each update. */
+  private readonly redactedTexts = new Map<string, SafeText>();
+  private readonly kinds = new Map<string, PlaceholderKind>();
+  private readonly short = new Set<string>();
+  private readonly publicTokens = new Set<string>();
+  private readonly learned = new Map<string, Set<string>>();
+
+  constructor(hidesUnknown: boolean, onVisible?: (text: string) => void) {
+    this.sources = new ConfigSourceIndex(onVisible);
+    this.hidesUnknown = hidesUnknown;
+  }
+
+  /** Records a value under a rule, and returns true only the first time. */
+  isNew(value: string, rule: string): boolean {
+    const values = this.learned.get(rule) ?? new Set<string>();
+    if (values.has(value)) return false;
+    this.learned.set(rule, values.add(value));
+    return true;
+  }
+
+  addSource(config: MachineConfig, source: ConfigSource): void {
+    this.sources.add(config, source);
+    this.clearCaches();
+  }
+
+  addVisible(texts: readonly string[]): void {
+    for (const text of texts) this.sources.addVisible(text, "proposed");
+    this.clearCaches();
+  }
+
+  /** Redacts a value everywhere. A word or a short value is redacted only as the whole value of the same key. */
+  addSecret(value: string, kind: PlaceholderKind, { key = "", isWord = false } = {}): void {
+    if (value === "" || this.kinds.has(value)) return;
+    if (isWord || !isDistinctive(value)) {
+      this.short.add(`${key}=${value}`);
+      return;
+    }
+    this.addEverywhere(value, kind);
+  }
+
+  /** Redacts a value of six or more characters everywhere, even if it is a plain word or number. */
+  addEverywhere(value: string, kind: PlaceholderKind = "secret"): void {
+    if (squeeze(value).length < 6) return;
+    this.kinds.set(value, kind);
+    for (const part of [value, ...secretParts(value)]) this.addForms(this.index, part, value);
+  }
+
+  /** Records a secret whose value a pull request can choose. It can only hide a whole value that Git doesn't have. */
+  addProposed(value: string): void {
+    if (!isDistinctive(value) || !this.isNew(value, "proposed")) return;
+    for (const part of [value, ...secretParts(value)]) this.addForms(this.proposed, part, value);
+  }
+
+  hasProposed(text: string): boolean {
+    return this.proposed.find(text).length > 0;
+  }
+
+  /** Redacts text that may hold a secret everywhere, unless it is ordinary. */
+  addSuspect(value: string): void {
+    for (const part of shapesIn(value)) this.addSecret(part, "secret");
+    if (value.length >= 8 && !isOrdinary(value)) this.addForms(this.index, value, value);
+  }
+
+  addPublic(token: string): void {
+    this.publicTokens.add(token);
+    this.redactedTexts.clear();
+  }
+
+  text = (text: string) => {
+    const cached = this.redactedTexts.get(text);
+    if (cached !== undefined) return cached;
+
+    const redacted = this.replace(text, "text") as SafeText;
+    if (this.redactedTexts.size >= maxCachedTexts) this.redactedTexts.clear();
+    if (text.length <= maxCachedLength) this.redactedTexts.set(text, redacted);
+    return redacted;
+  };
+
+  isPublic = (token: string): boolean => this.publicTokens.has(token);
+
+  /** Checks whether the whole value is a known secret. */
+  isWhole(value: string, key: string): boolean {
+    return this.kinds.has(value) || this.short.has(`${key}=${value}`);
+  }
+
+  /** Knows no value, and finds only what looks like a secret. */
+  private readonly byShape: Scrubber = {
+    replace: (text, context, more = []) => replaceRanges(text, [...this.findShapes(text, context), ...more]),
+  };
+
+  /** For text that only a node has. A secret in it stays hidden, even if a pull request has guessed it. */
+  readonly forLive: Scrubber = {
+    replace: (text, context, more = []) =>
+      this.byShape.replace(text, context, [...this.find(text, this.sources.trustedTexts), ...more]),
+  };
+
+  replace(text: string, context: Context, more: readonly ValueMatch[] = []): string {
+    return this.byShape.replace(text, context, [...this.find(text), ...more]);
+  }
+
+  /** Finds the known secrets in a text, except those that occur in the `visible` texts. */
+  find(text: string, visible: ReadonlySet<string> = this.sources.visibleTexts): readonly SecretRange[] {
+    const matches = this.index.find(text, (form) => !this.formsIn(visible).has(form));
+    return matches.map((match) => ({ ...match, kind: this.kinds.get(match.value) }));
+  }
+
+  private findShapes(text: string, context: Context): readonly SecretRange[] {
+    const isPublic = context === "public" ? () => true : this.isPublic;
+    const shapes = findShapes(text, { context: context === "text" ? context : "setting", isPublic });
+    return shapes.map((shape) => ({ ...shape, value: text.slice(shape.start, shape.end) }));
+  }
+
+  private formsIn(texts: ReadonlySet<string>): ReadonlySet<string> {
+    const forms = this.formsInGit.get(texts) ?? this.index.findForms(texts);
+    this.formsInGit.set(texts, forms);
+    return forms;
+  }
+
+  /** Call this with each change to the secrets or to the visible texts. */
+  private clearCaches(): void {
+    this.formsInGit.clear();
+    this.redactedTexts.clear();
+  }
+
+  /** `part` is what may occur in a text, `value` the secret that it belongs to. */
+  private addForms(index: ValueIndex, part: string, value: string): void {
+    this.clearCaches();
+    for (const form of new Set([part.trim(), ...encodedForms(part), ...decodedForms(part)])) {
+      const short = squeeze(form);
+      if (short.length >= 6) index.add(short, value);
+    }
+  }
+}
+
+function decodedForms(part: string): readonly string[] {
+  const bytes = decodedBytes(part);
+  if (bytes === undefined) return [];
+  const text = bytes.toString("utf8");
+  return [...byteForms(bytes), ...(isReadable(text) ? [text, ...secretParts(text)].flatMap(encodedForms) : [])];
+}
+
+/** Checks that a value is long enough not to occur by chance. */
+function isDistinctive(value: string): boolean {
+  const { length } = squeeze(value);
+  return length >= 8 || (length >= 6 && !/^([0-9]+|[a-z]+)$/i.test(value));
+}
+
+const userAndPassword = /^[^\s:]+:(\S{6,})$/;
+
+/** The value after `name=`, `name: ` or `"name":`. */
+const assignment =
+  /^[ \t{,]*(?:export )?["']?[\w.-]{1,100}["']?[ \t]{0,9}[:=][ \t]{0,9}["']?([^\s"',}]{8,})["']?[ \t,}]*$/gm;
+
+/** Returns the parts that are secret on their own: long lines, a PEM body, a password, an assigned value. */
+function secretParts(value: string): readonly string[] {
+  const password = userAndPassword.exec(value.trim())?.[1];
+  const settings = [...value.replace(/[{,]/g, "\n").matchAll(assignment)].map(([, set = ""]) => set);
+  const named = settings.filter((part) => !isOrdinary(part));
+  const credentials = password === undefined ? named : [password, ...named];
+  if (!value.includes("\n")) return credentials;
+
+  const body = value.replace(/-----(BEGIN|END) [A-Z0-9 ]+-----/g, "");
+  const lines = value.split("\n").map((line) => line.trim());
+  const long = [body, ...lines].filter((part) => part.length >= 16 && !part.startsWith("-----") && !isOrdinary(part));
+  return [...long, ...credentials];
+}
+
+function shapesIn(value: string): readonly string[] {
+  return findShapes(value, { context: "text", isPublic: () => false })
+    .filter((shape) => shape.kind === "secret")
+    .map((shape) => value.slice(shape.start, shape.end));
+}
+
+function isReadable(text: string): boolean {
+  return /^[\P{C}\s]+$/u.test(text);
+}

@@ -1,0 +1,106 @@
+import { isReference } from "../../talos/references/find-references.ts";
+import { type ConfigNode, childrenOf, type ScalarNode } from "../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
+import type { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
+import { documentPlace, namingKeys, type Place, placeBelow, placeholderKind, visitPlaces } from "./classify-path.ts";
+import { valueKey } from "./config-sources.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { isNamedSecret } from "./looks-secret.ts";
+import { piecesOf, scalarText, writtenText } from "./placeholders.ts";
+import { argumentSecrets } from "./redact-unknown.ts";
+import { urlSecrets } from "./redact-url.ts";
+
+/** Learns the values of a live or approved config that must not appear anywhere else. */
+export function learnConfig(config: MachineConfig, secrets: KnownSecrets): void {
+  allowImageDigests(config, secrets);
+  visitNewScalars(config, secrets.learnedTrees, (node, place) => {
+    if (!(node.value instanceof Secret)) return learnScalar(node, place, secrets);
+
+    learnSecret(scalarText(node), place, secrets);
+    for (const { text, reference } of piecesOf(node)) if (reference !== undefined) learnSecret(text, place, secrets);
+  });
+}
+
+/** Learns the resolved secrets of a config that nobody has approved. Anyone can encrypt a value for `ref+sops`. */
+export function learnProposed(config: MachineConfig, secrets: KnownSecrets): void {
+  visitScalars(config, (node, place) => {
+    for (const { text, reference } of piecesOf(node)) {
+      if (reference === undefined) continue;
+
+      const isFromRepository = /^(ref\+)?(sops|echo|file):/.test(reference);
+      const isLive = secrets.liveValues.has(valueKey(scalarText(node), place));
+      if (isFromRepository && !isLive) secrets.addProposed(text);
+      else learnSecret(text, place, secrets);
+    }
+  });
+}
+
+/** Marks the digests and schematic ids in a config's images as public. */
+export function allowImageDigests(config: MachineConfig, secrets: KnownSecrets): void {
+  visitNewScalars(config, secrets.searchedTrees, (node, { key }) => {
+    if (key === "image") for (const [digest] of writtenText(node).matchAll(imageDigest)) secrets.addPublic(digest);
+  });
+}
+
+function visitScalars({ documents }: MachineConfig, visit: (node: ScalarNode, place: Place) => void): void {
+  for (const { root, id } of documents) {
+    visitPlaces(root, documentPlace(id), (node, place) => node.kind === "scalar" && visit(node, place));
+  }
+}
+
+/** Skips the subtrees that were already visited at the same place. */
+function visitNewScalars(
+  { documents }: MachineConfig,
+  visited: SubtreeCache<void>,
+  visit: (node: ScalarNode, place: Place) => void,
+): void {
+  const walk = (node: ConfigNode, place: Place): void => {
+    visited.get(node, `${place.class} ${place.path}`, () => {
+      if (node.kind === "scalar") visit(node, place);
+      for (const [step, child] of childrenOf(node)) walk(child, placeBelow(place, step));
+    });
+  };
+
+  for (const { root, id } of documents) walk(root, documentPlace(id));
+}
+
+function learnSecret(value: string, place: Place, secrets: KnownSecrets): void {
+  // A word from a store in a plain setting (`clusterName: ak://talos/NAME`) occurs in too many other places.
+  const isWord = place.class === undefined && /^[A-Za-z]{0,11}$/.test(value);
+  secrets.addSecret(value, placeholderKind(place), { key: place.key, isWord });
+}
+
+function learnScalar(node: ScalarNode, place: Place, secrets: KnownSecrets): void {
+  const text = scalarText(node);
+  if (typeof node.value === "boolean" || text === "" || !secrets.isNew(text, place.path) || isReference(text)) return;
+
+  const wasResolved = secrets.sources.hasReferenceAt(place) && !secrets.sources.hasValue(text, place);
+  if (wasResolved) secrets.liveValues.add(valueKey(text, place));
+  if (wasResolved || place.class === "secret") learnSecret(text, place, secrets);
+  for (const suspect of suspects(text, place)) secrets.addSuspect(suspect);
+}
+
+/** Schematic ids and image digests also appear in notes. */
+const imageDigest = /\b[0-9a-f]{64}\b/g;
+
+function suspects(text: string, place: Place): readonly string[] {
+  switch (place.class) {
+    case "text":
+      return [text];
+    case "opaque":
+      return namingKeys.has(place.key) ? [] : [text];
+    case "url":
+      return urlSecrets(text);
+    case "arguments":
+      return argumentSecrets(text, place.key);
+    case undefined:
+      return isNamedSecret(place.key, text) ? [text] : urlSecrets(text);
+    case "secret":
+    case "certificate":
+    case "public":
+      return [];
+    default:
+      return place.class satisfies never;
+  }
+}

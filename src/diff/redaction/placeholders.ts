@@ -1,0 +1,97 @@
+/** What stands in for a secret. It names the references, and says nothing about the value. */
+import type { ScalarNode } from "../../talos/tree/config-node.ts";
+import { Secret, type SecretPiece } from "../../talos/tree/secret.ts";
+
+export type PlaceholderKind = "secret" | "certificate";
+
+/** While a value is redacted, one private-use character stands for each of its references. */
+const firstMark = 0xf0000;
+const marks = /[\u{f0000}-\u{10ffff}]/gu;
+const markedPlaceholder = /<(secret|certificate)([\u{f0000}-\u{10ffff}]+)>|[\u{f0000}-\u{10ffff}]/gu;
+
+/** Returns `<secret>`, and keeps the marks of the references in `hidden`. */
+export function placeholder(hidden = "", kind: PlaceholderKind = "secret"): string {
+  return `<${kind}${hidden.match(marks)?.join("") ?? ""}>`;
+}
+
+interface Range {
+  readonly start: number;
+  readonly end: number;
+  readonly kind?: PlaceholderKind;
+}
+
+/** Puts placeholders in place of the ranges. Overlapping ones share one, so that the result doesn't show how many matched. */
+export function replaceRanges(text: string, ranges: readonly Range[]): string {
+  const merged: { start: number; end: number; kind: PlaceholderKind | undefined }[] = [];
+  for (const { start, end, kind } of ranges.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    const last = merged.at(-1);
+    if (last && start <= last.end) last.end = Math.max(last.end, end);
+    else merged.push({ start, end, kind });
+  }
+
+  let result = "";
+  let from = 0;
+  for (const { start, end, kind } of merged) {
+    result += text.slice(from, start) + placeholder(text.slice(start, end), kind);
+    from = end;
+  }
+  return result + text.slice(from);
+}
+
+/** Relabels the placeholders of a value that goes away, so that the diff shows a change. */
+export function asOld(text: string): string {
+  return text.replace(/<(secret|certificate)>/g, "<old $1>");
+}
+
+/** `config/placeholder.ts` and `config/sops/sops-file.ts` make these. */
+const unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
+const encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
+
+/** Shows each value that an offline diff doesn't know as `<unknown NAME>` or `<encrypted KEY in FILE, version HASH>`. */
+export function showUnknown(text: string): string {
+  return text.replace(unknownValue, "<unknown $1>").replace(encryptedValue, "<encrypted $3 in $1, version $2>");
+}
+
+/** Redacts the text around references, and shows each as `<secret ak://talos/TOKEN>`. It reads no resolved value. */
+export function showPieces(pieces: readonly SecretPiece[], redact: (text: string) => string): string {
+  const marked = pieces.map(({ text, reference }, index) =>
+    reference === undefined ? text.replace(marks, "\ufffd") : String.fromCodePoint(firstMark + index),
+  );
+  const nameOf = (mark: string) => withoutParameters(pieces[(mark.codePointAt(0) ?? 0) - firstMark]?.reference ?? "");
+
+  return redact(marked.join("")).replace(
+    markedPlaceholder,
+    (whole, kind = "secret", inside: string = whole) => `<${kind} ${[...inside].map(nameOf).join(", ")}>`,
+  );
+}
+
+/** ref+echo:// holds its value, and parameters may hold a token. */
+function withoutParameters(reference: string): string {
+  return reference.replace(/(?<=^ref\+echo:\/\/).*|(?<=\?)(?!version=[\da-f]{8}#)[^#]*/, "…");
+}
+
+/** Splits a value into its plain text and its resolved references. */
+export function piecesOf(node: ScalarNode): readonly SecretPiece[] {
+  const { value } = node;
+  if (!(value instanceof Secret)) return [{ text: scalarText(node) }];
+
+  const pieces = value.revealPieces();
+  const isSplit = pieces.some(({ reference }) => reference !== undefined);
+  return isSplit ? pieces : [{ text: value.reveal(), reference: value.references.join(", ") }];
+}
+
+/** Returns a value as it is in Git, with references instead of secrets. */
+export function writtenText(node: ScalarNode): string {
+  return joinWritten(piecesOf(node));
+}
+
+/** Joins pieces, with references instead of secrets. */
+export function joinWritten(pieces: readonly SecretPiece[]): string {
+  return pieces.map(({ text, reference }) => reference ?? text).join("");
+}
+
+/** Returns a value as a node gets it. */
+export function scalarText({ value, text }: ScalarNode): string {
+  if (value instanceof Secret) return value.reveal();
+  return typeof value === "string" ? value : text;
+}

@@ -1,0 +1,63 @@
+/** Redacts the diff of a file. Both revisions come from Git, so only place and shape decide what is shown. */
+import { type ConfigNode, type MapNode, type ScalarNode, scalarAt, scalarsOf } from "../../talos/tree/config-node.ts";
+import type { FileDiff } from "../file-diff.ts";
+import type { DocumentDiff } from "../node-diff.ts";
+import { isForSecrets, type Place } from "./classify-path.ts";
+import { placeInFile, placeOfMap, secretPlace, unknownPlace } from "./classify-written.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { asOld, placeholder, scalarText } from "./placeholders.ts";
+import { redactKey, toMap, toScalar } from "./redact-tree.ts";
+import { redactWritten } from "./redact-written.ts";
+import type { SafeDocumentDiff, SafeTree } from "./redacted.ts";
+
+/** Redacts the documents of a file, and then its template's statements. */
+export function redactFileDocuments(file: FileDiff, secrets: KnownSecrets): readonly SafeDocumentDiff[] {
+  const root = file.isSecret ? secretPlace : unknownPlace;
+  return [...file.documents, ...(file.logic ? [file.logic] : [])].map((one) => redactDocument(one, root, secrets));
+}
+
+function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecrets) {
+  const show = (node: ScalarNode, place: Place) =>
+    /^ENC\[\S+\]$/.test(node.text) ? placeholder() : redactWritten(node, place, secrets);
+
+  // Without a label, two different secrets would look the same.
+  const replaced = new Set(document.changes.flatMap(({ live }) => (live ? scalarsOf(live) : [])));
+  const label = (node: ScalarNode, shown: string) => {
+    if (!replaced.has(node) || shown === scalarText(node)) return shown;
+    return asOld(shown) === shown ? `<old> ${shown}` : asOld(shown);
+  };
+
+  const strayKeys = new Set<string>();
+  const showKey = (key: string) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, secrets);
+
+  const redact = (node: ConfigNode, place: Place): ConfigNode => {
+    if (node.kind === "scalar") return toScalar(node, label(node, show(node, place)));
+    if (node.kind === "list")
+      return { kind: "list", items: node.items.map((item) => redact(item, placeInFile(place, 0))) };
+    const own = placeOfMap(node, place);
+    for (const [key, value] of node.entries) if (isStrayText(key, value, own)) strayKeys.add(key);
+    return toMap(node, (key, value) => [showKey(key), redact(value, placeInFile(own, key))]);
+  };
+  const redactRoot = (tree: MapNode | undefined) => tree && (redact(tree, root) as SafeTree);
+
+  const [desired, live] = [redactRoot(document.desired), redactRoot(document.live)];
+  const idPart = (key: "kind" | "name") => {
+    const written = document.id[key];
+    return written === undefined ? undefined : secrets.text(scalarAt(desired ?? live, key)?.text ?? written);
+  };
+  const changes = document.changes.map(({ kind, path, origin }) => ({
+    kind,
+    path: path.map((step) => (typeof step === "number" ? step : showKey(step))),
+    origin: origin && { file: secrets.text(origin.file), line: origin.line },
+  }));
+  return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
+}
+
+/** In `{token: a,b}` or `{token:a}`, YAML reads a part of the secret as a key without a value. */
+function isStrayText(key: string, value: ConfigNode, parent: Place): boolean {
+  const isOperation = /^remove \//.test(key);
+  if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
+
+  const isInKnownPlace = parent.field !== undefined || isForSecrets(parent);
+  return isInKnownPlace && placeInFile(parent, key).field === undefined;
+}

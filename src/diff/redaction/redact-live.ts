@@ -1,0 +1,79 @@
+/** Decides what is shown of a live value that differs from the desired one. */
+import type { ScalarNode } from "../../talos/tree/config-node.ts";
+import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
+import { type Place, placeholderKind } from "./classify-path.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { asOld, joinWritten, piecesOf, placeholder, scalarText, showPieces } from "./placeholders.ts";
+import { isHidden, redactUnknown } from "./redact-unknown.ts";
+import { redactWritten, redactWrittenText } from "./redact-written.ts";
+
+/** Returns the text that a diff shows for the live value. */
+export function redactLive(
+  live: ScalarNode,
+  desired: ScalarNode | undefined,
+  place: Place,
+  secrets: KnownSecrets,
+): string {
+  const { sources } = secrets;
+  const text = scalarText(live);
+  if (text !== "" && place.class === "text") return redactLines(text, desired, place, secrets);
+  if (text === "" || sources.hasValue(text, place)) return asOld(redactWritten(live, place, secrets));
+
+  const hidden = asOld(placeholder("", placeholderKind(place)));
+  if (sources.hasReferenceAt(place) || desired?.value instanceof Secret) return hidden;
+
+  // It may come from a reference that has left Git.
+  const mayBePrivate = secrets.hidesUnknown && !isHidden(live, place) && !isPlainSetting(live, desired);
+  if (mayBePrivate) return "<not in Git>";
+
+  const shown = redactUnknown(live, place, secrets);
+  return secrets.hasProposed(shown) ? hidden : asOld(shown);
+}
+
+const imageRelease = /(\/[\da-f]{64})?:v?\d+\.\d+\.\d+$/;
+const officialImage = /^(ghcr\.io\/siderolabs|registry\.k8s\.io|factory\.talos\.dev)\/[a-z-]+$/;
+
+/** Recognises switches and other releases of a known image. A number may be a PIN or a private port. */
+function isPlainSetting({ value, text }: ScalarNode, desired: ScalarNode | undefined): boolean {
+  if (value === null || /^(true|false|v1alpha1)$/.test(text)) return true;
+  if (!imageRelease.test(text)) return false;
+
+  const image = text.replace(imageRelease, "");
+  return officialImage.test(image) || image === desired?.text.replace(imageRelease, "");
+}
+
+/** Shows the lines that a trusted revision has. Adjacent other lines share a placeholder, which hides their number. */
+function redactLines(text: string, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets): string {
+  const { sources } = secrets;
+  const desiredLines = splitLines(desired ? piecesOf(desired) : []);
+  const trusted = desiredLines.filter((line) => sources.hasLine(joinWritten(line), place));
+  const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
+  const hidden = [{ text: placeholder() }];
+
+  const lines: (readonly SecretPiece[])[] = [];
+  for (const line of text.replace(/\n$/, "").split("\n")) {
+    const pieces = unchanged.get(line) ?? (sources.hasLine(line, place) ? [{ text: line }] : hidden);
+    const continuesHidden = lines.at(-1) === hidden && (pieces === hidden || line === "");
+    if (!continuesHidden) lines.push(pieces);
+  }
+  if (lines.every((line) => line === hidden)) return asOld(placeholder());
+
+  const pieces = lines.flatMap((line) => [...line, { text: "\n" }]).slice(0, -1);
+  const shown = showPieces(pieces, (marked) => redactWrittenText(marked, place, secrets)).split("\n");
+
+  // A line that stays must look like the desired one. A hidden block of lines makes the positions useless.
+  const kept = new Set<unknown>(shown.length === lines.length ? trusted : []);
+  const labelled = shown.map((line, index) => (kept.has(lines[index]) ? line : asOld(line)));
+  return labelled.join("\n") + (text.endsWith("\n") ? "\n" : "");
+}
+
+/** Splits at the line breaks that are written in Git. */
+function splitLines(pieces: readonly SecretPiece[]): readonly (readonly SecretPiece[])[] {
+  const lines: SecretPiece[][] = [[]];
+  for (const piece of pieces) {
+    const [first = "", ...rest] = piece.reference === undefined ? piece.text.split("\n") : [piece.text];
+    lines.at(-1)?.push({ ...piece, text: first });
+    for (const text of rest) lines.push([{ text }]);
+  }
+  return lines;
+}

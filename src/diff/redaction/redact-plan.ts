@@ -1,0 +1,178 @@
+import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
+import { type ConfigPath, formatPath, scalarAt } from "../../talos/tree/config-node.ts";
+import type { FileDiff } from "../file-diff.ts";
+import type { Change, DocumentDiff, NodeDiff } from "../node-diff.ts";
+import type { Plan } from "../plan.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { showUnknown } from "./placeholders.ts";
+import { redactData } from "./redact-data.ts";
+import { redactFileDocuments } from "./redact-file.ts";
+import { redactKey, redactLiveKey, redactLiveTree, redactTree } from "./redact-tree.ts";
+import type {
+  SafeDocumentDiff,
+  SafeError,
+  SafeFileDiff,
+  SafeLocation,
+  SafeMessage,
+  SafeNodeDiff,
+  SafeNote,
+  SafePlan,
+  SafeText,
+} from "./redacted.ts";
+
+type RedactText = KnownSecrets["text"];
+
+/** Redacts each node. If that fails for one node, the others are still shown. */
+export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
+  const { text } = secrets;
+  const redact = (node: NodeDiff) => {
+    try {
+      return redactNode(node, secrets);
+    } catch {
+      // The error may quote a secret.
+      return countChanges(node, text);
+    }
+  };
+
+  allowDigests(plan, secrets);
+  return {
+    cluster: text(plan.cluster),
+    revision: text(plan.revision),
+    command: text(plan.command),
+    mode: plan.mode,
+    detected: plan.detected,
+    uncompared: plan.uncompared,
+    nodes: plan.nodes.map(redact),
+    files: plan.files?.map((file) => redactFile(file, secrets)),
+    digest: plan.digest.value,
+    digestParts: plan.digest.parts,
+    notes: plan.notes.map((note) => redactNote(note, text)),
+  };
+}
+
+function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
+  const { text } = secrets;
+  const { kind, content, program, lines } = file;
+  const notes = file.notes.map((note) => redactNote(note, text));
+  const facts = { path: text(file.path), oldPath: redactData(file.oldPath, text), kind, program, lines, notes };
+  try {
+    return { ...facts, content, documents: redactFileDocuments(file, secrets) };
+  } catch {
+    // The error may quote a secret.
+    return { ...facts, content: "lines", documents: [] };
+  }
+}
+
+const documentsOf = (node: NodeDiff) => (node.kind === "changed" ? node.documents : []);
+
+function countChanges(node: NodeDiff, text: RedactText): SafeNodeDiff {
+  const changes = documentsOf(node).flatMap((document) => document.changes).length;
+  return { kind: "withheld", name: text(node.node.name), changes, notes: [] };
+}
+
+function allowDigests(plan: Plan, secrets: KnownSecrets): void {
+  const images = plan.nodes.map((node) => ("image" in node ? node.image : undefined));
+  const schematics = images.flatMap((image) => [image?.liveSchematic, image?.desiredSchematic]);
+  const digests = [plan.revision, plan.digest.value, ...Object.values(plan.digest.parts), ...schematics];
+  for (const digest of digests) if (digest !== undefined && /^[0-9a-f]{40,64}$/.test(digest)) secrets.addPublic(digest);
+}
+
+function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
+  const { text } = secrets;
+  const name = text(node.node.name);
+  if (node.kind === "invalid") {
+    return { kind: "invalid", name, code: node.error.code, ...redactMessage(node.error, text), notes: [] };
+  }
+
+  const base = {
+    name,
+    role: node.node.role,
+    address: text(node.node.address),
+    notes: node.notes.map((note) => redactNote(note, text)),
+  };
+  if (node.kind === "unreachable") {
+    return { kind: "unreachable", ...base, reason: node.problem.kind, ...redactMessage(node.problem, text) };
+  }
+
+  const image = {
+    image: redactData(node.image, text),
+    isUpgradePending: node.isUpgradePending || undefined,
+  };
+  if (node.kind === "unchanged") return { kind: "unchanged", ...base, ...image };
+
+  const paths = node.reboot.kind === "none" ? [] : redactRebootPaths(node.reboot.paths, node.documents, secrets);
+  return {
+    kind: "changed",
+    ...base,
+    ...image,
+    documents: node.documents.map((document) => redactDocument(document, secrets)),
+    presence: node.presence,
+    reboot: { kind: node.reboot.kind, paths },
+  };
+}
+
+function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocumentDiff {
+  const { kind, changes } = document;
+  const desired = document.desired && redactTree(document.desired, document.id, secrets);
+  const live = document.live && redactLiveTree(document.live, document, secrets);
+
+  // The name of a live document may be a resolved secret.
+  const name = desired ? undefined : scalarAt(live, "name")?.text;
+  const id = name === undefined ? document.id : { ...document.id, name };
+  const redact = (value: string | undefined) => redactData(value, secrets.text);
+  return {
+    id: { apiVersion: redact(id.apiVersion), kind: redact(id.kind), name: redact(id.name && showUnknown(id.name)) },
+    kind,
+    desired,
+    live,
+    changes: changes.map(({ kind, path, origin, isPending }) => ({
+      kind,
+      isPending: isPending || undefined,
+      path: redactPath({ kind, path }, secrets),
+      origin: origin && redactLocation(origin, secrets.text),
+      basis: origin?.basis,
+    })),
+  };
+}
+
+/** Redacts the keys in a change's path. The last key of a removal counts as live text, because only the node has it. */
+function redactPath({ kind, path }: Pick<Change, "kind" | "path">, secrets: KnownSecrets) {
+  return path.map((step, index) => {
+    if (typeof step === "number") return step;
+    const isLive = kind === "removed" && index === path.length - 1;
+    return isLive ? redactLiveKey(step, secrets) : redactKey(step, secrets);
+  });
+}
+
+/** Redacts the paths that need a reboot like those of the changes, which they repeat. */
+function redactRebootPaths(paths: readonly string[], documents: readonly DocumentDiff[], secrets: KnownSecrets) {
+  const shown = documents.flatMap(({ id, changes }) => {
+    const format = (path: ConfigPath) => formatPath(id.kind === undefined ? path : [id.kind, ...path]);
+    return changes.map((change) => [format(change.path), format(redactPath(change, secrets))] as const);
+  });
+  const byPath = new Map(shown);
+  return paths.map((path) => secrets.text(byPath.get(path) ?? path));
+}
+
+function redactNote(note: Note, text: RedactText): SafeNote {
+  return { code: note.code, severity: note.severity, ...redactMessage(note, text) };
+}
+
+/** Redacts a `UserError`. Any other error loses its text, which may hold a secret. */
+export function redactError(error: unknown, text: RedactText): SafeError {
+  return error instanceof UserError
+    ? { kind: "user", code: error.code, ...redactMessage(error, text) }
+    : { kind: "bug" };
+}
+
+function redactMessage({ message, hint, location }: Omit<Note, "code" | "severity">, text: RedactText): SafeMessage {
+  return {
+    message: showUnknown(text(message)) as SafeText,
+    hint: redactData(hint, text),
+    location: location && redactLocation(location, text),
+  };
+}
+
+function redactLocation({ file, line, column }: SourceLocation, text: RedactText): SafeLocation {
+  return { file: text(file), line, column };
+}

@@ -1,0 +1,104 @@
+/** Copies documents with redacted keys and values, and without origins. */
+import type { ConfigNode, ConfigPath, ListNode, MapNode, ScalarNode } from "../../talos/tree/config-node.ts";
+import type { DocumentId } from "../../talos/tree/machine-config.ts";
+import { Secret } from "../../talos/tree/secret.ts";
+import { canonicalText } from "../compare-trees.ts";
+import type { DocumentDiff } from "../node-diff.ts";
+import { documentPlace, type Place, placeBelow } from "./classify-path.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { asOld, scalarText, showUnknown } from "./placeholders.ts";
+import { redactLive } from "./redact-live.ts";
+import { redactUnknown } from "./redact-unknown.ts";
+import { redactWritten } from "./redact-written.ts";
+import type { SafeText, SafeTree } from "./redacted.ts";
+
+/** Redacts a desired document. If it comes from Git, the result depends only on what is written there. */
+export function redactTree(document: MapNode, id: DocumentId, secrets: KnownSecrets): SafeTree {
+  return redactNode(document, documentPlace(id), secrets) as SafeTree;
+}
+
+function redactNode(node: ConfigNode, place: Place, secrets: KnownSecrets): ConfigNode {
+  if (node.kind === "list") {
+    return { kind: "list", items: node.items.map((item) => redactNode(item, placeBelow(place, 0), secrets)) };
+  }
+  if (node.kind === "map") {
+    return toMap(node, (key, value) => [redactKey(key, secrets), redactNode(value, placeBelow(place, key), secrets)]);
+  }
+
+  const isFromGit = secrets.sources.kinds.size > 0 || node.value instanceof Secret;
+  return toScalar(node, isFromGit ? redactWritten(node, place, secrets) : redactUnknown(node, place, secrets));
+}
+
+/** Redacts a live document. A value looks like the desired one at its path if, and only if, they are equal. */
+export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: KnownSecrets): SafeTree {
+  const changes = new Set(document.changes.map(({ kind, path }) => JSON.stringify([kind, ...path])));
+  return redact(root, document.desired, documentPlace(document.id), []) as SafeTree;
+
+  function redact(live: ConfigNode, desired: ConfigNode | undefined, place: Place, path: ConfigPath): ConfigNode {
+    if (live.kind === "list") return redactList(live, desired?.kind === "list" ? desired.items : [], place, path);
+    if (live.kind === "scalar")
+      return redactPair(live, desired?.kind === "scalar" ? desired : undefined, place, secrets);
+
+    return toMap(live, (key, value) => {
+      const other = desired?.kind === "map" ? desired.entries.get(key) : undefined;
+      const shown = other ? redactKey(key, secrets) : redactLiveKey(key, secrets);
+      const isKind = path.length === 0 && key === "kind";
+      if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets)];
+      return [other ? shown : asOld(shown), redact(value, other, placeBelow(place, key), [...path, key])];
+    });
+  }
+
+  /** Pairs the items as the diff did. */
+  function redactList(live: ListNode, desired: readonly ConfigNode[], place: Place, path: ConfigPath): ListNode {
+    const was = (kind: string, index: number) => changes.has(JSON.stringify([kind, ...path, index]));
+    const kept = [...desired.keys()].filter((index) => !was("added", index)).values();
+    const items = live.items.map((item, liveIndex) => {
+      const index = was("removed", liveIndex) ? -1 : (kept.next().value ?? -1);
+      return redact(item, desired[index], placeBelow(place, 0), [...path, index]);
+    });
+    return { kind: "list", items };
+  }
+}
+
+function redactPair(live: ScalarNode, desired: ScalarNode | undefined, place: Place, secrets: KnownSecrets) {
+  const other = desired && redactNode(desired, place, secrets);
+  if (desired && other && canonicalText(live) === canonicalText(desired)) return other;
+
+  // A pull request can write a placeholder as its new value.
+  const shown = toScalar(live, redactLive(live, desired, place, secrets));
+  const looksUnchanged = other !== undefined && canonicalText(shown) === canonicalText(other);
+  return looksUnchanged ? toScalar(live, `<old> ${shown.text}`) : shown;
+}
+
+/** Copies a scalar with the text that is shown of it. */
+export function toScalar(node: ScalarNode, redacted: string): ScalarNode {
+  const { value, text, quoted } = node;
+  const shown = showUnknown(redacted);
+  const isUnredacted = !(value instanceof Secret) && shown === scalarText(node);
+  if (isUnredacted) return { kind: "scalar", value, text, quoted };
+  return { kind: "scalar", value: shown, text: shown, quoted: false };
+}
+
+/** Numbers the keys that redaction has made equal, so that no entry is lost. */
+export function toMap(
+  map: MapNode,
+  redact: (key: string, value: ConfigNode) => readonly [string, ConfigNode],
+): MapNode {
+  const entries = new Map<string, ConfigNode>();
+  for (const entry of map.entries) {
+    let [key, value] = redact(...entry);
+    while (entries.has(key)) key += ` (${entries.size + 1})`;
+    entries.set(key, value);
+  }
+  return { kind: "map", entries };
+}
+
+/** Redacts a map key. Users choose the keys of registries, labels and unknown kinds. */
+export function redactKey(key: string, secrets: KnownSecrets): SafeText {
+  return secrets.replace(key, "setting") as SafeText;
+}
+
+/** Redacts a key that only the node has. A secret in it stays hidden, even if a pull request has guessed it. */
+export function redactLiveKey(key: string, secrets: KnownSecrets): SafeText {
+  return secrets.forLive.replace(key, "setting") as SafeText;
+}

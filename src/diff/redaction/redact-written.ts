@@ -1,0 +1,32 @@
+/**
+ * Redacts text that is written in Git. Its readers can open the file, and an approver has to see what it does.
+ * So only fields for secrets, and single words that look like a secret, are left out.
+ */
+import { isReference } from "../../talos/references/find-references.ts";
+import type { ScalarNode } from "../../talos/tree/config-node.ts";
+import { Secret } from "../../talos/tree/secret.ts";
+import { isForSecrets, type Place, placeholderKind } from "./classify-path.ts";
+import { findWrittenShapes } from "./find-shapes.ts";
+import type { KnownSecrets } from "./known-secrets.ts";
+import { isPassword } from "./looks-secret.ts";
+import { piecesOf, placeholder, replaceRanges, scalarText, showPieces } from "./placeholders.ts";
+
+/** Redacts a value by its place and shape. Searching it for known secrets would confirm a guess. */
+export function redactWritten(node: ScalarNode, place: Place, secrets: KnownSecrets): string {
+  if (isSwitch(node)) return scalarText(node);
+  return showPieces(piecesOf(node), (text) => redactWrittenText(text, place, secrets));
+}
+
+/** Checks for a value that is shown even in a field for secrets: a switch, or an empty value. */
+export function isSwitch({ value }: ScalarNode): boolean {
+  return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
+}
+
+/** As `redactWritten`, for a text in which `showPieces` has marked the references. */
+export function redactWrittenText(text: string, place: Place, secrets: KnownSecrets): string {
+  const isWholeSecret = !isReference(text) && (isForSecrets(place) || isPassword(place.key, text));
+  if (isWholeSecret) return placeholder(text, placeholderKind(place));
+
+  const isPublic = place.class === "public" ? () => true : secrets.isPublic;
+  return replaceRanges(text, findWrittenShapes(text, isPublic));
+}

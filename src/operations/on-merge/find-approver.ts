@@ -1,0 +1,57 @@
+/** Decides who stands behind a merge. A merge needs the same people as a `/talos sync` would. */
+
+import type { Identity } from "../../chatops/permission.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { recordedCommand } from "../continue-operation.ts";
+import type { Branch, Merge } from "./merge-ports.ts";
+
+export interface MergePeople {
+  /** Has permission for `sync`. */
+  readonly requester: Identity;
+  readonly approver: Identity;
+}
+
+/**
+ * Finds the requester and the approver among the people who have merged or reviewed the pull request's last commit.
+ *
+ * @param plannedAt when that commit got its plan. An earlier review may have been for another base branch.
+ * @returns the people, or why the merge isn't an approval
+ */
+export async function findApprover(merge: Merge, plannedAt: number, branch: Branch): Promise<MergePeople | string> {
+  const { cluster, history } = branch;
+  const reviews = (await history.listReviews(merge)).filter(({ at }) => plannedAt <= at && at <= merge.at);
+  const reviewers = reviews.map(({ by }) => by);
+  const maySync = (person: Identity) => history.mayRun(person, recordedCommand({ command: "sync" }));
+
+  const permitted = await keep([merge.by, ...reviewers], maySync);
+  const [requester] = permitted;
+  if (requester === undefined) return `${merge.by.login} has no permission to run sync`;
+  if (cluster.approvals.change === "none") return { requester, approver: requester };
+
+  const approvers =
+    cluster.approvals.change === "comment"
+      ? { includes: async (person: Identity) => permitted.includes(person), preventsSelfReview: true }
+      : await history.readReviewers();
+  if (approvers === undefined) return "The cluster has no environment with reviewers";
+
+  const consenting = merge.isAutomatic ? reviewers : [merge.by, ...reviewers];
+  const candidates = await keep(consenting, approvers.includes);
+  if (candidates.length === 0)
+    return `No ${nameApprover(cluster)} has approved or merged the last commit after its plan`;
+
+  const isSeconded = ({ id }: Identity) => consenting.some((other) => other.id !== id && permitted.includes(other));
+  const isIndependent = async (person: Identity) =>
+    !approvers.preventsSelfReview || !(await history.mayHavePushed(person, merge));
+  const [approver = candidates.find(isSeconded)] = await keep(candidates, isIndependent);
+  if (approver) return { requester, approver };
+  return `${candidates[0]?.login} may have pushed to the branch, so a second person had to approve or merge it too`;
+}
+
+function nameApprover({ approvals, environment }: Cluster): string {
+  return approvals.change === "comment" ? "person with permission" : `reviewer of ${environment}`;
+}
+
+async function keep(people: readonly Identity[], test: (person: Identity) => Promise<boolean>) {
+  const answers = await Promise.all(people.map(test));
+  return people.filter((_, index) => answers[index]);
+}

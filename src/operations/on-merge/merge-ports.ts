@@ -1,0 +1,104 @@
+/** What the on-merge journey needs from GitHub. */
+import type { Command } from "../../chatops/command.ts";
+import type { Identity } from "../../chatops/permission.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import type { MergeNotice } from "../../report/operation/render-merge-notice.ts";
+import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
+import type { Clock } from "../ports/clock.ts";
+import type { ClusterLock } from "../ports/cluster-lock.ts";
+
+/** A pull request that was merged into the default branch. */
+export interface Merge {
+  readonly number: number;
+  /** Its last commit before the merge. */
+  readonly headSha: string;
+  readonly headRef: string;
+  /** A commit on the default branch that contains it. */
+  readonly sha: string;
+  readonly by: Identity;
+  /** `by` has only turned on auto-merge, and may never have seen the last commit. */
+  readonly isAutomatic?: boolean;
+  /** Unix milliseconds. */
+  readonly at: number;
+}
+
+/** `waiting`: only workers that are off are left. `outage`: the Kubernetes API was down, which interrupts a soak. */
+export type MergeOutcome =
+  | "succeeded"
+  | "not-active"
+  | "partial"
+  | "waiting"
+  | "asked"
+  | "failed"
+  | "cancelled"
+  | "superseded"
+  | "outage";
+
+/** `confirmed`: the nodes match the commit and are healthy now. `soaking`: they were, and weren't asked again. */
+export type Standing =
+  | { readonly kind: "held"; readonly reason: string }
+  | { readonly kind: "soaking" | "confirmed"; readonly since: number };
+
+/** What a cluster tells those that come after it, about one commit at one time. */
+export type ClusterReport = Standing & { readonly cluster: string; readonly sha: string; readonly at: number };
+
+/** Gets the report of another cluster, for one that needs this much soak. Undefined if there is none. */
+export type ReadReport = (cluster: string, soakMs: number) => Promise<ClusterReport | undefined>;
+
+/** The required reviewers of the cluster's environment. */
+export interface Reviewers {
+  readonly preventsSelfReview: boolean;
+  includes(person: Identity): Promise<boolean>;
+}
+
+/** The merges that changed one cluster's files. Times are Unix milliseconds. */
+export interface MergeHistory {
+  /** Newest first, from this commit back. */
+  list(sha: string): AsyncIterable<Merge>;
+  /** False if it was merged before `onMerge` was turned on. */
+  expectsSync(merge: Merge): Promise<boolean>;
+  /** Adds a check run to the merged commit. */
+  showOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
+  /**
+   * Lists those check runs. They are all that is known while the Kubernetes API is down.
+   * Any writer can add one, so they may only ever hold a sync back.
+   */
+  listOutcomes(merge: Pick<Merge, "headSha">): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
+  /** The summaries of the plans' check runs on the last commit. A real one ends with a receipt. */
+  listPlans(merge: Merge): Promise<readonly string[]>;
+  /** The reviews that approve the last commit. */
+  listReviews(merge: Merge): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
+  /** False only if GitHub names another person or an App for each push to the branch. Its author says nothing. */
+  mayHavePushed(person: Identity, merge: Merge): Promise<boolean>;
+  /** Undefined if the environment is missing. */
+  readReviewers(): Promise<Reviewers | undefined>;
+  /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
+  readHead(pullRequest?: number): Promise<string | undefined>;
+  filesAt(sha: string): RepositoryFiles;
+  /** The text of the settings file. */
+  readSettings(sha: string): Promise<string | undefined>;
+  mayRun(person: Identity, command: Command): Promise<boolean>;
+  /** Posting the same notice again changes nothing. */
+  notify(pull: Pick<Merge, "number" | "by">, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
+}
+
+/** A cluster and the default branch at one commit. */
+export interface Branch {
+  readonly cluster: Cluster;
+  readonly sha: string;
+  readonly history: MergeHistory;
+}
+
+/** A branch with the state that its cluster holds. Nothing in here can change a node. */
+export interface StoredBranch extends Branch {
+  readonly lock: Pick<ClusterLock, "read" | "readMerges" | "saveMerges">;
+  readonly signal: AbortSignal;
+}
+
+export interface OnMergeContext extends StoredBranch {
+  readonly ports: PreparePorts & { readonly clock: Clock };
+  readonly readReport: ReadReport;
+  /** Removes the resolved secrets from an error. */
+  readonly redactError?: (error: unknown) => unknown;
+}

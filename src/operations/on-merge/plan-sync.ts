@@ -1,0 +1,29 @@
+import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { isAboutFiles } from "../../shared/errors.ts";
+import { recordedCommand } from "../continue-operation.ts";
+import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { prepareOperation } from "../operate.ts";
+import type { OnMergeContext } from "./merge-ports.ts";
+
+/** Plans a sync at the context's commit. Read-only. */
+export async function planSync(
+  { cluster, history, ports, sha, signal }: OnMergeContext,
+  commandText = "sync",
+): Promise<OperationPlan> {
+  const files = history.filesAt(sha);
+  const command = recordedCommand({ command: commandText });
+  const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
+  return prepareOperation(spec, ports, { signal });
+}
+
+/**
+ * Plans a sync, and returns undefined after any UserError but a failure of GitHub.
+ *
+ * Use it for commits other than the default branch's head. They may not render with today's settings.
+ */
+export async function tryPlanSync(context: OnMergeContext, commandText?: string): Promise<OperationPlan | undefined> {
+  return planSync(context, commandText).catch((error: unknown) => {
+    if (isAboutFiles(error)) return undefined;
+    throw error;
+  });
+}

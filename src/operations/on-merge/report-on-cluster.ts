@@ -1,0 +1,160 @@
+/**
+ * Tells the clusters that come after this one whether it runs the default branch, is healthy, and since when.
+ * The answer comes from its nodes, so it doesn't matter whether a merge, a command or the CLI has synced them.
+ *
+ * The cluster holds the start of its soak, and an interruption removes it. So a lost record can only cause a delay.
+ */
+import { checkJobsOf } from "../../desired/cluster/cluster.ts";
+import { isAbsence } from "../../health/absent-workers.ts";
+import { errorsOf } from "../../health/gate.ts";
+import { gateCluster } from "../../health/gates/gate-cluster.ts";
+import { runChecks } from "../../health/gates/run-checks.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { type HandledMerges, isAfter, type Soak } from "../state/merge-state.ts";
+import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
+import { keepUnreachable } from "./decide-sync.ts";
+import { findHold } from "./find-hold.ts";
+import type { ClusterReport, Merge, OnMergeContext, Standing } from "./merge-ports.ts";
+import { planSync } from "./plan-sync.ts";
+import { openSigner } from "./signatures.ts";
+import { findLatestMerge } from "./verify-merge.ts";
+
+/**
+ * Reports on the cluster, and starts or ends its soak. It changes no node.
+ *
+ * @param soakMs Until a soak is this old, no node is asked and no secret is read.
+ */
+export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<ClusterReport> {
+  const { cluster, sha, ports } = context;
+  const standing = await findStanding(context, soakMs);
+  return { ...standing, cluster: cluster.name, sha, at: ports.clock.now() };
+}
+
+async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
+  const { history, lock, ports } = context;
+  const merge = await findLatestMerge(context);
+  const state = await lock.readMerges(context).catch(keepUnreachable);
+  if (state instanceof UserError) {
+    if (merge && soakMs > 0) await history.showOutcome(merge, "outage");
+    return held("has no working Kubernetes API");
+  }
+
+  const { handled, soak } = state;
+  if (merge && isAfter(merge, handled.latest)) return held(`hasn't finished the sync of #${merge.number}`);
+
+  // Commits that change none of the cluster's files leave its soak alone.
+  const isSoaking = soak && soak.merge?.number === merge?.number && ports.clock.now() < soak.since + soakMs;
+  if (isSoaking) return { kind: "soaking", since: soak.since };
+
+  const hold = await findHold(context);
+  if (hold !== undefined) return held(`is waiting too: ${hold}`);
+
+  const result = await examine(merge, handled, context);
+  if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, merge, result, context) };
+  if (result.kind === "broken" && soak) await lock.saveMerges({ soak: null }, context);
+  return held(result.reason);
+}
+
+function held(reason: string): Standing {
+  return { kind: "held", reason };
+}
+
+/** Only `broken` interrupts a soak. */
+type Examination =
+  | { readonly kind: "busy"; readonly reason: string }
+  | { readonly kind: "broken"; readonly reason: string }
+  | { readonly kind: "healthy"; readonly desired: string };
+
+const failed = { kind: "broken", reason: "has failed to sync this commit" } as const;
+
+/** Reads the lock first, because that needs no secret. */
+async function examine(
+  merge: Merge | undefined,
+  handled: HandledMerges,
+  context: OnMergeContext,
+): Promise<Examination> {
+  const lock = await context.lock.read(context);
+  if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
+
+  // It may have said that the sync has failed.
+  if (lock.hasInvalidJournal)
+    return {
+      kind: "broken",
+      reason: "can't be checked, because the stored progress of its last operation was changed or deleted",
+    };
+
+  const { record } = lock;
+  const isRunning = lock.kind === "operation" && !lock.expired;
+  if (isRunning || (record && !isStopped(record))) return { kind: "busy", reason: "has an unfinished operation" };
+
+  const failure = record?.state === "failed" && isScheduled(record) ? record.approval : undefined;
+  if (merge && failure?.pullRequest === merge.number) return failed;
+  if (record?.state === "failed" && [context.sha, merge?.sha].includes(record.revision)) return failed;
+
+  // Only an operation runs the check Jobs, so its journal has their last word.
+  const isUnchecked = checkJobsOf(context.cluster).length > 0 && record?.nodes.some(baselineOf);
+  if (isUnchecked) return { kind: "broken", reason: "has a change that its check Jobs haven't passed" };
+  if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
+
+  const plan = await planSync(context);
+  return examineNodes(plan, { failure, excused: findExcused(plan, handled) }, context);
+}
+
+/** Names the absent workers that don't count. One that went off after it got the commit may have failed with it. */
+function findExcused({ findings }: OperationPlan, { absent }: HandledMerges): readonly string[] {
+  return findings
+    .filter(isAbsence)
+    .flatMap(({ code, node = "" }) => (code === "node_off" && !Object.hasOwn(absent, node) ? [] : [node]));
+}
+
+async function examineNodes(
+  plan: OperationPlan,
+  { failure, excused }: { readonly failure: OperationRecord["approval"]; readonly excused: readonly string[] },
+  context: OnMergeContext,
+): Promise<Examination> {
+  const checks = await runChecks(context.cluster.checks, context.ports.access.kubernetes, context);
+  const health = gateCluster(plan.observation).filter(({ node = "" }) => !excused.includes(node));
+  const errors = errorsOf([...health, ...checks]);
+  if (errors.length > 0) {
+    // Messages can quote a node. Codes are safe to publish.
+    const codes = new Set(errors.map(({ code }) => code));
+    return { kind: "broken", reason: `is unhealthy (${[...codes].join(", ")})` };
+  }
+
+  // No control plane node can show what a commit does to a worker.
+  const workers = plan.observation.nodes.filter(({ node }) => node.role === "worker");
+  const lacksWorkers = workers.length > 0 && workers.every(({ node }) => excused.includes(node.name));
+  if (lacksWorkers) return { kind: "broken", reason: "has left out all its workers" };
+
+  const signer = openSigner(plan.evidence);
+  const isCompared = plan.evidence.every(({ name, desired, live }) => (desired && live) || excused.includes(name));
+  const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
+  if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
+
+  // The last node can fail after it has got its config.
+  return failure?.desired === signer.desired ? failed : { kind: "healthy", desired: signer.desired };
+}
+
+/** Records the soak of a healthy cluster, and returns its start. It goes on while the desired state is the same. */
+async function keepSoak(
+  soak: Soak | undefined,
+  latest: Merge | undefined,
+  { desired: state }: { readonly desired: string },
+  context: OnMergeContext,
+): Promise<number> {
+  const goesOn = soak?.state === state && !(await hadOutage(soak, latest, context));
+  if (goesOn && soak.merge?.number === latest?.number) return soak.since;
+
+  const since = goesOn ? soak.since : context.ports.clock.now();
+  const merge = latest && { number: latest.number, headSha: latest.headSha };
+  await context.lock.saveMerges({ soak: { state, since, merge } }, context);
+  return since;
+}
+
+/** Without its Kubernetes API, a cluster can't remove its soak. The run that saw the outage has left a check run. */
+async function hadOutage({ merge, since }: Soak, latest: Merge | undefined, { history }: OnMergeContext) {
+  const commits = new Set([merge, latest].flatMap((one) => one?.headSha ?? []));
+  const outcomes = await Promise.all([...commits].map((headSha) => history.listOutcomes({ headSha })));
+  return outcomes.flat().some(({ outcome, at }) => outcome === "outage" && at > since - 1000);
+}

@@ -1,0 +1,64 @@
+/**
+ * The announce journey: follows an operation's progress, and shows it in the history, in Events and in silences.
+ * Nothing in here can stop the operation. What fails is a warning.
+ */
+
+import type { OperatePorts, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
+import { describeDeliveries } from "../notice/describe-deliveries.ts";
+import { describeEnding, type Ending } from "../notice/describe-ending.ts";
+import type { Announcer, Follower, Progress } from "./announcer.ts";
+import { holdSilences } from "./hold-silences.ts";
+import { keepHistory } from "./keep-history.ts";
+import { postNodeEvents } from "./post-node-events.ts";
+
+/**
+ * Executes an operation, and announces it if it changes the cluster. It returns when its records are complete.
+ *
+ * The caller sends the notice for the outcome, because an operation can also end before it starts.
+ */
+export async function announceOperation<Result>(
+  ports: OperatePorts,
+  announcer: Announcer,
+  execute: (ports: OperatePorts) => Promise<Result>,
+): Promise<Result> {
+  let latest: Progress | undefined;
+  let followers: readonly Follower[] = [];
+
+  const onOperation = (progress: Progress) => {
+    ports.onOperation(progress);
+    const before = latest;
+    latest = progress;
+    if (before !== undefined) for (const follower of followers) follower.update(before, progress);
+  };
+  const onStart = async (start: OperationStart) => {
+    if (latest !== undefined) followers = await follow(start, latest, { ...announcer, clock: ports.clock });
+  };
+
+  try {
+    return await execute({ ...ports, onOperation, onStart });
+  } finally {
+    const last = latest;
+    if (last !== undefined) await Promise.all(followers.map((follower) => follower.end(last)));
+  }
+}
+
+async function follow(start: OperationStart, progress: Progress, announcer: Announcer & Pick<OperatePorts, "clock">) {
+  const { nodes, stages } = start.plan;
+  // A nightly snapshot would push everything else out of the history.
+  if (nodes.length === 0 && stages === undefined) return [];
+
+  const [history] = await Promise.all([keepHistory(start, progress, announcer), sendStart(start, progress, announcer)]);
+  return [history, postNodeEvents(start, announcer), holdSilences(start, announcer)];
+}
+
+/** A scheduled run resumes a paused operation every hour, so only the first start is news. */
+async function sendStart({ isResumed }: OperationStart, progress: Progress, announcer: Announcer): Promise<void> {
+  if (!isResumed) await sendEnding(progress, announcer);
+}
+
+/** Sends the notice for an operation's state to the targets in the settings, if it has one. */
+export async function sendEnding(ending: Ending, announcer: Announcer): Promise<void> {
+  const notice = describeEnding(ending, announcer);
+  const deliveries = notice === undefined ? [] : await announcer.notifier.send(notice);
+  for (const line of describeDeliveries(deliveries)) announcer.warn(line);
+}

@@ -1,0 +1,64 @@
+/** What the parts of the announce journey share. */
+
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { Abortable } from "../../health/probes.ts";
+import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
+import type { Notifier } from "../../operations/ports/notifier.ts";
+import type { OperationProgress } from "../../operations/state/operation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { NoticeOrigin } from "../notice/describe-ending.ts";
+
+export type Progress = Safe<OperationProgress>;
+
+export interface Announcer extends NoticeOrigin {
+  readonly audit: AuditTrail;
+  readonly notifier: Notifier;
+  /** Who has asked for this run of the operation. For `continue`, that can be another person. */
+  readonly requester: string;
+  readonly approvedBy: readonly string[];
+  readonly warn: (message: string) => void;
+}
+
+export interface Follower {
+  /** It returns at once. */
+  update(before: Progress, after: Progress): void;
+  /** It returns within seconds, and never throws. */
+  end(last: Progress): Promise<void>;
+}
+
+export interface WriteQueue {
+  /** Runs the write after the earlier ones. @returns why it has failed */
+  add(write: (abortable: Abortable) => Promise<void>): Promise<string | undefined>;
+  /** Waits for the writes, and drops those that are left after the time for one. */
+  drain(): Promise<void>;
+}
+
+/** The Kubernetes API may be down with the node that is being changed. */
+const writeMs = 10_000;
+
+/** Creates a queue for writes to Kubernetes that the operation doesn't wait for. */
+export function createWriteQueue(): WriteQueue {
+  const dropped = new AbortController();
+  let last: Promise<string | undefined> = Promise.resolve(undefined);
+
+  const attempt = async (write: (abortable: Abortable) => Promise<void>) => {
+    try {
+      await write({ signal: AbortSignal.any([dropped.signal, AbortSignal.timeout(writeMs)]) });
+      return undefined;
+    } catch (error) {
+      return error instanceof UserError ? error.message : "Kubernetes didn't respond in time";
+    }
+  };
+
+  return {
+    add(write) {
+      last = last.then(() => attempt(write));
+      return last;
+    },
+    async drain() {
+      const timer = setTimeout(() => dropped.abort(), writeMs);
+      await last;
+      clearTimeout(timer);
+    },
+  };
+}

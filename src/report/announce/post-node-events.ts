@@ -1,0 +1,61 @@
+/** Turns an operation's progress into Kubernetes Events, so that `kubectl describe node` explains a cordon or a reboot. */
+
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
+import type { NodeEvent } from "../../operations/ports/audit-trail.ts";
+import type { StepName } from "../../operations/state/operation.ts";
+import { shorten } from "../../shared/plain-text.ts";
+import { type Announcer, createWriteQueue, type Follower, type Progress } from "./announcer.ts";
+
+type NodeProgress = Progress["nodes"][number];
+type News = Pick<NodeEvent, "type" | "reason" | "message">;
+
+/** The steps that change nothing get no Event. */
+const readOnlySteps: readonly StepName[] = ["check", "diff", "verify", "wait"];
+
+/** Returns the follower that posts an Event when a step starts on a node, and when the node is done or has failed. */
+export function postNodeEvents({ plan }: OperationStart, { audit, requester }: Announcer): Follower {
+  const queue = createWriteQueue();
+  const names = findNodeNames(plan);
+
+  const post = (node: string, { message, ...news }: News, { command, id }: Progress) => {
+    const text = shorten(`${message} (${command}, requested by ${requester}, operation ${id})`, 1_000);
+    const event = { ...news, node: names.get(node) ?? node, message: text, at: Date.now() };
+    // Events are best effort in Kubernetes too, and the API is often down on purpose.
+    void queue.add((abortable) => audit.postEvent(event, abortable));
+  };
+
+  return {
+    update(before, after) {
+      for (const [index, node] of after.nodes.entries()) {
+        const known = before.nodes[index];
+        if (known === node || known === undefined) continue;
+        for (const news of listNews(known, node)) post(node.name, news, after);
+      }
+    },
+    end: queue.drain,
+  };
+}
+
+function findNodeNames({ observation: { nodes, kubernetes } }: OperationPlan): ReadonlyMap<string, string | undefined> {
+  return new Map(nodes.map((observed) => [observed.node.name, findKubernetesNode(observed, kubernetes)?.name]));
+}
+
+function listNews(before: NodeProgress, after: NodeProgress): readonly News[] {
+  const started = after.steps
+    .slice(before.steps.length)
+    .filter(({ name, state }) => state !== "skipped" && !readOnlySteps.includes(name))
+    .map(({ name }): News => {
+      const type = name === "revert" ? "Warning" : "Normal";
+      return { type, reason: `Talos${toUpperCamelCase(name)}`, message: `Started the step ${name}` };
+    });
+  if (before.state === after.state) return started;
+
+  if (after.state === "done") return [...started, { type: "Normal", reason: "TalosChangeDone", message: "Done" }];
+  if (after.state !== "failed") return started;
+  return [...started, { type: "Warning", reason: "TalosChangeFailed", message: after.reason?.message ?? "Failed" }];
+}
+
+function toUpperCamelCase(name: string): string {
+  return name.replace(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase());
+}

@@ -1,0 +1,148 @@
+/** The inspect journey: reads a cluster and reports its health. It changes nothing. */
+
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import { type Cluster, checkJobsOf, type Node } from "../../desired/cluster/cluster.ts";
+import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
+import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { evidenceNames } from "../../diff/evidence.ts";
+import type { LiveNodes } from "../../diff/live-nodes.ts";
+import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import { type Absence, isOff } from "../../health/absent-workers.ts";
+import type { ClusterReport, LockReport } from "../../health/cluster-report.ts";
+import { describeCluster } from "../../health/describe-cluster.ts";
+import { toDrainPolicy } from "../../health/drained-pods.ts";
+import { describeMismatches } from "../../health/effects/describe-mismatches.ts";
+import { unlessEtcdIsDown } from "../../health/etcd-outage.ts";
+import { gateCluster } from "../../health/gates/gate-cluster.ts";
+import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/run-checks.ts";
+import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import type { EffectProbe, KubernetesProbe, NodeProbe } from "../../health/probes.ts";
+import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
+
+export interface InspectRequest {
+  readonly cluster: Cluster;
+  readonly files: RepositoryFiles;
+  /** The nodes to report. The whole cluster is read in any case. */
+  readonly selectors: readonly string[];
+  readonly runsChecks: boolean;
+}
+
+export interface InspectAccess {
+  readonly nodes: NodeProbe & EffectProbe;
+  readonly liveNodes: LiveNodes;
+  readonly kubernetes: KubernetesProbe;
+  readonly lock: Pick<ClusterLock, "read">;
+  close(): void;
+}
+
+export interface InspectPorts {
+  /** Called as soon as the addresses of the nodes are known. */
+  readonly openAccess: (nodes: readonly Node[]) => Promise<InspectAccess>;
+  readonly factory?: ImageFactory;
+  /** Learns the plaintext secrets in the repository. */
+  readonly redactor: Redactor;
+}
+
+const concurrency = 8;
+
+/**
+ * Reads the nodes, Kubernetes and the lock, and returns a redacted health report.
+ *
+ * A missing answer is part of the report.
+ * @throws UserError for invalid settings, selectors or credentials
+ */
+export async function inspectCluster(
+  { cluster, files, selectors, runsChecks }: InspectRequest,
+  { openAccess, factory, redactor }: InspectPorts,
+  { signal }: { readonly signal: AbortSignal },
+): Promise<Safe<ClusterReport>> {
+  const context = await openRenderContext(files, { signal, factory });
+  const identified = await identifyNodes(cluster, context);
+  const chosen = new Set(selectNodes(cluster.name, identified, selectors).map(({ name }) => name));
+  const nodes = identified.filter((node): node is Node => !("error" in node));
+
+  const access = await openAccess(nodes);
+  try {
+    const checks = runsChecks ? cluster.checks : [];
+    const observing = observeCluster(nodes, access, { signal });
+    const [observation, checked = skippedChecks(checks), targets, lock] = await Promise.all([
+      observing,
+      unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), { signal }),
+      readTargets(cluster, identified, context, redactor),
+      unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
+    ]);
+    for (const token of publicTokens(observation, [...targets.values()])) redactor.allow(token);
+
+    const shown = observation.nodes.filter(({ node }) => chosen.has(node.name));
+    const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
+    const mismatches = await describeMismatches(shown, evidenceNames, { ...access, kubernetes, redactor, signal });
+
+    const absent = findAbsent(cluster, identified, observation, lock);
+    const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
+    const findings = [...checked, ...unrun, ...gateCluster(observation, absent, toDrainPolicy(cluster.operations))];
+    const invalid = identified.flatMap((node) =>
+      "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
+    );
+    const options = { cluster: cluster.name, chosen, targets, findings, checks: checks.length + unrun.length, invalid };
+    return redactor.data(describeCluster(observation, { ...options, mismatches, lock }));
+  } finally {
+    access.close();
+  }
+}
+
+/** Lists the workers that the settings excuse. While an operation is unfinished, it may be why one is silent. */
+function findAbsent(
+  cluster: Cluster,
+  nodes: readonly IdentifiedNode[],
+  observation: ClusterObservation,
+  lock: LockReport | undefined,
+): readonly Absence[] {
+  const { excluded, mayBeOff } = findOptionalWorkers(cluster, nodes);
+  const isQuiet = lock?.kind === "person" || (lock?.kind === "free" && lock.unfinished === undefined);
+
+  return observation.nodes.flatMap((observed): readonly Absence[] => {
+    const { name } = observed.node;
+    if (excluded.includes(name)) return [{ name, reason: "excluded" }];
+    return isQuiet && mayBeOff.includes(name) && isOff(observed, observation) ? [{ name, reason: "off" }] : [];
+  });
+}
+
+async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReport> {
+  try {
+    const state = await lock.read({ signal });
+    const command = "record" in state ? state.record?.command : undefined;
+    if (state.kind === "free") return { kind: "free", unfinished: command };
+
+    const holder = { by: state.holder.name, since: state.since };
+    if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
+    return { kind: "operation", ...holder, expired: state.expired, command };
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof UserError) return { kind: "unknown" };
+    throw error;
+  }
+}
+
+/** Renders the Talos that each node should run. Needs no secret store. A node that can't be rendered has no target. */
+async function readTargets(
+  cluster: Cluster,
+  nodes: readonly IdentifiedNode[],
+  context: RenderContext,
+  redactor: Redactor,
+): Promise<ReadonlyMap<string, NodeTarget>> {
+  const built = await desireNodes(cluster, nodes, context, { concurrency });
+  const targets = built.flatMap((result): [string, NodeTarget][] => {
+    if (result.kind === "failed") return [];
+    redactor.addSource(result.desired.config, "proposed");
+    return [[result.name, desiredTarget(result.desired)]];
+  });
+  return new Map(targets);
+}

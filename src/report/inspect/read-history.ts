@@ -1,0 +1,67 @@
+/** Reads what was done to a cluster. It changes nothing. */
+
+import { selectNodes } from "../../chatops/select-nodes.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { Abortable } from "../../health/probes.ts";
+import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
+import type { LockState } from "../../operations/ports/cluster-lock.ts";
+import type { HistoryEntry, HistoryReport, PastOperation } from "../../operations/state/history.ts";
+import { isCommit } from "../text/markdown.ts";
+import type { InspectAccess, InspectPorts, InspectRequest } from "./inspect-cluster.ts";
+
+export type HistoryAccess = InspectAccess & { readonly audit: Pick<AuditTrail, "readHistory"> };
+
+interface HistoryPorts extends Pick<InspectPorts, "redactor"> {
+  readonly openAccess: (nodes: readonly Node[]) => Promise<HistoryAccess>;
+}
+
+/**
+ * Lists the past operations, newest first. With selectors, it lists only what was done to those nodes.
+ *
+ * @throws UserError `kubernetes_unreachable`, or for invalid settings, selectors or credentials
+ */
+export async function readHistory(
+  { cluster, files, selectors }: Omit<InspectRequest, "runsChecks">,
+  { openAccess, redactor }: HistoryPorts,
+  { signal }: Abortable,
+): Promise<Safe<HistoryReport>> {
+  const identified = await identifyNodes(cluster, await openRenderContext(files, { signal }));
+  const selected = selectors.length === 0 ? undefined : selectNodes(cluster.name, identified, selectors);
+  const chosen = selected && new Set(selected.map(({ name }) => name));
+
+  const access = await openAccess(identified.filter((node): node is Node => !("error" in node)));
+  try {
+    // An operation ends its entry after it has released the lock, so the lock is read first.
+    const lock = await access.lock.read({ signal });
+    const { entries, unverified } = await access.audit.readHistory({ signal });
+    // A commit's hash looks like a secret.
+    for (const { revision } of entries) if (isCommit(revision)) redactor.allow(revision);
+
+    const all = entries.map((entry, index) => withOutcome(entry, entries.slice(0, index), lock));
+    const operations = chosen === undefined ? all : all.flatMap((operation) => limitTo(chosen, operation));
+    return redactor.data({ operations, unverified });
+  } finally {
+    access.close();
+  }
+}
+
+/** Says what has become of an entry that its process has never ended. */
+function withOutcome(entry: HistoryEntry, newer: readonly HistoryEntry[], lock: LockState): PastOperation {
+  if (entry.state !== "running") return entry;
+  if (newer.some(({ id }) => id === entry.id)) return { ...entry, state: "interrupted" };
+
+  const hasJournal = lock.kind !== "person" && lock.record?.id === entry.id;
+  if (!hasJournal) return { ...entry, state: "unknown" };
+  return lock.kind === "operation" && !lock.expired ? entry : { ...entry, state: "interrupted" };
+}
+
+/** An operation without changes of its own, such as `bootstrap`, is about every node. */
+function limitTo(chosen: ReadonlySet<string>, operation: PastOperation): readonly PastOperation[] {
+  const changes = operation.changes
+    .map((change) => ({ ...change, nodes: change.nodes.filter((name) => chosen.has(name)) }))
+    .filter(({ nodes }) => nodes.length > 0);
+  return changes.length > 0 || operation.changes.length === 0 ? [{ ...operation, changes }] : [];
+}

@@ -1,0 +1,243 @@
+/** A secrets bundle comes in. The config that `talosctl gen config --with-secrets` writes goes out. */
+import type { Role } from "../../desired/cluster/cluster.ts";
+import type { SecretsBundle } from "../../desired/layouts/read-secrets-bundle.ts";
+import { UserError } from "../../shared/errors.ts";
+import { parseTalosVersion } from "../images/talos-version.ts";
+import { buildMap, type MapData } from "../tree/build-map.ts";
+import { type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
+import { documentId, type MachineConfig } from "../tree/machine-config.ts";
+
+/** Values are nodes, so that the config keeps the lines that they come from. */
+export interface GeneratorInput {
+  readonly role: Role;
+  readonly bundle: SecretsBundle;
+  /** Its minor version decides the form of the config. Talos calls this the version contract. */
+  readonly talosVersion: ScalarNode;
+  readonly kubernetesVersion: ScalarNode;
+  readonly clusterName: ScalarNode;
+  readonly endpoint: ScalarNode;
+  readonly installImage: ScalarNode;
+  readonly installDisk?: string;
+  /** For the certificates of both Talos and the Kubernetes API. */
+  readonly additionalSans?: readonly string[];
+  /** The origin of all default values. */
+  readonly origin: Origin;
+}
+
+/** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.4 or a later v1. */
+export function generateConfig(given: GeneratorInput): MachineConfig {
+  const input = { ...given, origin: { ...given.origin, basis: given.talosVersion.origin?.basis ?? "default" } };
+  const minor = contractOf(input.talosVersion);
+  const [root, ...others] = minor < 14 ? singleDocumentForm(input, minor) : multiDocumentForm(input);
+  const documents = [
+    { version: "v1alpha1", debug: false, persist: true, ...root },
+    ...others.map((document) => ({ apiVersion: "v1alpha1", ...document })),
+  ].map((data) => buildMap(data, input.origin));
+  return { documents: documents.map((map) => ({ id: documentId(map), root: map, origin: input.origin })) };
+}
+
+function contractOf({ text, origin }: ScalarNode): number {
+  const version = parseTalosVersion(text);
+  if (version?.major === 1 && version.minor >= 4) return version.minor;
+  throw new UserError(`Cannot generate a config for Talos ${text}`, {
+    code: "config_invalid",
+    hint: "Use Talos v1.4 or a later v1 release.",
+    location: origin,
+  });
+}
+
+const hostDNS = { enabled: true, forwardKubeDNSToHost: true };
+const hostname = { kind: "HostnameConfig", auto: "stable" };
+const network = { dnsDomain: "cluster.local", podSubnets: ["10.244.0.0/16"], serviceSubnets: ["10.96.0.0/12"] };
+const noLoadBalancers = { "node.kubernetes.io/exclude-from-external-load-balancers": "" };
+const controlPlaneRole = "node-role.kubernetes.io/control-plane";
+const auditPolicy = { apiVersion: "audit.k8s.io/v1", kind: "Policy", rules: [{ level: "Metadata" }] };
+const podSecurity = {
+  name: "PodSecurity",
+  configuration: {
+    apiVersion: "pod-security.admission.config.k8s.io/v1alpha1",
+    defaults: {
+      audit: "restricted",
+      "audit-version": "latest",
+      enforce: "baseline",
+      "enforce-version": "latest",
+      warn: "restricted",
+      "warn-version": "latest",
+    },
+    exemptions: { namespaces: ["kube-system"], runtimeClasses: [], usernames: [] },
+    kind: "PodSecurityConfiguration",
+  },
+};
+
+/** Builds the documents for Talos up to 1.13. `buildMap` leaves out the undefined entries. */
+function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapData[] {
+  const { bundle, role } = input;
+  const machine = {
+    ...machineIdentity(input),
+    kubelet: {
+      image: image("kubelet", input),
+      defaultRuntimeSeccompProfileEnabled: true,
+      disableManifestsDirectory: true,
+    },
+    network: minor < 13 ? {} : undefined,
+    install: {
+      disk: input.installDisk,
+      image: input.installImage,
+      wipe: false,
+      grubUseUKICmdline: minor >= 12 ? true : undefined,
+    },
+    features: {
+      ...(minor < 12 && { rbac: true, stableHostname: true, apidCheckExtKeyUsage: true }),
+      diskQuotaSupport: minor >= 5 ? true : undefined,
+      kubePrism: minor >= 6 ? { enabled: true, port: 7445 } : undefined,
+      hostDNS: minor >= 7 ? { ...hostDNS, forwardKubeDNSToHost: minor >= 8 || undefined } : undefined,
+    },
+    nodeLabels: role === "controlplane" && minor >= 8 ? noLoadBalancers : undefined,
+  };
+
+  const cluster = {
+    id: bundle.clusterId,
+    secret: bundle.clusterSecret,
+    controlPlane: { endpoint: input.endpoint },
+    clusterName: input.clusterName,
+    network,
+    token: bundle.bootstrapToken,
+    ca: authority(bundle.kubernetes, role),
+    ...(role === "controlplane" && controlPlaneSections(input, minor)),
+    discovery: { enabled: true, registries: { kubernetes: { disabled: true }, service: {} } },
+  };
+
+  const root = { machine, cluster };
+  return minor >= 12 ? [root, hostname] : [root];
+}
+
+function controlPlaneSections(input: GeneratorInput, minor: number): MapData {
+  const { bundle, additionalSans = [] } = input;
+  const certSANs = minor < 12 ? [endpointHost(input.endpoint), ...additionalSans] : additionalSans;
+
+  return {
+    secretboxEncryptionSecret: bundle.secretbox,
+    aggregatorCA: bundle.aggregator,
+    serviceAccount: { key: bundle.serviceAccountKey },
+    apiServer: {
+      image: image("kube-apiserver", input),
+      certSANs: certSANs.length > 0 ? certSANs : undefined,
+      disablePodSecurityPolicy: minor < 12 ? true : undefined,
+      admissionControl: [podSecurity],
+      auditPolicy,
+    },
+    controllerManager: { image: image("kube-controller-manager", input) },
+    proxy: { image: image("kube-proxy", input) },
+    scheduler: { image: image("kube-scheduler", input) },
+    etcd: { ca: bundle.etcd },
+  };
+}
+
+function endpointHost(endpoint: ScalarNode): ScalarNode {
+  const [, ipv6, name] =
+    /^https?:\/\/(?:\[([\da-f:.]+)\]|((?:ref\+\w+:\/\/[^+]*\+|[\w.-])+))(?::\d+)?(?:\/|$)/i.exec(endpoint.text) ?? [];
+  const host = ipv6 ?? name;
+  if (host !== undefined) return withText(endpoint, host);
+  throw new UserError("Cannot read the host name of the cluster's endpoint", {
+    code: "config_invalid",
+    hint: "Write it as https://HOST:6443. Before Talos 1.12, only HOST can be a secret.",
+    location: endpoint.origin,
+  });
+}
+
+/** Builds the documents for Talos 1.14. Later versions get this form too, and `checkNewerTalos` warns of that. */
+function multiDocumentForm(input: GeneratorInput): readonly MapData[] {
+  const { bundle, installDisk } = input;
+  const isControlPlane = input.role === "controlplane";
+  const provisioning = installDisk
+    ? { diskSelector: { match: `disk.dev_path == ${JSON.stringify(installDisk)}` }, wipe: false }
+    : {};
+  const marks = {
+    labels: { [controlPlaneRole]: "", ...noLoadBalancers },
+    taints: { [controlPlaneRole]: "NoSchedule" },
+  };
+  const install = { kind: "UnattendedInstallConfig", installer: { image: input.installImage }, provisioning };
+
+  return [
+    {
+      machine: { ...machineIdentity(input), features: { diskQuotaSupport: true } },
+      cluster: { token: bundle.bootstrapToken, etcd: isControlPlane ? { ca: bundle.etcd } : undefined },
+    },
+    { kind: "DiscoveryServiceConfig", name: "default", endpoint: "https://discovery.talos.dev/" },
+    { kind: "DiscoveryIdentityConfig", clusterID: bundle.clusterId, clusterSecret: bundle.clusterSecret },
+    ...(installDisk ? [install] : []),
+    { kind: "ResolverConfig", hostDNS },
+    { kind: "VolumeConfig", name: "EPHEMERAL", mount: { secure: true } },
+    { kind: "FilesystemTrimConfig", interval: "168h0m0s" },
+    { kind: "SecurityProfileConfig", workloadIsolation: true },
+    hostname,
+    { kind: "KubeClusterConfig", clusterName: input.clusterName, endpoint: input.endpoint },
+    { kind: "KubeNodeConfig", nodeIP: {}, ...(isControlPlane && marks) },
+    { kind: "KubeletConfig", image: image("kubelet", input), config: {}, defaultRuntimeSeccompProfileEnabled: true },
+    { kind: "KubeNetworkConfig", ...network },
+    {
+      kind: "KubeAPIServerCAConfig",
+      ...(isControlPlane ? issuingCA(bundle.kubernetes) : { acceptedCAs: [pem(bundle.kubernetes.crt)] }),
+    },
+    { kind: "KubePrismConfig", port: 7445 },
+    ...(isControlPlane ? controlPlaneDocuments(input) : []),
+    // Without a disk, talosctl leaves this document out, and topf appends it.
+    ...(installDisk ? [] : [install]),
+  ];
+}
+
+function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
+  const { bundle, additionalSans: certExtraSANs = [] } = input;
+  const conditions = ["/livez", "/readyz", "/healthz"].map((path) => ({ path }));
+  // Talos 1.14.1 declares the AES-CBC key as secretbox too.
+  const providers = Object.entries({ key2: bundle.secretbox, key1: bundle.aescbc }).flatMap(([name, secret]) =>
+    secret ? [{ secretbox: { keys: [{ name, secret }] } }] : [],
+  );
+
+  return [
+    { kind: "KubeAggregatorCAConfig", ...issuingCA(bundle.aggregator) },
+    { kind: "KubeAdmissionControlConfig", ...podSecurity },
+    { kind: "KubeAuditPolicyConfig", configuration: auditPolicy },
+    { kind: "KubeAuthenticationConfig", configuration: { anonymous: { conditions, enabled: true }, jwt: [] } },
+    { kind: "KubeAuthorizerConfig", name: "node", type: "Node" },
+    { kind: "KubeAuthorizerConfig", name: "rbac", type: "RBAC" },
+    { kind: "KubeEtcdEncryptionConfig", config: { resources: [{ providers, resources: ["secrets"] }] } },
+    {
+      kind: "KubeServiceAccountConfig",
+      issuer: { privateKey: pem(bundle.serviceAccountKey), issuerURL: input.endpoint },
+    },
+    {
+      kind: "KubeAPIServerConfig",
+      image: image("kube-apiserver", input),
+      certExtraSANs: certExtraSANs.length > 0 ? certExtraSANs : undefined,
+    },
+    { kind: "KubeControllerManagerConfig", image: image("kube-controller-manager", input) },
+    { kind: "KubeSchedulerConfig", image: image("kube-scheduler", input), config: {} },
+    { kind: "KubeProxyConfig", image: image("kube-proxy", input), config: {} },
+    { kind: "KubeFlannelCNIConfig", backendType: "vxlan", backendPort: 4789 },
+    { kind: "KubeCoreDNSConfig", enabled: true },
+  ];
+}
+
+function machineIdentity({ role, bundle, additionalSans = [] }: GeneratorInput): MapData {
+  return { type: role, token: bundle.machineToken, ca: authority(bundle.os, role), certSANs: additionalSans };
+}
+
+function authority({ crt, key }: SecretsBundle["os"], role: Role): MapData {
+  return { crt, key: role === "controlplane" ? key : "" };
+}
+
+function issuingCA({ crt, key }: SecretsBundle["os"]): MapData {
+  return { issuingCA: { cert: pem(crt), key: pem(key) } };
+}
+
+/** Decodes base64 to PEM. A secret reference gets a filter, which decodes it when it is resolved. */
+function pem(node: ScalarNode): ScalarNode {
+  const isBase64 = /^[A-Za-z\d+/=\s]*$/.test(node.text);
+  return withText(node, isBase64 ? Buffer.from(node.text, "base64").toString() : `${node.text}|b64dec`);
+}
+
+function image(name: string, { kubernetesVersion }: GeneratorInput): ScalarNode {
+  const registry = name === "kubelet" ? "ghcr.io/siderolabs" : "registry.k8s.io";
+  return withText(kubernetesVersion, `${registry}/${name}:v${kubernetesVersion.text.replace(/^v/, "")}`);
+}

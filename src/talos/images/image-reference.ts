@@ -1,0 +1,175 @@
+import { UserError } from "../../shared/errors.ts";
+import type { Origin, ScalarNode } from "../tree/config-node.ts";
+import { scalarAt } from "../tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import { hasPlaceholder } from "../tree/placeholder.ts";
+import { atLeast } from "./talos-version.ts";
+export interface ImageReference {
+  readonly reference: string;
+  /** Registry and path, without tag and digest: `factory.talos.dev/metal-installer/3765…`. */
+  readonly repository: string;
+  /** Host and port (default: `docker.io`). */
+  readonly registry: string;
+  readonly path: string;
+  readonly tag?: string;
+  readonly digest?: string;
+  /** Set if the path ends in `[<platform>-]installer[-secureboot]/<schematic>`. */
+  readonly installer?: FactoryInstaller;
+}
+
+export interface FactoryInstaller {
+  /** Undefined in the older form, which serves every platform. */
+  readonly platform?: string;
+  readonly secureBoot: boolean;
+  /** Not validated. See `isSchematicId`. */
+  readonly schematic: string;
+}
+
+const component = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
+const registry = "(?:[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+\\])(?::[0-9]{1,5})?";
+const pattern = new RegExp(
+  `^(?:(?<registry>${registry})/)?(?<path>${component}(?:/${component})*)(?::(?<tag>\\w[\\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$`,
+);
+const factoryForm =
+  /(?:^|\/)(?:(?<platform>digital-ocean|[a-z0-9]+)-)?installer(?<secureBoot>-secureboot)?\/(?<schematic>[^/]+)$/;
+const folder = new RegExp(`^${component}$`);
+const schematicId = /^[0-9a-f]{64}$/;
+
+const maxLength = 512;
+
+/** Splits an image reference by the OCI distribution grammar. Returns undefined for an invalid reference. */
+export function parseImageReference(reference: string): ImageReference | undefined {
+  if (reference.length > maxLength) return undefined;
+  const { registry: host, path, tag, digest } = pattern.exec(reference)?.groups ?? {};
+  if (path === undefined) return undefined;
+  if (host !== undefined && !isHost(host) && !folder.test(host)) return undefined;
+
+  const split = host === undefined || isHost(host) ? { registry: host, path } : { path: `${host}/${path}` };
+  const installer = parseInstaller(split.path);
+  return {
+    reference,
+    repository: split.registry === undefined ? split.path : `${split.registry}/${split.path}`,
+    registry: split.registry ?? "docker.io",
+    path: split.path,
+    tag,
+    digest,
+    installer,
+  };
+}
+
+/** The id of `customization: {}`. */
+export const emptySchematic = "376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba";
+
+/** Checks whether a text has the form of a schematic id: 64 lowercase hex digits. */
+export function isSchematicId(text: string): boolean {
+  return schematicId.test(text);
+}
+
+/**
+ * Checks whether the installer is neither Sidero's stock one nor from an Image Factory. Its name then says nothing
+ * reliable.
+ */
+export function isCustomInstaller(reference: string): boolean {
+  const { installer, path = "" } = parseImageReference(reference) ?? {};
+  return !isSchematicId(installer?.schematic ?? "") && !/(^|\/)siderolabs\/installer(-secureboot)?$/.test(path);
+}
+
+/**
+ * Tells from its name whether an installer is signed for Secure Boot. Undefined for a custom one whose name doesn't
+ * say so.
+ */
+export function isSecureBootInstaller(reference: string): boolean | undefined {
+  if (reference.includes("-secureboot")) return true;
+  return isCustomInstaller(reference) ? undefined : false;
+}
+
+/** Checks whether the first component is a registry. Without a dot or a port, it is a Docker Hub namespace. */
+function isHost(text: string): boolean {
+  return /[.:[]/.test(text) || text === "localhost";
+}
+
+function parseInstaller(path: string): FactoryInstaller | undefined {
+  const { platform, secureBoot, schematic } = factoryForm.exec(path)?.groups ?? {};
+  if (!schematic) return undefined;
+  return { platform, secureBoot: secureBoot !== undefined, schematic };
+}
+
+export interface InstallImage extends Pick<ImageReference, "reference" | "repository" | "tag" | "digest"> {
+  /** Only for an image from an Image Factory. */
+  readonly schematic?: string;
+  readonly origin?: Origin;
+}
+
+/**
+ * Reads the install image from `machine.install` or UnattendedInstallConfig.
+ *
+ * Throws for an invalid reference or schematic id, such as the `null` that a failed script leaves.
+ */
+export function readInstallImage(config: MachineConfig): InstallImage | undefined {
+  const node = imageNode(config);
+  if (node === undefined || typeof node.value !== "string") return undefined;
+
+  if (hasPlaceholder(node.value)) return withUnknownParts(node);
+
+  const image = parseImageReference(node.value);
+  if (image === undefined) throw invalid(node, "it isn't an image reference");
+
+  const schematic = schematicOf(image, node);
+  const { registry, path, installer, ...parts } = image;
+  return { ...parts, schematic, origin: node.origin };
+}
+
+/** Reads what an offline diff knows of an image with a placeholder: at most its tag. */
+function withUnknownParts({ text: reference, origin }: ScalarNode): InstallImage {
+  const [, repository = reference, tag] = /^(.*):(v\d[\w.-]*)$/.exec(reference) ?? [];
+  return { reference, repository, tag, origin };
+}
+
+function imageNode(config: MachineConfig): ScalarNode | undefined {
+  const root = rootDocument(config)?.root;
+  const unattended = config.documents.find((document) => document.id.kind === "UnattendedInstallConfig")?.root;
+  return scalarAt(root, "machine.install.image") ?? scalarAt(unattended, "installer.image");
+}
+
+function schematicOf(image: ImageReference, node: ScalarNode): string | undefined {
+  const schematic = image.installer?.schematic;
+  if (schematic === undefined || isSchematicId(schematic)) return schematic;
+  // In other registries, any name may follow "installer".
+  const isFactory = image.registry.startsWith("factory.") || /^(null|none|undefined)$/.test(schematic);
+  if (isFactory) throw invalid(node, "its schematic is not 64 hex digits");
+  return undefined;
+}
+
+function invalid(node: ScalarNode, reason: string): UserError {
+  return new UserError(`Cannot use the install image: ${reason}`, {
+    code: "config_invalid",
+    hint: "Write it as factory.talos.dev/metal-installer/SCHEMATIC:VERSION, with the variable that holds the schematic id.",
+    location: node.origin,
+  });
+}
+
+export interface InstallerParts {
+  readonly factory: string;
+  readonly schematic: string;
+  readonly platform: string;
+  readonly secureBoot: boolean;
+  readonly version: string;
+}
+
+/**
+ * Builds the reference of an Image Factory installer. Throws `schematic_invalid` for a malformed id.
+ *
+ * From Talos 1.10, the Image Factory has one installer per platform.
+ */
+export function installerImage(parts: InstallerParts): string {
+  if (!isSchematicId(parts.schematic)) {
+    throw new UserError("Cannot determine the installer image: its schematic is not 64 hex digits", {
+      code: "schematic_invalid",
+      hint: "Check it with talos-chatops schematic.",
+    });
+  }
+
+  const prefix = atLeast(parts.version, "1.10") ? `${parts.platform}-` : "";
+  const name = `${prefix}installer${parts.secureBoot ? "-secureboot" : ""}`;
+  return `${new URL(parts.factory).host}/${name}/${parts.schematic}:${parts.version}`;
+}

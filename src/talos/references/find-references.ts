@@ -1,0 +1,101 @@
+import type { SecretSettings } from "../../desired/cluster/cluster.ts";
+import type { SecretReference } from "../../desired/secrets/secret-store.ts";
+import { memoize } from "../../shared/memoize.ts";
+
+export interface FoundReference extends SecretReference {
+  /** The range that the secret replaces. It includes 1Password's braces and the closing `+` of vals. */
+  readonly index: number;
+  readonly end: number;
+  /** `b64dec` or `quote`, written after a `|`. */
+  readonly filter?: string;
+}
+
+/** Schemes with a built-in store. */
+export const wellKnownSchemes: readonly string[] = ["ak", "op", "env"];
+
+/** Schemes of secret tools. They mean nothing else in a config, unlike `tcp://` or `proxmox://`. */
+export const knownSchemes: readonly string[] = [
+  ...wellKnownSchemes,
+  ...["1password", "akeyless", "bitwarden", "bw", "bws", "conjur", "doppler", "gopass", "infisical", "keeper"],
+  ...["bao", "onepassword", "onepasswordconnect", "openbao", "pass", "sops", "vault"],
+  ...["akv", "awssecrets", "awssm", "awsssm", "azkv", "azurekeyvault", "gcpsecrets", "gcpsm", "gsm", "ssm"],
+];
+
+/** Lists the built-in schemes and those that the settings add. */
+export function configuredSchemes({ file, commands }: SecretSettings): readonly string[] {
+  return [...wellKnownSchemes, "ref+sops", ...(file ? ["file"] : []), ...Object.keys(commands)];
+}
+
+/**
+ * Finds secret references in a scalar's text, from left to right. As in their own tools, a reference is as long as its
+ * characters allow: a dot at the end of a sentence belongs to it.
+ *
+ * @param schemes those that count, besides every `ref+…://` of vals.
+ */
+export function findReferences(
+  { text, quoted }: { readonly text: string; readonly quoted: boolean },
+  schemes: readonly string[],
+): readonly FoundReference[] {
+  if (!text.includes("://")) return [];
+
+  const wholeOnePassword = quoted ? quotedOnePassword : plainOnePassword;
+  if (schemes.includes("op") && wholeOnePassword.test(text)) {
+    return [{ ...parseReference(text, schemes), index: 0, end: text.length }];
+  }
+
+  return [...text.matchAll(patternOf(schemes.join(" ")))].map(({ 0: written, groups, index }) => ({
+    ...parseReference(groups?.["vals"] ?? groups?.["braced"] ?? groups?.["plain"] ?? written, schemes),
+    filter: groups?.["filter"],
+    index,
+    end: index + written.length,
+  }));
+}
+
+export const anyScheme = [...knownSchemes, "file"];
+
+/** Checks whether a text only names a secret, and holds none. */
+export function isReference(text: string): boolean {
+  const [first] = findReferences({ text, quoted: false }, anyScheme);
+  // ref+echo:// holds its value, and parameters may hold a token.
+  const hasParameters = /\?(?!version=[\da-f]{8}#)|@/.test(text);
+  return first?.index === 0 && first.scheme !== "ref+echo" && !hasParameters && first.end === text.length;
+}
+
+/** Names may contain spaces if the reference is the whole value. The field's name needs quotes for that. */
+const quotedOnePassword = /^op:\/\/[\w. -]*[\w.-](?:\/[\w. -]*[\w.-]){2,3}(?:\?[\w=&-]+)?$/;
+const plainOnePassword = /^op:\/\/(?:[\w. -]+\/){2}[\w.-]+$/;
+
+const bracedOnePassword = /\{\{ *(?<braced>op:\/\/[\w./?=& -]*[\w.-]) *\}\}/.source;
+/** https://github.com/helmfile/vals#expression-syntax */
+const vals = /(?:secret)?(?<vals>ref\+[a-z0-9]+:\/\/[\w./#?=&%:@~-]+)\+?/.source;
+
+/** What may follow `scheme://`. */
+const paths: ReadonlyMap<string, RegExp> = new Map([
+  ["ak", /[\w/.-]+/],
+  ["op", /[\w/.-]+(?:\?[\w=&-]+)?/],
+  ["env", /[A-Za-z_]\w*/],
+  // file:///… is an ordinary URL.
+  ["file", /(?!\/)[\w/.-]+/],
+]);
+const commandPath = /[\w/.#%+=~-]+/;
+
+/**
+ * Builds the pattern for references. `schemes` is separated by spaces.
+ *
+ * A scheme isn't the end of a longer one: neither `break://x` nor `ref+ak://x` is `ak://x`.
+ */
+const patternOf = memoize((schemes) => {
+  const plain = (schemes.match(/\S+/g) ?? []).map(
+    (scheme) => `${scheme.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme) ?? commandPath).source}`,
+  );
+  const reference = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
+  return new RegExp(`(?:${reference})(?:\\|(?<filter>b64dec|quote))?`, "g");
+});
+
+function parseReference(written: string, schemes: readonly string[]): SecretReference {
+  // vals passes these to 1Password unchanged, so every 1Password store can read them.
+  const isOnePassword = !schemes.includes("ref+op") && /^ref\+op:\/\/[\w/.-]+$/.test(written);
+  const text = isOnePassword || written.startsWith("ref+env://") ? written.slice("ref+".length) : written;
+  const scheme = text.slice(0, text.indexOf("://"));
+  return { scheme, path: text.slice(scheme.length + 3), text };
+}

@@ -1,0 +1,71 @@
+import { Composer, type CST, isMap, isScalar, isSeq, Lexer, LineCounter, Parser, YAMLParseError } from "yaml";
+import { memoize } from "../../shared/memoize.ts";
+
+/** Each takes a few hundred bytes. A key with its value is about eight. */
+const maxTokens = 1_000_000;
+const maxOpenTokens = 200;
+
+/**
+ * Parses YAML from a repository into the library's syntax trees, with source positions.
+ *
+ * The trees are cached, so don't change them. Only the first error is reported.
+ */
+export const parseDocuments = createParser({ merge: false });
+
+/** Parses like `parseDocuments`. The trees' `toJS` also applies merge keys. */
+export const parseWithMergeKeys = createParser({ merge: true });
+
+function createParser({ merge }: { readonly merge: boolean }) {
+  return memoize((text) => {
+    const lineCounter = new LineCounter();
+    // The schema applies even to a document that declares %YAML 1.1. The library's check for unique keys is quadratic.
+    const composer = new Composer({ merge, schema: "core", uniqueKeys: false, logLevel: "silent" });
+    keepFirstProblem(composer);
+
+    const overruns: YAMLParseError[] = [];
+    const documents = [...composer.compose(readTokens(text, lineCounter, overruns))];
+    if (!text.endsWith("\n")) dropAddedNewline(documents.at(-1)?.contents, text);
+    documents.at(-1)?.errors.unshift(...overruns);
+    return { documents, lineCounter };
+  });
+}
+
+/** The library builds an Error for each problem, and a file can have one for each character. It has no option for this. */
+function keepFirstProblem(composer: Composer): void {
+  const report = composer["onError"];
+  const reported = new Set<boolean>();
+  composer["onError"] = (source: unknown, code: string, message: string, isWarning = false) => {
+    if (!reported.has(isWarning)) report(source, code, message, isWarning);
+    reported.add(isWarning);
+  };
+}
+
+/** Reads like the library's `Parser.parse`, but stops at the first error, and before the text takes too much memory. */
+function* readTokens(text: string, lineCounter: LineCounter, overruns: YAMLParseError[]): Generator<CST.Token> {
+  const parser = new Parser(lineCounter.addNewLine);
+  lineCounter.addNewLine(0);
+  let count = 0;
+
+  for (const lexeme of new Lexer().lex(text)) {
+    const tokens = [...parser.next(lexeme)];
+    yield* tokens;
+    if (tokens.some(({ type }) => type === "error")) break;
+
+    if (++count > maxTokens || parser.stack.length > maxOpenTokens) {
+      overruns.push(new YAMLParseError([parser.offset, parser.offset], "RESOURCE_EXHAUSTION", "too large"));
+      // What is still open needn't be built.
+      yield { type: "document", offset: parser.offset, start: [] };
+      return;
+    }
+  }
+  yield* parser.end();
+}
+
+/** Removes the newline that the library adds to a block text if the file ends without one. Talos adds none. */
+function dropAddedNewline(node: unknown, text: string): void {
+  if (isMap(node)) dropAddedNewline(node.items.at(-1)?.value, text);
+  if (isSeq(node)) dropAddedNewline(node.items.at(-1), text);
+  if (!isScalar(node) || !node.type?.startsWith("BLOCK") || node.range?.[1] !== text.length) return;
+  const isLastLineText = String(node.value).endsWith(`${text.at(-1)}\n`);
+  if (isLastLineText) node.value = String(node.value).slice(0, -1);
+}

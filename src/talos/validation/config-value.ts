@@ -1,0 +1,194 @@
+import type { Note } from "../../shared/errors.ts";
+import type { Field } from "../fields/field.ts";
+import { childField, existsIn, findField } from "../fields/find-field.ts";
+import { parseBoolean, parseDuration, parseNumber } from "../fields/parse-scalar.ts";
+import { sopsValue } from "../references/check-references.ts";
+import { findReferences } from "../references/find-references.ts";
+import { type ConfigNode, type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
+import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts";
+import { Secret } from "../tree/secret.ts";
+import { type controllerCode, finding, type RefusalCode } from "./finding.ts";
+
+/** What all values of one config share. */
+export interface Validation {
+  readonly talosVersion: string | undefined;
+  readonly secretSchemes: readonly string[];
+  readonly notes: Note[];
+  readonly ignores?: (value: ConfigValue) => boolean;
+  /** Checked last, so that the CEL library is loaded only for a config that needs it. */
+  readonly expressions: Map<ConfigValue, ExpressionScope>;
+}
+
+export type ExpressionScope = "diskSelector" | "volumeSelector" | "linkSelector" | "oomTrigger" | "oomRanking";
+
+export interface Format {
+  /** Completes "… must be". */
+  readonly name: string;
+  readonly hint?: string;
+  test(text: string): boolean;
+}
+
+/**
+ * A place in a document, which may be empty. Rules read it the way Talos does, and report their findings on it.
+ * A finding names the place and never quotes the value, which may be a secret.
+ */
+export class ConfigValue {
+  readonly validation: Validation;
+  readonly document: ConfigDocument;
+  readonly path: ConfigPath;
+  readonly field: Field | undefined;
+  /** Undefined for `null` too. */
+  readonly node: ConfigNode | undefined;
+  /** For an absent value, the line of its parent. */
+  readonly origin: Origin | undefined;
+
+  constructor(validation: Validation, document: ConfigDocument, parent?: ConfigValue, step: string | number = "") {
+    const node = parent ? childNode(parent.node, step) : document.root;
+    this.validation = validation;
+    this.document = document;
+    this.path = parent ? [...parent.path, step] : [];
+    this.field = parent ? childField(parent.field, step) : findField(document.id.kind);
+    this.node = node?.kind === "scalar" && node.value === null ? undefined : node;
+    this.origin = (node?.kind === "scalar" ? undefined : node?.keyOrigin) ?? node?.origin ?? parent?.origin;
+  }
+
+  /** Returns the value at a path like `install.disk`, even if it is absent. */
+  at(path: string): ConfigValue {
+    return path.split(".").reduce<ConfigValue>((value, key) => value.child(key), this);
+  }
+
+  /** Lists the values that are present at patterns like `vlans.*.vip`. `*` is every key or list item. */
+  all(...patterns: string[]): ConfigValue[] {
+    const found: ConfigValue[] = [];
+    for (const pattern of patterns) this.collect(pattern.split("."), found);
+    return found;
+  }
+
+  private collect(keys: readonly string[], found: ConfigValue[], depth = 0): void {
+    const key = keys[depth];
+    if (this.node === undefined) return;
+    if (key === undefined) found.push(this);
+    else if (key === "*") for (const child of this.children) child.collect(keys, found, depth + 1);
+    else if (childNode(this.node, key)) this.child(key).collect(keys, found, depth + 1);
+  }
+
+  get children(): ConfigValue[] {
+    if (this.node?.kind === "list") return this.node.items.map((_, index) => this.child(index));
+    return this.node?.kind === "map" ? [...this.node.entries.keys()].map((key) => this.child(key)) : [];
+  }
+
+  private child(step: string | number): ConfigValue {
+    return new ConfigValue(this.validation, this.document, this, step);
+  }
+
+  get kind(): string {
+    return this.document.id.kind ?? "v1alpha1";
+  }
+
+  get key(): string {
+    return String(this.path.at(-1));
+  }
+
+  /** `machine.install.disk` or `mtu in LinkConfig eth0`. */
+  get name(): string {
+    const steps = this.path.map((step) => (typeof step === "number" || plainKey.test(step) ? step : "(key not shown)"));
+    // In `{password: a,b}`, YAML reads the end of the password as an unknown key.
+    const isStrayText =
+      this.field === undefined && this.node === undefined && this.key !== "kind" && this.key !== "apiVersion";
+    const path = formatPath(isStrayText ? steps.with(-1, "(key without a value)") : steps);
+
+    const { id } = this.document;
+    if (path === "") return formatDocumentId(id);
+    return id.kind === undefined ? path : `${path} in ${formatDocumentId(id)}`;
+  }
+
+  get text(): string {
+    return this.node?.kind === "scalar" ? this.node.text : "";
+  }
+
+  /** Seconds for a duration. 0 if absent or unreadable. */
+  get number(): number {
+    return (this.field?.kind === "duration" ? parseDuration(this.text) : parseNumber(this.text)) ?? 0;
+  }
+
+  get flag(): boolean | undefined {
+    return parseBoolean(this.text);
+  }
+
+  /** A secret or a reference to one: it is set, but its content can't be checked. */
+  get isSecret(): boolean {
+    if (this.node?.kind !== "scalar") return false;
+    return (
+      this.node.value instanceof Secret ||
+      this.node.text.startsWith(sopsValue) ||
+      findReferences(this.node, this.validation.secretSchemes).length > 0
+    );
+  }
+
+  /** Whether Talos can tell the value from an absent one. */
+  get isSet(): boolean {
+    if (this.node === undefined) return false;
+    if (this.field?.pointer) return true;
+    // Talos ignores the other encryption settings of a volume without these two.
+    if (this.path.join() === "encryption") return this.all("provider", "keys").some(({ isSet }) => isSet);
+    if (this.node.kind === "list") return this.all("*").length > 0;
+    if (this.node.kind === "map") return this.children.some((child) => this.field?.kind !== "object" || child.isSet);
+    if (this.field?.kind === "int") return parseNumber(this.text) !== 0;
+    return this.field?.kind === "duration" ? parseDuration(this.text) !== 0 : this.text !== "";
+  }
+
+  /** Whether the value is one of these lower-case names. `""` stands for an absent value. */
+  is(...names: string[]): boolean {
+    return names.includes(this.text.toLowerCase());
+  }
+
+  /** Checks for this Talos version or a newer one. `since` and `before` are both false if the version is unknown. */
+  since(version: string): boolean {
+    return this.validation.talosVersion !== undefined && existsIn({ since: version }, this.validation.talosVersion);
+  }
+
+  before(version: string): boolean {
+    return this.validation.talosVersion !== undefined && !this.since(version);
+  }
+
+  /** Reports an error. `problem` continues a sentence that starts with the value's name. */
+  error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
+    if (this.validation.ignores?.(this)) return;
+    this.validation.notes.push(finding("error", code, `${this.name} ${problem}`, { written: this, hint }));
+  }
+
+  warn(code: string, problem: string, hint?: string): void {
+    if (this.validation.ignores?.(this)) return;
+    this.validation.notes.push(finding("warning", code, `${this.name} ${problem}`, { written: this, hint }));
+  }
+
+  invalid(expected: string, hint?: string): void {
+    this.error("value_invalid", `must be ${expected}`, hint);
+  }
+
+  /** Checks the text, if there is one. */
+  expect({ name, hint, test }: Format): void {
+    if (this.node?.kind === "scalar" && !this.isSecret && !test(this.text)) this.invalid(name, hint);
+  }
+
+  require(condition = ""): void {
+    if (!this.isSet) this.error("value_missing", `is required ${condition}`.trim());
+  }
+
+  forbid(condition: string, hint = "Remove it."): void {
+    if (this.isSet) this.error("value_forbidden", `isn't allowed ${condition}`, hint);
+  }
+
+  /** How a finding on another value refers to this one. */
+  get reference(): string {
+    return this.origin?.line === undefined ? this.name : `${this.name} (${this.origin.file}:${this.origin.line})`;
+  }
+}
+
+/** After a typo like `{password:hunter2}`, the key contains the value. */
+const plainKey = /^[\w./*$-]{1,100}(:\d{1,5})?$/;
+
+function childNode(node: ConfigNode | undefined, step: string | number): ConfigNode | undefined {
+  if (typeof step === "number") return node?.kind === "list" ? node.items[step] : undefined;
+  return node?.kind === "map" ? node.entries.get(step) : undefined;
+}

@@ -1,0 +1,178 @@
+/** A merged config comes in. What `talosctl validate --mode metal` would report goes out, with template lines. */
+
+import type { Role } from "../../desired/cluster/cluster.ts";
+import { type Note, UserError } from "../../shared/errors.ts";
+import { nearestName } from "../../shared/nearest-name.ts";
+import { documentFields } from "../fields/find-field.ts";
+import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
+import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
+import { knownSchemes } from "../references/find-references.ts";
+import type { MachineConfig } from "../tree/machine-config.ts";
+import { hasPlaceholder } from "../tree/placeholder.ts";
+import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
+import { checkComponents } from "./check-components.ts";
+import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
+import { ConfigValue, type Format, type Validation } from "./config-value.ts";
+import { finding } from "./finding.ts";
+import { formats, matching } from "./formats.ts";
+import { checkKubernetes } from "./kubernetes-matrix.ts";
+import { kubernetesRules } from "./kubernetes-rules.ts";
+import { networkRules } from "./network-rules.ts";
+import { rootRules } from "./root-rules.ts";
+import { storageRules } from "./storage-rules.ts";
+import { systemRules } from "./system-rules.ts";
+
+export interface ValidationContext {
+  /** `v1.13.8` or `1.13`. Without a version, only what every version refuses is an error. */
+  readonly talosVersion: string | undefined;
+  /** The node's role in the settings. */
+  readonly role?: Role;
+  /** Schemes of the cluster's secret stores. The content of a secret isn't checked. */
+  readonly secretSchemes?: readonly string[];
+  /** Leaves out what the rules find at these values. */
+  readonly ignores?: Validation["ignores"];
+}
+
+/**
+ * Validates a merged config like `talosctl validate --mode metal`, and returns the errors and warnings. It also
+ * reports values that Talos accepts but that won't work, such as an unsupported Kubernetes version.
+ */
+export async function validateConfig(config: MachineConfig, context: ValidationContext): Promise<readonly Note[]> {
+  const talosVersion = parseTalosVersion(context.talosVersion ?? "") && context.talosVersion;
+  const secretSchemes = [...knownSchemes, ...(context.secretSchemes ?? [])];
+  const validation: Validation = {
+    talosVersion,
+    secretSchemes,
+    notes: [],
+    expressions: new Map(),
+    ignores: context.ignores,
+  };
+  const documents = config.documents.map((document) => new ConfigValue(validation, document));
+  const root = documents.find(({ kind }) => kind === "v1alpha1");
+
+  for (const document of documents) {
+    checkDocument(document);
+    checkValues(document, context.role);
+    if (root) checkRootConflicts(root, document);
+  }
+  for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
+  checkAcrossDocuments(documents);
+  checkComponents(documents);
+
+  if (validation.expressions.size > 0) {
+    const { checkExpressions } = await import("./expression-rules.ts");
+    checkExpressions(validation.expressions);
+  }
+
+  return [...validation.notes, ...checkInstallImage(config), ...checkKubernetes(talosVersion, config)];
+}
+
+const rules = { ...rootRules, ...kubernetesRules, ...networkRules, ...storageRules, ...systemRules };
+
+/** Checks one document on its own: its kind, its fields, then the rules of its kind. */
+function checkDocument(document: ConfigValue): void {
+  const { kind, apiVersion } = document.document.id;
+  if (document.field === undefined || kind === "v1alpha1") {
+    const nearest = nearestKind(document.kind);
+    reportUnknown(document, "document_kind_unknown", "is an unknown kind of document", { nearest });
+  } else if (kind === undefined && document.at("apiVersion").isSet) {
+    document.at("kind").require("in a document with an apiVersion");
+  } else if (kind !== undefined && apiVersion !== "v1alpha1") {
+    document.at("apiVersion").invalid("v1alpha1");
+  } else if (requireVersion(document, document.field.since)) {
+    checkFields(document);
+    for (const rule of rules[document.kind] ?? []) rule(document);
+  }
+}
+
+/** Suggests a known kind. It ignores the ending `Config`, which would make all short kinds resemble each other. */
+function nearestKind(kind: string): string | undefined {
+  const kinds = [...documentFields.keys()];
+  if (!kind.endsWith("Config")) return nearestName(kind, kinds);
+
+  const stemOf = (name: string) => name.replace(/Config$/, "");
+  const stem = nearestName(stemOf(kind), kinds.map(stemOf));
+  return kinds.find((name) => stemOf(name) === stem);
+}
+
+/** https://www.rfc-editor.org/rfc/rfc1123#page-13 */
+const hostname = matching(
+  /^(?!.{254})([a-z\d]([a-z\d-]{0,61}[a-z\d])?(\.|$))+$/i,
+  "a hostname of letters, digits and dashes",
+);
+const https = matching(/^(?!http:)/, "an https URL");
+const vlans = "machine.network.interfaces.*.vlans.*";
+
+const expectations: readonly (readonly [kind: string, format: Format, ...patterns: string[]])[] = [
+  ["v1alpha1", hostname, "machine.network.hostname"],
+  ["v1alpha1", https, "cluster.controlPlane.endpoint"],
+  ["v1alpha1", formats.ip, "machine.network.nameservers.*", "machine.network.extraHostEntries.*.ip"],
+  ["v1alpha1", formats.ip, "machine.kubelet.clusterDNS.*", `${vlans}.vip.ip`, `${vlans}.routes.*.gateway`],
+  ["v1alpha1", formats.cidr, "cluster.network.podSubnets.*", "cluster.network.serviceSubnets.*"],
+  ["v1alpha1", formats.cidr, `${vlans}.routes.*.network`],
+  ["HostnameConfig", hostname, "hostname"],
+  ["KubeClusterConfig", https, "endpoint"],
+];
+
+/** Checks that `talosctl validate` doesn't make: Talos accepts these values, but the node won't work as intended. */
+function checkValues(document: ConfigValue, role: Role | undefined): void {
+  for (const [, format, ...patterns] of expectations.filter(([kind]) => kind === document.kind)) {
+    for (const value of document.all(...patterns)) {
+      if (value.text !== "" && !value.isSecret && !format.test(value.text))
+        value.warn("value_doubtful", `should be ${format.name}`);
+    }
+  }
+
+  const type = document.at("machine.type");
+  const hasOtherRole = role === "worker" ? type.is("controlplane", "init") : type.is("worker", "join");
+  if (role !== undefined && hasOtherRole) {
+    const message = `machine.type is ${type.text}, but the node's role in the settings is ${role}`;
+    document.validation.notes.push(
+      finding("error", "role_mismatch", message, { written: type, hint: "Fix one of them." }),
+    );
+  }
+}
+
+const creatablePath = /^(\/*var\/.+|\/etc\/kubernetes\/manifests\/[^/]+|\/etc\/cri\/conf\.d\/20-customization\.part)$/;
+
+/** Reports a file that Talos accepts, but fails on at every boot (`WriteUserFiles`). No consent can make it work. */
+function checkFile(file: ConfigValue): void {
+  const [op, path] = [file.at("op"), file.at("path")];
+  if (op.isSecret || file.node?.kind !== "map") return;
+
+  const refuse = (written: ConfigValue, problem: string, hint: string) => {
+    const message = `${written.name} ${problem}, so the node's next boot would fail`;
+    file.validation.notes.push(finding("error", "file_breaks_boot", message, { written, hint }));
+  };
+
+  if (!["create", "append", "overwrite"].includes(op.text)) {
+    refuse(op, "isn't a known operation", "Use create, append or overwrite.");
+  } else if (op.text === "create" && !path.isSecret && !creatablePath.test(path.text)) {
+    refuse(path, "creates a file outside /var", "Move it to /var. For a file that Talos ships, use `op: overwrite`.");
+  }
+}
+
+function checkInstallImage(config: MachineConfig): readonly Note[] {
+  try {
+    const image = readInstallImage(config);
+    if (image === undefined) return [];
+    if (image.tag !== undefined) return checkPublished(image);
+    if (hasPlaceholder(image.reference)) return [];
+
+    const hint = "Add the Talos version as the tag, even if there is a digest.";
+    return [finding("error", "image_tag_missing", "The install image has no tag", { written: image, hint })];
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    const { message, hint, location } = error;
+    return [{ code: "install_image_invalid", severity: "error", message, hint, location }];
+  }
+}
+
+function checkPublished({ repository, tag = "", origin }: InstallImage): readonly Note[] {
+  const isDiscontinued = parseTalosVersion(tag) !== undefined && atLeast(tag, "1.14");
+  if (repository !== "ghcr.io/siderolabs/installer" || !isDiscontinued) return [];
+
+  const message = `${repository} isn't published for Talos 1.14 and later`;
+  const hint = `Use factory.talos.dev/metal-installer/SCHEMATIC:${tag}. The Image Factory gives you the schematic id.`;
+  return [finding("error", "install_image_invalid", message, { written: { origin }, hint })];
+}

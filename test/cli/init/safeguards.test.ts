@@ -1,0 +1,122 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: Flux's variables
+import { describe, expect, test } from "vitest";
+import { parse, stringify } from "yaml";
+import { findUpgraders } from "../../../src/cli/init/find-upgraders.ts";
+import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
+import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
+import { readProposed } from "../../../src/desired/settings/propose-clusters.ts";
+import { memoryFiles } from "../../support/memory-files.ts";
+import { runCli } from "../../support/run-cli.ts";
+import { temporaryFolder } from "../../support/temporary-folder.ts";
+
+const { signal } = new AbortController();
+const configs = (folder: string) => ({
+  [`${folder}/machineconfig.yaml`]: "machine: {}\n",
+  [`${folder}/nodes/elm.yaml`]: "machine: { type: worker }\n",
+});
+const tuppr = (spec: object, kind = "TalosUpgrade") =>
+  stringify({ apiVersion: "tuppr.home-operations.com/v1alpha1", kind, metadata: { name: "os" }, spec });
+const pool = { apiVersion: "storage.example.test/v1", kind: "Pool", expr: "status.healthy" };
+
+async function propose(texts: Record<string, string>, base = configs("talos")) {
+  const files = memoryFiles({ ...base, ...texts });
+  const text = await proposeSettings(await openRenderContext(files, { signal }));
+  const clusters = await readProposed(text, files);
+  return { clusters, cluster: clusters[0], losses: text.match(/(?<=# Not carried over: ).*/g) ?? [] };
+}
+
+describe("proposeSettings() keeps the owner's safeguards", () => {
+  test.for([
+    ["talos/mod.just", "restart host:\n  talosctl reboot -n {{host}} --mode powercycle\n", "powercycle"],
+    ["Taskfile.yaml", "vars: { MODE: powercycle }\ntasks: { up: 'talosctl upgrade -m {{.MODE}}' }", "powercycle"],
+    ["apps/os.yaml", tuppr({ policy: { rebootMode: "powercycle" } }), "powercycle"],
+    ["justfile", "restart:\n  # without powercycle\n  talosctl reboot\n", "default"],
+  ] as const)("takes the reboot mode from %s", async ([file, text, mode]) => {
+    expect((await propose({ [file]: text })).cluster?.operations.rebootMode).toBe(mode);
+  });
+
+  test("copies each of tuppr's checks once. Only one without a name or selector passes without objects", async () => {
+    const named = { ...pool, name: "fast" };
+    const selected = { ...pool, labelSelector: { matchLabels: { tier: "a" } } };
+    const { cluster, losses } = await propose({
+      "apps/os.yaml": tuppr({ talos: { version: "v1.12.6" }, healthChecks: [pool, named] }),
+      "apps/k8s.yaml": tuppr({ healthChecks: [pool, selected] }, "KubernetesUpgrade"),
+    });
+    expect(cluster?.checks).toEqual([{ ...pool, allowEmpty: true }, selected, named]);
+    expect(losses).toEqual([]);
+  });
+
+  test.for([
+    ["1m", undefined],
+    ["20m", "1200s"],
+  ])("gives all checks the time that tuppr gives them, if one has %s", async ([timeout, expected]) => {
+    const healthChecks = [pool, { ...pool, name: "fast", timeout }];
+    const { cluster } = await propose({ "apps/os.yaml": tuppr({ healthChecks }) });
+    expect(cluster?.checks.map((check) => check.timeout)).toEqual([expected, expected]);
+  });
+
+  test.for([
+    ["apps/os.json", JSON.stringify(parse(tuppr({ healthChecks: [pool] })), undefined, 2)],
+    ["apps/os.yaml", stringify(parse(tuppr({ healthChecks: [pool] })), { collectionStyle: "flow", lineWidth: 0 })],
+  ] as const)("copies the checks from %s with braces", async ([file, text]) => {
+    const { cluster } = await propose({ [file]: text });
+    expect(cluster?.checks).toMatchObject([pool]);
+  });
+
+  test("lists what it can't carry over", async () => {
+    const { cluster, losses } = await propose({
+      "apps/os.yaml": tuppr({
+        healthChecks: [{ ...pool, expr: "status ==" }, pool, { ...pool, namespace: "${STORAGE}" }],
+        maintenance: { windows: [{ start: "0 2 * * 0", duration: "4h" }] },
+        hooks: { pre: [{ name: "noout", image: "ceph" }] },
+        policy: { force: false, stage: true, debug: true },
+      }),
+      "apps/template.yaml.j2": tuppr({ healthChecks: [{ ...pool, name: "{{ pool }}" }] }),
+    });
+    expect(cluster?.checks).toHaveLength(1);
+    expect(losses).toEqual([
+      "health check 1 in apps/os.yaml. Rewrite it under checks.",
+      "health check 3 in apps/os.yaml. Rewrite it under checks.",
+      "maintenance in apps/os.yaml. Set windows instead.",
+      "hooks in apps/os.yaml. Set jobs instead.",
+      "policy.stage in apps/os.yaml. There is no such setting.",
+      "apps/template.yaml.j2, which isn't a plain tuppr object. Copy its health checks to checks.",
+    ]);
+  });
+
+  test("lists a tuppr object whose YAML is invalid", async () => {
+    const { losses } = await propose({ "apps/os.yaml": `${tuppr({})}status: *unknown\n` });
+    expect(losses).toEqual([expect.stringContaining("apps/os.yaml, which isn't a plain tuppr object")]);
+  });
+
+  test("gives each cluster its own safeguards, and the shared ones", async () => {
+    const { clusters } = await propose(
+      { "apps/lab/os.yaml": tuppr({ healthChecks: [pool] }), justfile: "up:\n  talosctl upgrade -m powercycle\n" },
+      { ...configs("talos/home"), ...configs("talos/lab") },
+    );
+    expect(clusters.map(({ name, checks, operations }) => [name, checks.length, operations.rebootMode])).toEqual([
+      ["home", 0, "powercycle"],
+      ["lab", 1, "powercycle"],
+    ]);
+  });
+});
+
+describe("another controller that upgrades nodes", () => {
+  test.for([
+    ["apiVersion: upgrade.cattle.io/v1\nkind: Plan\n", ["system-upgrade-controller"]],
+    ["apiVersion: v1alpha1\nkind: SideroLinkConfig\n", ["Omni"]],
+    ["{ kind: Plan, apiVersion: upgrade.cattle.io/v1 }", ["system-upgrade-controller"]],
+    ["kind: TalosControlPlane\n", ["Cluster API"]],
+    ["# siderolink.api=https://example.test\n", []],
+  ] as const)("is recognized by %j", async ([text, names]) => {
+    const notes = await findUpgraders(memoryFiles({ "apps/a.yaml": text }), signal);
+    expect(notes.map(({ message }) => message.split(" also ")[0])).toEqual(names);
+  });
+
+  test("gets a warning from init and doctor", async () => {
+    const directory = await temporaryFolder({ ...configs("talos"), "apps/os.yaml": tuppr({}) });
+    const warning = "tuppr also upgrades nodes (apps/os.yaml)";
+    expect((await runCli(["init"], { directory })).stderr).toContain(warning);
+    expect((await runCli(["doctor", "--offline"], { directory })).stdout).toContain(warning);
+  });
+});

@@ -1,0 +1,600 @@
+import { describe, expect, it, vi } from "vitest";
+import { recordedCommand } from "../../../src/operations/continue-operation.ts";
+import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
+import { cancelOpenMerge, followMerges } from "../../../src/operations/on-merge/on-merge.ts";
+import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
+import { rulesOf } from "../../../src/operations/on-merge/read-approval.ts";
+import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
+import { type OperatePorts, operate } from "../../../src/operations/operate.ts";
+import { calm } from "../../support/github.ts";
+import { type MergeScene, mergeScene, type Pull, type Values } from "../../support/world/merge-scene.ts";
+import { portsOf } from "../../support/world/operate-scene.ts";
+import { jobOf } from "../../support/world/over-jobs.ts";
+
+const upgrade = { talos: "v1.13.9" };
+const dayMs = 86_400_000;
+const upgraded = ({ world }: MergeScene) => world.nodes.filter(({ runs }) => runs.version === upgrade.talos).length;
+const reboots = ({ world }: MergeScene) => world.log.filter((line) => line.startsWith("reboot ")).length;
+const asked = (reason: string) => ({ outcome: "asked", notice: { reason: expect.stringContaining(reason) } });
+
+function edit(pull: Pull, change: (text: string) => string): void {
+  pull.plans = pull.plans.map(change);
+}
+
+function commandApproval({ cluster, world }: MergeScene) {
+  const requester = { login: "alice", id: 1 };
+  return { kind: "command", at: world.time.now(), requester, approvedBy: ["bob"], rules: rulesOf(cluster) } as const;
+}
+
+/** Does something while no API server answers. */
+async function duringOutage({ world }: MergeScene, action: () => Promise<unknown>): Promise<void> {
+  const outage = vi.spyOn(world, "hasApi", "get").mockReturnValue(false);
+  await action();
+  outage.mockRestore();
+}
+
+function duringFirstReboot(scene: MergeScene, action: () => unknown, { dead = false } = {}) {
+  const process = scene.process();
+  process.afterWrite = (what) => {
+    if (!what.startsWith("reboot ") || reboots(scene) > 1) return;
+    action();
+    process.dead = dead;
+  };
+  return process;
+}
+
+/** The world starts at 08:40:26, so the window has room for one node. */
+const shortWindow = { settings: '    windows: [{ from: "08:00", to: "08:41", timezone: UTC }]\n' };
+
+async function pausedAfterOneNode() {
+  const scene = await mergeScene(shortWindow);
+  const pull = scene.merge(await scene.open(upgrade));
+  await scene.run();
+  expect(upgraded(scene)).toBe(1);
+  return { scene, pull };
+}
+
+async function runInNextWindow(scene: MergeScene): Promise<void> {
+  await scene.world.time.elapse(dayMs - 30 * 60_000);
+  await scene.run();
+}
+
+describe("a merge", () => {
+  it("approves its plan, once", async () => {
+    const scene = await mergeScene();
+    const { config } = scene.world.at("w1");
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    expect(pull.outcome).toBe("succeeded");
+    expect(scene.world.at("w1").config).not.toEqual(config);
+    scene.world.at("w1").config = config;
+    await scene.run();
+    expect(scene.world.at("w1").config).toEqual(config);
+  });
+
+  it.each<[string, (scene: MergeScene, pull: Pull) => unknown, string]>([
+    ["the setting is ask", (scene) => Object.assign(scene.cluster, { onMerge: "ask" }), "onMerge: ask"],
+    ["the person lacks permission", (scene) => scene.permitted.clear(), "alice has no permission"],
+    [
+      "it changes the settings",
+      (_, pull) => Object.assign(pull, { change: { ...upgrade, settings: "new" } }),
+      "settings",
+    ],
+    ["there is no plan", (_, pull) => Object.assign(pull, { plans: [] }), "had no plan"],
+    [
+      "the plan's receipt was edited",
+      (_, pull) => edit(pull, (text) => text.replace(" 0000", " 1000")),
+      "other configs",
+    ],
+    [
+      "the plan is from another pull request",
+      async (scene, pull) => Object.assign(pull, { plans: (await scene.open(upgrade)).plans }),
+      "other configs",
+    ],
+    [
+      "the plan is newer than the merge",
+      (_, pull) => edit(pull, (text) => text.replace("receipt 1", "receipt 2")),
+      "had no plan",
+    ],
+    ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
+    ["a live config has changed", (scene) => scene.drift("m2"), "also make changes on m2 that"],
+    [
+      "a node runs another image",
+      ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
+      "also make changes on w1 that",
+    ],
+  ])("asks for approval if %s", async (_, interfere, reason) => {
+    const scene = await mergeScene();
+    const pull = await scene.open(upgrade);
+    await interfere(scene, pull);
+    scene.merge(pull);
+    await scene.run();
+    expect(pull).toMatchObject(asked(reason));
+    expect(scene.world.log).toEqual([]);
+  });
+
+  it.each([
+    { settings: "", kind: "blocked", nodes: 0 },
+    { settings: "    acceptDowntime: true\n", kind: "succeeded", nodes: 1 },
+  ])("reboots a single node only if the settings accept downtime ($kind)", async ({ settings, kind, nodes }) => {
+    const scene = await mergeScene({ settings, nodes: [{ name: "m1", role: "controlplane" }] });
+    const pull = scene.merge(await scene.open(upgrade));
+    await scene.run();
+    expect([pull.notice, upgraded(scene)]).toEqual([{ kind }, nodes]);
+  });
+
+  it("is ignored if the setting is plan", async () => {
+    const scene = await mergeScene();
+    Object.assign(scene.cluster, { onMerge: "plan" });
+    const pull = scene.merge(await scene.open(upgrade));
+    await scene.run();
+    expect([pull.outcome, pull.notice, scene.world.log]).toEqual([undefined, undefined, []]);
+  });
+
+  it("never gives consent to a dangerous change", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open({ talos: "v1.13.7" }));
+    await scene.run();
+    expect([pull.notice, scene.world.log]).toEqual([{ kind: "blocked", needsConsent: true }, []]);
+  });
+
+  it.each([
+    { name: "is synced when a gate clears", aborts: [], nodes: 4 },
+    { name: "can be aborted while a gate blocks it", aborts: ["bob"], nodes: 0 },
+  ])("$name", async ({ aborts, nodes }) => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    scene.world.unreachable.add("m2");
+    await scene.run();
+    expect(pull.notice).toEqual({ kind: "blocked" });
+    for (const person of aborts) await cancelOpenMerge(person, scene.contextOf(scene.process()));
+    scene.world.unreachable.clear();
+    await scene.run();
+    expect(upgraded(scene)).toBe(nodes);
+  });
+
+  it("asks after an abort while the Kubernetes API was down", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    await duringOutage(scene, () => cancelOpenMerge("bob", scene.contextOf(scene.process())));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("was stopped"), []]);
+  });
+
+  it("doesn't start after an abort that came between its verification and the lock", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    const execute = scene.execute.bind(scene);
+    scene.execute = (sync, process) => scene.abort().then(() => execute(sync, process));
+
+    await scene.run();
+    expect([upgraded(scene), scene.world.lease, pull.outcome]).toEqual([0, undefined, "cancelled"]);
+  });
+});
+
+interface People {
+  readonly change: "environment" | "comment" | "none";
+  readonly preventsSelfReview?: boolean;
+  readonly pusher: string;
+  readonly reviewer?: string;
+  readonly merger: string;
+  readonly isAutomatic?: boolean;
+}
+
+/** alice, bob and carol have permission for `sync`. Only bob is a reviewer of the environment. */
+async function mergeWith({ change, preventsSelfReview = false, pusher, reviewer, merger, isAutomatic }: People) {
+  const scene = await mergeScene();
+  scene.cluster = { ...scene.cluster, environment: "main", approvals: { ...scene.cluster.approvals, change } };
+  Object.assign(scene.reviewers, { logins: ["bob"], preventsSelfReview });
+  scene.permitted.add("bob").add("carol");
+
+  const pull = Object.assign(await scene.open({ sysctl: 2 }), { pusher });
+  for (const login of reviewer ? [reviewer] : []) scene.review(pull, login);
+  return { scene, pull: scene.merge(pull, merger, { isAutomatic }) };
+}
+
+describe("the people behind a merge", () => {
+  it.each<People & { readonly approver: string }>([
+    { change: "environment", pusher: "carol", merger: "bob", approver: "bob" },
+    { change: "environment", pusher: "bob", merger: "bob", approver: "bob" },
+    { change: "environment", pusher: "carol", reviewer: "bob", merger: "carol", approver: "bob" },
+    { change: "environment", pusher: "renovate", reviewer: "bob", merger: "renovate", approver: "bob" },
+    { change: "environment", preventsSelfReview: true, pusher: "renovate", merger: "bob", approver: "bob" },
+    { change: "comment", pusher: "carol", merger: "alice", approver: "alice" },
+    { change: "comment", pusher: "carol", reviewer: "alice", merger: "carol", approver: "alice" },
+    { change: "comment", pusher: "renovate", merger: "carol", approver: "carol" },
+    { change: "none", pusher: "carol", merger: "carol", approver: "carol" },
+    { change: "none", pusher: "renovate", reviewer: "carol", merger: "renovate", approver: "carol" },
+  ])("approve it: %j", async ({ approver, ...people }) => {
+    const { scene } = await mergeWith(people);
+    const decision = await followMerges(scene.contextOf(scene.process()));
+    expect(decision).toMatchObject({ kind: "execute", sync: { origin: { approvedBy: [approver] } } });
+  });
+
+  it.each<People & { readonly reason: string }>([
+    { change: "environment", pusher: "github-actions", merger: "carol", reason: "No reviewer of main" },
+    { change: "environment", pusher: "carol", reviewer: "alice", merger: "carol", reason: "No reviewer of main" },
+    { change: "environment", pusher: "carol", merger: "bob", isAutomatic: true, reason: "No reviewer of main" },
+    { change: "environment", preventsSelfReview: true, pusher: "bob", merger: "bob", reason: "bob may have pushed" },
+    { change: "comment", pusher: "carol", merger: "carol", reason: "carol may have pushed" },
+    { change: "comment", pusher: "carol", reviewer: "carol", merger: "carol", reason: "carol may have pushed" },
+    { change: "comment", pusher: "carol", reviewer: "mallory", merger: "carol", reason: "carol may have pushed" },
+    {
+      change: "none",
+      pusher: "renovate",
+      reviewer: "mallory",
+      merger: "renovate",
+      reason: "renovate has no permission",
+    },
+  ])("don't approve it: %j", async ({ reason, ...people }) => {
+    const { scene, pull } = await mergeWith(people);
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked(reason), []]);
+  });
+
+  it.each([
+    { when: "before the plan", shiftMs: -5_000 },
+    { when: "after the merge", shiftMs: 5_000 },
+  ])("don't include a reviewer who has approved $when", async ({ shiftMs }) => {
+    const { scene, pull } = await mergeWith({
+      change: "environment",
+      pusher: "carol",
+      reviewer: "bob",
+      merger: "carol",
+    });
+    pull.reviews = pull.reviews?.map(({ by, at }) => ({ by, at: at + shiftMs }));
+    await scene.run();
+    expect(pull).toMatchObject(asked("No reviewer of main"));
+  });
+});
+
+describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>([
+  ["was pushed directly", async (scene, change) => scene.push(change)],
+  ["was merged without permission", async (scene, change) => scene.merge(await scene.open(change), "carol")],
+  [
+    "was rejected",
+    async (scene, change) => {
+      scene.merge(await scene.open(change), "carol");
+      await scene.run();
+      scene.permitted.add("carol");
+    },
+  ],
+  [
+    "was aborted on GitHub",
+    async (scene, change) => {
+      scene.merge(await scene.open(change));
+      await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+    },
+  ],
+  [
+    "was aborted in a terminal",
+    async (scene, change) => {
+      scene.merge(await scene.open(change));
+      await scene.abort();
+      await scene.world.time.elapse(1000);
+    },
+  ],
+  [
+    "has waited too long",
+    async (scene, change) => {
+      scene.merge(await scene.open(change));
+      await scene.world.time.elapse(15 * dayMs);
+    },
+  ],
+])("a change that %s", (_, leavePending) => {
+  async function withPending() {
+    const scene = await mergeScene();
+    await leavePending(scene, { names: ["planted"] });
+    scene.expireChecks();
+    return scene;
+  }
+
+  it("doesn't start when the check runs are gone", async () => {
+    const scene = await withPending();
+    await scene.run();
+    expect(scene.world.log).toEqual([]);
+  });
+
+  it.each([{}, { sysctl: 2 }, { names: ["planted", "more"] }])("isn't approved by a merge of %j", async (change) => {
+    const scene = await withPending();
+    const pull = scene.merge(await scene.open(change));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also make changes"), []]);
+  });
+
+  it("doesn't hold back a merge that reverts it", async () => {
+    const scene = await withPending();
+    const pull = scene.merge(await scene.open({ names: [], sysctl: 2 }));
+    await scene.run();
+    expect(pull.notice).toEqual({ kind: "succeeded" });
+  });
+});
+
+describe("a sync that waits for its window", () => {
+  it("is resumed, also after an unrelated commit", async () => {
+    const { scene, pull } = await pausedAfterOneNode();
+    const writes = scene.world.log.length;
+    scene.push({});
+    await scene.run();
+    expect(scene.world.log).toHaveLength(writes);
+    await runInNextWindow(scene);
+    expect([upgraded(scene), reboots(scene), pull.outcome]).toEqual([4, 4, "succeeded"]);
+  });
+
+  it("keeps its journal during a snapshot", async () => {
+    const { scene } = await pausedAfterOneNode();
+    const { world, head: sha } = scene;
+    const { record } = world;
+    const command = "etcd snapshot";
+    const { digest } = await planSync(scene.contextOf(scene.process()), command);
+    const origin = commandApproval(scene);
+    const snapshot = scene.execute({ origin, command, sha, validAt: sha, digest: digest.value }, scene.process());
+    await world.time.pass(snapshot);
+    expect([(await snapshot).state, world.record]).toEqual(["succeeded", record]);
+  });
+
+  it.each<[string, (scene: MergeScene) => unknown]>([
+    ["a push changes the config", (scene) => scene.push({ sysctl: 2 })],
+    ["its approval expires", ({ world }) => world.time.elapse(14 * dayMs)],
+    ["only the cluster knows of an abort", (scene) => scene.abort()],
+    ["its merge is aborted on GitHub", (scene) => cancelOpenMerge("bob", scene.contextOf(scene.process()))],
+    [
+      "it is aborted while the Kubernetes API is down",
+      (scene) => duringOutage(scene, () => cancelOpenMerge("bob", scene.contextOf(scene.process()))),
+    ],
+    [
+      "a writer hides it from such an abort with a forged check run",
+      async (scene) => {
+        Object.assign(scene.pulls[0] ?? {}, { checks: [{ outcome: "succeeded", at: 0 }] });
+        await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+        scene.expireChecks();
+      },
+    ],
+    ["a waiting node changes", (scene) => scene.drift("m1")],
+    ["the person loses permission", (scene) => scene.permitted.clear()],
+    ["onMerge is turned off", (scene) => Object.assign(scene.cluster, { onMerge: "plan" })],
+    [
+      "it is aborted",
+      (scene) =>
+        abortOperation(portsOf(scene.world, scene.process(), {}).write.lock, "bob", {
+          ...calm,
+          clock: scene.world.time,
+          say: String,
+        }),
+    ],
+  ])("isn't resumed if %s", async (_, interfere) => {
+    const { scene } = await pausedAfterOneNode();
+    await interfere(scene);
+    await runInNextWindow(scene);
+    expect(upgraded(scene)).toBe(1);
+  });
+
+  it("is resumed if a command started it", async () => {
+    const scene = await mergeScene(shortWindow);
+    scene.push(upgrade);
+    const { head: sha, world } = scene;
+    const { digest } = await planSync(scene.contextOf(scene.process()));
+    const origin = commandApproval(scene);
+    await world.time.pass(
+      scene.execute({ origin, command: "sync", sha, validAt: sha, digest: digest.value }, scene.process()),
+    );
+    expect(upgraded(scene)).toBe(1);
+    await runInNextWindow(scene);
+    expect(upgraded(scene)).toBe(4);
+  });
+});
+
+describe("several merges", () => {
+  async function twoPulls(faults = {}) {
+    const scene = await mergeScene({ faults });
+    const first = scene.merge(await scene.open(upgrade));
+    return { scene, first, second: await scene.open({ sysctl: 2 }) };
+  }
+
+  it("are synced together in the next window", async () => {
+    const { scene } = await pausedAfterOneNode();
+    const second = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    await runInNextWindow(scene);
+    expect([upgraded(scene), second.outcome]).toEqual([4, "succeeded"]);
+  });
+
+  it("don't approve a push between them", async () => {
+    const scene = await mergeScene();
+    scene.merge(await scene.open(upgrade));
+    scene.push({ sysctl: 2 });
+    const last = scene.merge(await scene.open({}));
+    await scene.run();
+    expect(last).toMatchObject(asked("The sync would also make changes"));
+  });
+
+  it("don't approve a rejected change that a stacked branch contains", async () => {
+    const scene = await mergeScene();
+    const stacked = await scene.open({ ...upgrade, sysctl: 2 });
+    scene.merge(await scene.open(upgrade), "carol");
+    await scene.run();
+    scene.merge(stacked);
+    await scene.run();
+    expect(stacked).toMatchObject(asked("The sync would also make changes"));
+  });
+
+  it("become one operation", async () => {
+    const { scene, first, second } = await twoPulls();
+    scene.merge(second);
+    await scene.run();
+    expect([first.notice, second.outcome]).toEqual([{ kind: "superseded", by: 2 }, "succeeded"]);
+    expect(scene.world.log.filter((line) => line === "acquire")).toHaveLength(1);
+  });
+
+  it.each([
+    { by: "alice", dead: false, outcome: "succeeded", nodes: 4 },
+    { by: "alice", dead: true, outcome: "succeeded", nodes: 4 },
+    { by: "mallory", dead: false, outcome: "asked", nodes: 1 },
+    { by: "mallory", dead: true, outcome: "asked", nodes: 1 },
+  ])(
+    "finish the current node, then go on only if approved (merged by $by, killed: $dead)",
+    async ({ by, dead, outcome, nodes }) => {
+      const { scene, first, second } = await twoPulls();
+      await scene.run(duringFirstReboot(scene, () => scene.merge(second, by), { dead }));
+      await scene.run();
+      expect([first.outcome, second.outcome, upgraded(scene), reboots(scene)]).toEqual([
+        "superseded",
+        outcome,
+        nodes,
+        nodes,
+      ]);
+      expect(scene.world.nodes.filter(({ cordon }) => cordon)).toEqual([]);
+    },
+  );
+
+  it("don't overwrite a manual change to a node that the first one synced", async () => {
+    const { scene, second } = await twoPulls();
+    await scene.run();
+    scene.drift("w1");
+    scene.merge(second);
+    await scene.run();
+    expect(second).toMatchObject(asked("also make changes on w1 that"));
+  });
+
+  it("don't retry a change that has failed", async () => {
+    const { scene, first, second } = await twoPulls({ w1: "rolls-back" });
+    await scene.run(duringFirstReboot(scene, () => scene.merge(second)));
+    await scene.run();
+    expect([first.outcome, second.outcome, reboots(scene)]).toEqual(["failed", "asked", 1]);
+  });
+});
+
+describe("followMerges() with bootstrap manifests", () => {
+  it("syncs the objects that the plan listed", async () => {
+    const scene = await mergeScene();
+    scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
+    await scene.run();
+    expect(scene.world.proxy.image).toContain("v1.34.2");
+  });
+
+  it("asks if the sync would write another object", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open({ kubernetes: "v1.34.2" }));
+    scene.world.objects.delete("ConfigMap coredns");
+    await scene.run();
+    expect(pull).toMatchObject(asked("Kubernetes objects"));
+  });
+});
+
+describe("a merge in a repository with a patch for each node", () => {
+  const withPatches = { settings: '      patches: ["talos/{node}.yaml?"]\n' };
+  const onlyW1 = { files: { "talos/w1.yaml": "machine: { certSANs: [planted] }" } };
+
+  it("approves its change to one node", async () => {
+    const scene = await mergeScene(withPatches);
+    const pull = scene.merge(await scene.open(onlyW1));
+    await scene.run();
+    expect(pull.outcome).toBe("succeeded");
+  });
+
+  it("doesn't approve a direct push to one node", async () => {
+    const scene = await mergeScene(withPatches);
+    scene.push(onlyW1);
+    const pull = scene.merge(await scene.open({ sysctl: 2 }));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("also make changes on w1 that"), []]);
+  });
+
+  it("doesn't approve anything if the commit before it can't be rendered", async () => {
+    const scene = await mergeScene(withPatches);
+    scene.merge(await scene.open({}));
+    scene.push({ sysctl: 2, files: { "talos/w1.yaml": "[" } });
+    const pull = scene.merge(await scene.open({ files: {} }));
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also make changes"), []]);
+  });
+});
+
+describe("followMerges() while a command is between two jobs", () => {
+  async function betweenJobs(commandText: string, approvalFor: (scene: MergeScene) => OperatePorts["approvalFor"]) {
+    const scene = await mergeScene();
+    const { world, cluster } = scene;
+    scene.push(upgrade);
+    const ports = { ...portsOf(world, scene.process(), { job: jobOf(world, 1) }), approvalFor: approvalFor(scene) };
+    const files = scene.contextOf(scene.process()).history.filesAt(scene.head);
+    const spec = {
+      cluster,
+      command: recordedCommand({ command: commandText }),
+      commandText,
+      requester: "alice",
+      files,
+    };
+    await world.time.pass(operate(spec, ports, undefined, { ...calm, stop: calm.signal }));
+    expect(upgraded(scene)).toBe(1);
+    return scene;
+  }
+
+  it("leaves an upgrade to its next run", async () => {
+    const scene = await betweenJobs("upgrade all", (scene) => () => commandApproval(scene));
+    const decision = await followMerges(scene.contextOf(scene.process()));
+    expect(decision).toEqual({ kind: "idle", reason: "An operation continues in another run" });
+
+    await scene.world.time.elapse(dayMs);
+    await scene.run();
+    expect(upgraded(scene)).toBe(1);
+  });
+
+  it("resumes a sync whose next run was lost", async () => {
+    const scene = await betweenJobs("sync", (scene) => (plan) => withDesired(commandApproval(scene), plan.evidence));
+    await scene.world.time.elapse(dayMs);
+    await scene.run();
+    expect(upgraded(scene)).toBe(4);
+  });
+});
+
+describe("a merge that has paused for a check", () => {
+  async function pausedForCheck() {
+    const scene = await mergeScene({ settings: "    checks: [{ apiVersion: v1, kind: Backup, expr: status.idle }]\n" });
+    const status = { idle: false };
+    scene.world.resources = () => [{ status }];
+    const pull = scene.merge(await scene.open(upgrade));
+    await scene.run();
+    expect([pull.outcome, reboots(scene)]).toEqual([undefined, 0]);
+    return { scene, pull, status };
+  }
+
+  it("is taken over by a newer merge", async () => {
+    const { scene, pull, status } = await pausedForCheck();
+    const newer = scene.merge(await scene.open({ sysctl: 2 }));
+    status.idle = true;
+    await scene.run();
+    expect([pull.outcome, newer.outcome, upgraded(scene)]).toEqual(["superseded", "succeeded", 4]);
+  });
+
+  it("tells a newer merge with the same desired state what it waits for", async () => {
+    const { scene, pull, status } = await pausedForCheck();
+    const newer = scene.merge(await scene.open({}));
+    await scene.run();
+    expect(newer.notice).toMatchObject({ kind: "waiting", reason: expect.stringContaining("Backup") });
+
+    status.idle = true;
+    await scene.run();
+    expect([pull.outcome, newer.outcome]).toEqual(["succeeded", "succeeded"]);
+  });
+
+  it("asks when its approval has expired", async () => {
+    const { scene, pull } = await pausedForCheck();
+    await scene.world.time.elapse(15 * dayMs);
+    await scene.run();
+    expect(pull).toMatchObject(asked("expired"));
+  });
+});
+
+describe("a merge that has paused for a silent node", () => {
+  it("keeps its approval until the node answers again", async () => {
+    const scene = await mergeScene();
+    const pull = scene.merge(await scene.open(upgrade));
+    await scene.run(duringFirstReboot(scene, () => scene.world.unreachable.add("m2")));
+    await scene.run();
+    expect(pull.outcome).toBeUndefined();
+
+    scene.world.unreachable.clear();
+    await scene.run();
+    expect([pull.outcome, upgraded(scene), reboots(scene)]).toEqual(["succeeded", 4, 4]);
+  });
+});

@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import type { HistoryEntry } from "../../../src/operations/state/history.ts";
+import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
+import { reviewLastOperation } from "../../../src/report/announce/review-last-operation.ts";
+
+const hour = 3_600_000;
+const operation = { id: "a", command: "reboot all", revision: "main", requester: "alice", startedAt: 0 };
+const record = { ...operation, version: 1, cluster: "main", digest: "", digestParts: {}, nodes: [] } as const;
+
+interface Case {
+  readonly name: string;
+  readonly state: HistoryEntry["state"];
+  readonly journal?: Partial<OperationRecord>;
+  readonly review: object;
+}
+
+const cases: readonly Case[] = [
+  { name: "a success", state: "succeeded", review: { kind: "nothing-to-say" } },
+  { name: "a failure that was reverted", state: "failed", review: { kind: "over" } },
+  { name: "a failure to resume", state: "failed", journal: {}, review: { kind: "unfinished", isNews: false } },
+  {
+    name: "a wait for a window",
+    state: "paused",
+    journal: { pausedFor: "outside_window" },
+    review: { kind: "nothing-to-say" },
+  },
+  {
+    name: "a recent handover",
+    state: "handed-over",
+    journal: { pausedAt: 2 * hour },
+    review: { kind: "nothing-to-say" },
+  },
+  {
+    name: "a lost handover",
+    state: "handed-over",
+    journal: { pausedAt: 0 },
+    review: { kind: "unfinished", isNews: true },
+  },
+  {
+    name: "a lost next job",
+    state: "paused",
+    journal: { pausedAt: 0, pausedFor: "time_limit" },
+    review: { isNews: true },
+  },
+];
+
+it.each(cases)("reviewLastOperation() judges $name", async ({ state, journal, review }) => {
+  const entry = { ...operation, isResumed: false, approvedBy: [], url: "https://example.com/run", state, changes: [] };
+  const ports = {
+    clock: { now: () => 2 * hour },
+    lock: { read: async () => ({ kind: "free", record: journal && { ...record, state, ...journal } }) as const },
+    audit: { readHistory: async () => ({ entries: [entry], unverified: 0 }), saveEntry: async () => undefined },
+  };
+
+  expect(await reviewLastOperation(ports, { signal: new AbortController().signal })).toMatchObject(review);
+});
