@@ -38,7 +38,7 @@ type BundleName = (typeof bundles)[number]["name"];
 const forbiddenInputs: Readonly<Record<BundleName, RegExp>> = {
   action: /node_modules\/probot\//,
   // The last three call what `onlyNodeLists` leaves out.
-  bot: /src\/(adapters\/talos\/|layouts\/render-node|layouts\/watched-paths|settings\/propose-clusters)/,
+  bot: /src\/(adapters\/talos\/|desired\/(layouts\/render-node|layouts\/watched-paths|settings\/propose-clusters))/,
   cli: /node_modules\/probot\//,
 };
 

@@ -1,10 +1,10 @@
 /** Applies the permission rules. The first matching rule decides. If no rule matches, the command is denied. */
 
+import type { Role } from "../talos/role.ts";
 import type { Command, CommandName } from "./command.ts";
 import { commandTable, findCommand, riskOf } from "./command-table.ts";
 import {
   isRuled,
-  type NodeRole,
   type Person,
   type RepositoryRole,
   type ResolvedRule,
@@ -32,7 +32,7 @@ export function decidePermission(
   command: CommandOrName,
   person: Person,
   rules: readonly ResolvedRule[],
-  nodeRoles: readonly (NodeRole | undefined)[],
+  nodeRoles: readonly (Role | undefined)[],
 ): PermissionDecision {
   const subject = { name: command.name, risk: riskOf(command) };
   if (subject.risk === "none") return decideOpen(person, rules);
@@ -47,7 +47,7 @@ function needsRequest(name: CommandName): PermissionDecision {
   return { kind: "denied", rule: undefined, reason };
 }
 
-const bothRoles: readonly NodeRole[] = ["controlplane", "worker"];
+const bothRoles: readonly Role[] = ["controlplane", "worker"];
 
 /**
  * Lists the node roles that a command needs permission for.
@@ -56,8 +56,8 @@ const bothRoles: readonly NodeRole[] = ["controlplane", "worker"];
  */
 export function rolesToCheck(
   name: CommandName,
-  nodeRoles: readonly (NodeRole | undefined)[],
-): readonly (NodeRole | undefined)[] {
+  nodeRoles: readonly (Role | undefined)[],
+): readonly (Role | undefined)[] {
   if (findCommand(name)?.changesAllNodes) return [undefined, ...bothRoles];
   if (nodeRoles.length === 0) return [undefined];
   return [...new Set(nodeRoles.flatMap((role) => (role === undefined ? bothRoles : [role])))];
@@ -73,7 +73,7 @@ function decideFor(
   subject: RuledCommand,
   person: Person,
   rules: readonly ResolvedRule[],
-  nodeRole: NodeRole | undefined,
+  nodeRole: Role | undefined,
 ): PermissionDecision {
   // A rule that names `join` is meant for empty disks. Overwriting one also takes the permission for `replace`.
   if (subject.name === "join" && subject.risk === "destroy") {
@@ -110,7 +110,7 @@ function decideFor(
  *
  * A sync of workers leaves Kubernetes as it is.
  */
-function partsOfSync(role: NodeRole | undefined): readonly (readonly [CommandName, NodeRole | undefined])[] {
+function partsOfSync(role: Role | undefined): readonly (readonly [CommandName, Role | undefined])[] {
   const kubernetes = role === "worker" ? [] : rolesToCheck("upgrade-k8s", []);
   return [["apply", role], ["upgrade", role], ...kubernetes.map((nodeRole) => ["upgrade-k8s", nodeRole] as const)];
 }

@@ -1,7 +1,6 @@
+import type { Role } from "../talos/role.ts";
 import type { CommandName, Risk } from "./command.ts";
 import { commandTable } from "./command-table.ts";
-
-export type NodeRole = "controlplane" | "worker";
 
 export type RepositoryRole = "read" | "triage" | "write" | "maintain" | "admin";
 
@@ -10,7 +9,7 @@ export interface PermissionRule {
   /** Command names or risks (default: all). */
   readonly commands?: readonly string[];
   /** Limits the rule to nodes with this role. */
-  readonly nodes?: NodeRole;
+  readonly nodes?: Role;
   /** The minimum repository role. */
   readonly role?: RepositoryRole;
   readonly users?: readonly string[];
@@ -67,7 +66,7 @@ export const permissionNames: readonly (CommandName | RuledRisk)[] = [
 export function ruleMatches(
   { commands, nodes }: PermissionRule,
   command: { readonly name: string; readonly risk: RuledRisk },
-  nodeRole: NodeRole | undefined,
+  nodeRole: Role | undefined,
 ): boolean {
   const isNamed = commands === undefined || commands.includes(command.name) || commands.includes(command.risk);
   return isNamed && (nodes === undefined || nodes === nodeRole);

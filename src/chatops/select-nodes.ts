@@ -1,10 +1,10 @@
 import { UserError } from "../shared/errors.ts";
 import { nearestName } from "../shared/nearest-name.ts";
-import type { NodeRole } from "./permission.ts";
+import type { Role } from "../talos/role.ts";
 
 export interface Selectable {
   readonly name: string;
-  readonly role?: NodeRole;
+  readonly role?: Role;
 }
 
 const groups = ["all", "controlplane", "workers"] as const;

@@ -1,5 +1,5 @@
 /** Names the changes that neither an apply nor its reboot activates. */
-import type { Role } from "../desired/cluster/cluster.ts";
+import type { Role } from "../talos/role.ts";
 import { findDelays, type Trigger } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 

@@ -1,6 +1,7 @@
 /** The Kubernetes components that Talos restarts when it gets a config without a reboot. */
-import type { Role } from "../desired/cluster/cluster.ts";
+
 import { type Component, staticPods } from "../talos/images/kubernetes-images.ts";
+import type { Role } from "../talos/role.ts";
 import { touchedBy } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 

@@ -1,5 +1,5 @@
 /** The result of `status`, `health` and `etcd status`: an observation and its findings. */
-import type { Role } from "../desired/cluster/cluster.ts";
+import type { Role } from "../talos/role.ts";
 import type { GateFinding } from "./gate.ts";
 import type { LiveState } from "./node-state.ts";
 

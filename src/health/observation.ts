@@ -1,9 +1,10 @@
 /** The state of a cluster at one moment, as the nodes, etcd and Kubernetes report it. */
 
-import type { Node, Role } from "../desired/cluster/cluster.ts";
+import type { Node } from "../desired/cluster/cluster.ts";
 import type { BootFacts } from "../diff/install-record.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
+import type { Role } from "../talos/role.ts";
 
 export interface ClusterObservation {
   readonly nodes: readonly ObservedNode[];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { selectNodes } from "../../src/chatops/select-nodes.ts";
-import type { Role } from "../../src/desired/cluster/cluster.ts";
+import type { Role } from "../../src/talos/role.ts";
 
 const nodes: readonly { name: string; role?: Role }[] = [
   { name: "talos-m03", role: "controlplane" },

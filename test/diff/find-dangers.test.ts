@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import type { Role } from "../../src/desired/cluster/cluster.ts";
 import { parseSecretsBundle } from "../../src/desired/layouts/read-secrets-bundle.ts";
 import {
   type CurrentNode,
@@ -11,6 +10,7 @@ import {
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { compareRevisions } from "../../src/diff/offline/compare-revisions.ts";
 import { generateConfig } from "../../src/talos/generate/generate-config.ts";
+import type { Role } from "../../src/talos/role.ts";
 import { buildMap, buildScalar } from "../../src/talos/tree/build-map.ts";
 import { mapScalars, type ScalarNode } from "../../src/talos/tree/config-node.ts";
 import { type MachineConfig, parseMachineConfig } from "../../src/talos/tree/machine-config.ts";

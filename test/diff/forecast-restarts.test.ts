@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Role } from "../../src/desired/cluster/cluster.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { forecastRestarts } from "../../src/diff/forecast-restarts.ts";
+import type { Role } from "../../src/talos/role.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 const parse = (text: string) => parseMachineConfig(`version: v1alpha1\n${text}\n`, { file: "config.yaml" });

@@ -1,8 +1,8 @@
 /** What a scenario is, what it can need from a cluster, and the checks that scenarios share. */
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import type { Role } from "../../src/desired/cluster/cluster.ts";
 import { atLeast } from "../../src/talos/images/talos-version.ts";
+import type { Role } from "../../src/talos/role.ts";
 import type { CliResult, Repository } from "./create-repository.ts";
 import { documentsOf, type SuiteNode, type Throwaway } from "./open-throwaway.ts";
 

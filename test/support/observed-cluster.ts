@@ -1,7 +1,7 @@
 /** Builds observations of a healthy cluster, with optional faults. */
 
 import type { OperationName } from "../../src/chatops/command.ts";
-import type { Node, Role } from "../../src/desired/cluster/cluster.ts";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { GateFinding } from "../../src/health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../src/health/intent.ts";
 import type {
@@ -13,6 +13,7 @@ import type {
   ObservedNode,
 } from "../../src/health/observation.ts";
 import { definitionOf } from "../../src/operations/table.ts";
+import type { Role } from "../../src/talos/role.ts";
 
 export function node(name: string, role: Role = name.includes("-m") ? "controlplane" : "worker"): Node {
   const number = Number(name.replace(/\D/g, ""));

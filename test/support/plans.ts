@@ -1,9 +1,10 @@
 /** Builds plans from live and desired YAML. */
-import type { Node, Role } from "../../src/desired/cluster/cluster.ts";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../src/diff/live-nodes.ts";
 import type { Change, DocumentDiff, ImageComparison, NodeDiff, RebootForecast } from "../../src/diff/node-diff.ts";
 import type { Plan } from "../../src/diff/plan.ts";
 import { type ErrorCode, type Note, type SourceLocation, UserError } from "../../src/shared/errors.ts";
+import type { Role } from "../../src/talos/role.ts";
 import type { ConfigNode, ConfigPath, MapNode, Origin } from "../../src/talos/tree/config-node.ts";
 import { documentKey, type MachineConfig, parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 import { Secret } from "../../src/talos/tree/secret.ts";

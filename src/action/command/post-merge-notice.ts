@@ -7,13 +7,13 @@ import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
+import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Merge } from "../../operations/on-merge/merge-ports.ts";
 import { withConsents } from "../../report/complete-hint.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import {
   callPerson,
   describeNotice,
-  type MergeNotice,
   mergeHeading,
   renderMergeNotice,
 } from "../../report/operation/render-merge-notice.ts";

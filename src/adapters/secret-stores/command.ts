@@ -1,7 +1,8 @@
 import { isAbsolute } from "node:path";
-import type { SecretLookup, SecretReference, SecretStore } from "../../desired/secrets/secret-store.ts";
+import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInside, pathOutside } from "../../shared/search-path.ts";
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import { exchangeReferences } from "./exchange-references.ts";
 import { missing } from "./find-values.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";

@@ -1,8 +1,9 @@
 /** Formats references as a program's input, and reads their values from its output. */
 import { randomBytes } from "node:crypto";
 import { parse } from "yaml";
-import type { SecretLookup, SecretReference } from "../../desired/secrets/secret-store.ts";
+import type { SecretLookup } from "../../desired/secrets/secret-store.ts";
 import { field, parseJson } from "../../shared/untrusted-json.ts";
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import { missing, plainValue } from "./find-values.ts";
 
 export interface Exchange {

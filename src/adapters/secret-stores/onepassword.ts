@@ -1,6 +1,7 @@
-import type { SecretLookup, SecretReference, SecretStore } from "../../desired/secrets/secret-store.ts";
+import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import { missing } from "./find-values.ts";
 import { type HttpOptions, type JsonServiceOptions, requestServiceJson } from "./request-json.ts";
 

@@ -6,7 +6,6 @@ import { isCredentialCommand, riskOf, selectorsOf } from "../../chatops/command-
 import { decidePermission } from "../../chatops/decide-permission.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { CommandProblem } from "../../chatops/parsed-command.ts";
-import type { NodeRole } from "../../chatops/permission.ts";
 import { commitDiffers, fromFork, headMoved, notAllowed, onlyInTerminal } from "../../chatops/refusals.ts";
 import type { RequestOrigin, RequestRecord } from "../../chatops/request-record.ts";
 import { requireOwnComment } from "../../chatops/require-own-comment.ts";
@@ -18,6 +17,7 @@ import { answerRights } from "../../report/answers/answer-permission.ts";
 import { explainProblem, type SafeAnswer } from "../../report/answers/render-answers.ts";
 import { describeDestruction } from "../../report/operation/describe-consequences.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { Role } from "../../talos/role.ts";
 import { commentOf } from "../requests/find-requests.ts";
 import type { BotCommandContext } from "./command-context.ts";
 import type { BotCommandEvent, EventLine } from "./command-event.ts";
@@ -134,7 +134,7 @@ function rightsIn({ name }: Cluster, { rights }: BotCommandContext): Rights {
 /** Checks that the requester may run the command on the cluster, or on nodes of at least one role. */
 function requireAnyPermission(command: Command, cluster: Cluster, context: BotCommandContext): void {
   const { person, rules } = rightsIn(cluster, context);
-  const decideOn = (...roles: NodeRole[]) => decidePermission(command, person, rules, roles);
+  const decideOn = (...roles: Role[]) => decidePermission(command, person, rules, roles);
   if ([decideOn(), decideOn("controlplane"), decideOn("worker")].some(({ kind }) => kind === "allowed")) return;
   throw notAllowed(command.name, cluster.name, decideOn().reason);
 }

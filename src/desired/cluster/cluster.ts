@@ -1,7 +1,8 @@
 /** The settings with defaults applied. settings-schema.ts describes each field. */
 
 import type { RebootMode, StageName } from "../../chatops/command.ts";
-import type { NodeRole, PermissionRule } from "../../chatops/permission.ts";
+import type { PermissionRule } from "../../chatops/permission.ts";
+import type { Role } from "../../talos/role.ts";
 import type { MaintenanceWindow } from "./windows.ts";
 
 export type { PermissionRule, RepositoryRole } from "../../chatops/permission.ts";
@@ -12,8 +13,6 @@ export const defaultSettingsPath = ".github/talos-chatops.yaml";
 
 /** The cluster's name in a diff if no layout is found. */
 export const unknownLayoutName = "main";
-
-export type Role = NodeRole;
 
 /** A missing role or address is read from the node's patches later. */
 export interface NodeEntry {

@@ -1,5 +1,7 @@
 /** The files and values of one node, by the settings. */
-import type { Cluster, ConfigSources, PatchLayer, Role } from "./cluster.ts";
+
+import type { Role } from "../../talos/role.ts";
+import type { Cluster, ConfigSources, PatchLayer } from "./cluster.ts";
 
 export type NodeSources = ConfigSources & { readonly fileName: string };
 

@@ -1,4 +1,5 @@
-import type { ConfigSources, NodeEntry, PatchLayer, Role } from "../cluster/cluster.ts";
+import type { Role } from "../../talos/role.ts";
+import type { ConfigSources, NodeEntry, PatchLayer } from "../cluster/cluster.ts";
 import { compareNames } from "../cluster/node-sources.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { DiscoveredNodes } from "./layout.ts";

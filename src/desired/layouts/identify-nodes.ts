@@ -3,10 +3,11 @@
 import pMap from "p-map";
 import { UserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
+import type { Role } from "../../talos/role.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import { placeholder } from "../../talos/tree/placeholder.ts";
-import type { Cluster, Node, NodeEntry, Role } from "../cluster/cluster.ts";
+import type { Cluster, Node, NodeEntry } from "../cluster/cluster.ts";
 import { layerPath, nodeSources } from "../cluster/node-sources.ts";
 import { findAddress } from "../config/find-address.ts";
 import { nodeVariables } from "../config/node-variables.ts";

@@ -1,5 +1,6 @@
 import { Document, isPair, visit } from "yaml";
-import type { Detection, HealthCheck, Role } from "../cluster/cluster.ts";
+import type { Role } from "../../talos/role.ts";
+import type { Detection, HealthCheck } from "../cluster/cluster.ts";
 import { usableName } from "../cluster/settings-schema.ts";
 import type { ProposedSecrets } from "./propose-secrets.ts";
 

@@ -1,13 +1,11 @@
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
+import { pickBundleValues, type SecretsBundle } from "../../talos/generate/secrets-bundle.ts";
 import { buildScalar } from "../../talos/tree/build-map.ts";
 import { type ConfigNode, type ScalarNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { standIn } from "../../talos/tree/placeholder.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import type { ReferenceBase } from "../sops/adapt-references.ts";
 import { readWithReferences } from "../sops/read-with-references.ts";
-
-/** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */
-export type SecretsBundle = ReturnType<typeof pickValues>;
 
 /**
  * Reads a secrets bundle from the repository without decrypting it. Encrypted values become references.
@@ -32,7 +30,7 @@ export async function readSecretsBundle(
 /** Returns a bundle of placeholders, which is the same for every revision. `file` is only the origin of its values. */
 export function standInBundle(file: string): SecretsBundle {
   const need = (path: string) => buildScalar(standIn(path), { file });
-  return pickValues(need, () => undefined);
+  return pickBundleValues(need, () => undefined);
 }
 
 /** Picks the values of a secrets bundle from its YAML. Throws `config_invalid` if a required one is missing. */
@@ -47,24 +45,5 @@ export function parseSecretsBundle(root: ConfigNode | undefined, file: string): 
     });
   };
 
-  return pickValues(need, (path) => scalarAt(root, path));
-}
-
-function pickValues(need: (path: string) => ScalarNode, find: (path: string) => ScalarNode | undefined) {
-  const authority = (name: string) => ({ crt: need(`certs.${name}.crt`), key: need(`certs.${name}.key`) });
-  const aescbc = find("secrets.aescbcencryptionsecret");
-  const secretbox = "secrets.secretboxencryptionsecret";
-  return {
-    clusterId: need("cluster.id"),
-    clusterSecret: need("cluster.secret"),
-    bootstrapToken: need("secrets.bootstraptoken"),
-    secretbox: aescbc === undefined ? need(secretbox) : find(secretbox),
-    aescbc,
-    machineToken: need("trustdinfo.token"),
-    os: authority("os"),
-    etcd: authority("etcd"),
-    kubernetes: authority("k8s"),
-    aggregator: authority("k8saggregator"),
-    serviceAccountKey: need("certs.k8sserviceaccount.key"),
-  };
+  return pickBundleValues(need, (path) => scalarAt(root, path));
 }

@@ -4,7 +4,6 @@ import { type Note, UserError } from "../../shared/errors.ts";
 import { type InstallImage, readInstallImage } from "../../talos/images/image-reference.ts";
 import { applyPatches } from "../../talos/merge/apply-patches.ts";
 import { checkReferences } from "../../talos/references/check-references.ts";
-import { configuredSchemes } from "../../talos/references/find-references.ts";
 import { placeholderScheme } from "../../talos/tree/placeholder.ts";
 import { checkNewerTalos } from "../../talos/validation/check-newer-talos.ts";
 import { validateConfig } from "../../talos/validation/validate-config.ts";
@@ -13,6 +12,7 @@ import { type NodeSources, nodeSources } from "../cluster/node-sources.ts";
 import type { DesiredNode, DesiredSchematic } from "../config/desired-node.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { watchBlanks } from "../config/watch-blanks.ts";
+import { configuredSchemes } from "../secrets/configured-schemes.ts";
 import { layoutOf } from "./table.ts";
 
 /** Its merge rules apply if neither the settings nor the install image have a version. */

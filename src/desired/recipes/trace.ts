@@ -1,6 +1,6 @@
 /** What a recipe would do for one node. Values are strings; a mark in them stands for what only a real run would know. */
 import { posix } from "node:path";
-import type { Role } from "../cluster/cluster.ts";
+import type { Role } from "../../talos/role.ts";
 
 /** The repository's text files, by path. */
 export type Texts = ReadonlyMap<string, string>;

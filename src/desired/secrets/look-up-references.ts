@@ -1,7 +1,8 @@
 import { UserError } from "../../shared/errors.ts";
 import { sopsValue } from "../../talos/references/check-references.ts";
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import { isReference } from "../../talos/references/find-references.ts";
-import type { SecretLookup, SecretReference, SecretStore } from "./secret-store.ts";
+import type { SecretLookup, SecretStore } from "./secret-store.ts";
 
 export interface LookUpOptions {
   readonly signal: AbortSignal;

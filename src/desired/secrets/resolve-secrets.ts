@@ -1,7 +1,7 @@
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import { checkReferences, formatField } from "../../talos/references/check-references.ts";
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import {
-  configuredSchemes,
   type FoundReference,
   findReferences,
   knownSchemes,
@@ -13,8 +13,9 @@ import type { ConfigDocument, MachineConfig } from "../../talos/tree/machine-con
 import { joinPieces, Secret, type SecretPiece } from "../../talos/tree/secret.ts";
 import { SubtreeCache } from "../../talos/tree/subtree-cache.ts";
 import type { SecretSettings } from "../cluster/cluster.ts";
+import { configuredSchemes } from "./configured-schemes.ts";
 import { lookUpReferences, settingFor } from "./look-up-references.ts";
-import type { SecretLookup, SecretReference, SecretStore } from "./secret-store.ts";
+import type { SecretLookup, SecretStore } from "./secret-store.ts";
 
 export type ResolvedConfig =
   | { readonly kind: "resolved"; readonly config: MachineConfig }

@@ -1,13 +1,5 @@
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-
-/** For example `ak://talos/MACHINE_TOKEN`. */
-export interface SecretReference {
-  readonly scheme: string;
-  /** What follows `://`. */
-  readonly path: string;
-  /** Scheme and path, without the delimiters around them. */
-  readonly text: string;
-}
 
 export type SecretLookup =
   /** `exact` keeps its final newlines. It is used if the reference is a whole quoted value. */

@@ -1,8 +1,9 @@
 /** Resolves `ref+sops://FILE#/path/of/key` from the files of one revision. */
 import { posix } from "node:path";
 import { unescape as percentDecode } from "node:querystring";
+import type { SecretReference } from "../../talos/references/find-references.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
-import type { SecretLookup, SecretReference } from "../secrets/secret-store.ts";
+import type { SecretLookup } from "../secrets/secret-store.ts";
 import { decryptSops } from "./decrypt-sops.ts";
 import { parseSopsFile, scalarBelow, sopsVersionOf } from "./sops-file.ts";
 

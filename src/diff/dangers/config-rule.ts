@@ -1,6 +1,7 @@
 /** The functions that the rules for configs are written in. */
-import type { Role } from "../../desired/cluster/cluster.ts";
+
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import type { Role } from "../../talos/role.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasProposal, matchItems } from "../limit-guesses.ts";
 import type { DangerRule } from "./danger.ts";

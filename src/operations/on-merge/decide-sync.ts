@@ -3,7 +3,6 @@
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
-import type { MergeNotice } from "../../report/operation/render-merge-notice.ts";
 import { UserError } from "../../shared/errors.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
@@ -17,6 +16,7 @@ import {
   wasCordoned,
 } from "../state/operation-record.ts";
 import { findHold } from "./find-hold.ts";
+import type { MergeNotice } from "./merge-notice.ts";
 import type { Merge, OnMergeContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 import { findEnd, findOutcome, findWithdrawal, isAborted, rulesOf, type SyncContext } from "./read-approval.ts";

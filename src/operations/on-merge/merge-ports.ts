@@ -3,10 +3,10 @@ import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import type { MergeNotice } from "../../report/operation/render-merge-notice.ts";
 import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
+import type { MergeNotice } from "./merge-notice.ts";
 
 /** A pull request that was merged into the default branch. */
 export interface Merge {

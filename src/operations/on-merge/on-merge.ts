@@ -2,13 +2,13 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { isAbsence } from "../../health/absent-workers.ts";
-import type { MergeNotice } from "../../report/operation/render-merge-notice.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { OperatePorts, OperationPlan } from "../engine/planning/operation-spec.ts";
 import { type HandledMerges, isAfter, isOpen, withOutcome } from "../state/merge-state.ts";
 import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, keepUnreachable, type SyncDecision } from "./decide-sync.ts";
+import type { MergeNotice } from "./merge-notice.ts";
 import type { Branch, Merge, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { approvalMs, isAborted } from "./read-approval.ts";
 import { withDesired } from "./signatures.ts";

@@ -1,5 +1,5 @@
 /** Measures how long nodes take, so that later plans can estimate their duration. */
-import type { Role } from "../../desired/cluster/cluster.ts";
+import type { Role } from "../../talos/role.ts";
 import type { NodeProgress, OperationProgress, StepName, StepProgress } from "./operation.ts";
 
 /** What one node goes through. `kubernetes` is one version step. */

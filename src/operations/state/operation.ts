@@ -1,6 +1,7 @@
 /** The progress of an operation. Step names and states are part of the result JSON, so don't rename them. */
-import type { Role, StageName } from "../../desired/cluster/cluster.ts";
+import type { StageName } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { Role } from "../../talos/role.ts";
 
 export type StepName =
   | StageName

@@ -1,5 +1,5 @@
 /** The batches of a plan. They are part of the result JSON, so don't rename a field. */
-import type { Role } from "../../desired/cluster/cluster.ts";
+import type { Role } from "../../talos/role.ts";
 import type { TaskKind } from "./durations.ts";
 
 export interface PlannedBatches {

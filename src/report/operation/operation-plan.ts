@@ -1,6 +1,6 @@
 import type { OperationCommand, Risk } from "../../chatops/command.ts";
 import { findCommandOfLine } from "../../chatops/command-table.ts";
-import type { Node, Role } from "../../desired/cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
@@ -13,6 +13,7 @@ import type { PlannedBatches } from "../../operations/state/planned-batches.ts";
 import type { PlannedJob } from "../../operations/state/planned-job.ts";
 import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
+import type { Role } from "../../talos/role.ts";
 import { completeHint, completeHints, inComment, type Reader, withConsents } from "../complete-hint.ts";
 import { type GrantLine, isGrant } from "../render-grants.ts";
 import { describeConsequences } from "./describe-consequences.ts";

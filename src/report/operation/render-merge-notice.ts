@@ -1,28 +1,13 @@
 /** What a merged pull request is told about its sync, besides the progress. */
 
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
-import type { GateFinding } from "../../health/gate.ts";
+import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import type { NodeState } from "../../operations/state/operation.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
 import { reviewText } from "./command-status.ts";
-
-export type MergeNotice =
-  | { readonly kind: "unchanged" | "succeeded" }
-  | { readonly kind: "not-active"; readonly changes: readonly Pick<GateFinding, "message" | "hint">[] }
-  /** Workers were left out. `isOpen`: the scheduled runs wait for those that are off. */
-  | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
-  | { readonly kind: "blocked"; readonly needsConsent?: boolean }
-  | { readonly kind: "waiting" | "held" | "asked" | "outdated"; readonly reason: string }
-  | { readonly kind: "superseded"; readonly by: number }
-  | {
-      readonly kind: "failed" | "cancelled";
-      readonly reason?: string;
-      readonly nodes: readonly { readonly name: string; readonly state: NodeState }[];
-    };
 
 export interface NoticeContext extends ReportContext {
   readonly cluster: string;

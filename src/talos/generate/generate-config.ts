@@ -1,11 +1,12 @@
 /** A secrets bundle comes in. The config that `talosctl gen config --with-secrets` writes goes out. */
-import type { Role } from "../../desired/cluster/cluster.ts";
-import type { SecretsBundle } from "../../desired/layouts/read-secrets-bundle.ts";
+
 import { UserError } from "../../shared/errors.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
+import type { Role } from "../role.ts";
 import { buildMap, type MapData } from "../tree/build-map.ts";
 import { type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
 import { documentId, type MachineConfig } from "../tree/machine-config.ts";
+import type { SecretsBundle } from "./secrets-bundle.ts";
 
 /** Values are nodes, so that the config keeps the lines that they come from. */
 export interface GeneratorInput {

@@ -1,6 +1,13 @@
-import type { SecretSettings } from "../../desired/cluster/cluster.ts";
-import type { SecretReference } from "../../desired/secrets/secret-store.ts";
 import { memoize } from "../../shared/memoize.ts";
+
+/** For example `ak://talos/MACHINE_TOKEN`. */
+export interface SecretReference {
+  readonly scheme: string;
+  /** What follows `://`. */
+  readonly path: string;
+  /** Scheme and path, without the delimiters around them. */
+  readonly text: string;
+}
 
 export interface FoundReference extends SecretReference {
   /** The range that the secret replaces. It includes 1Password's braces and the closing `+` of vals. */
@@ -20,11 +27,6 @@ export const knownSchemes: readonly string[] = [
   ...["bao", "onepassword", "onepasswordconnect", "openbao", "pass", "sops", "vault"],
   ...["akv", "awssecrets", "awssm", "awsssm", "azkv", "azurekeyvault", "gcpsecrets", "gcpsm", "gsm", "ssm"],
 ];
-
-/** Lists the built-in schemes and those that the settings add. */
-export function configuredSchemes({ file, commands }: SecretSettings): readonly string[] {
-  return [...wellKnownSchemes, "ref+sops", ...(file ? ["file"] : []), ...Object.keys(commands)];
-}
 
 /**
  * Finds secret references in a scalar's text, from left to right. As in their own tools, a reference is as long as its

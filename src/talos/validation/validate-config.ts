@@ -1,12 +1,12 @@
 /** A merged config comes in. What `talosctl validate --mode metal` would report goes out, with template lines. */
 
-import type { Role } from "../../desired/cluster/cluster.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import { documentFields } from "../fields/find-field.ts";
 import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
 import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
 import { knownSchemes } from "../references/find-references.ts";
+import type { Role } from "../role.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { hasPlaceholder } from "../tree/placeholder.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";

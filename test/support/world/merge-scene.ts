@@ -5,6 +5,7 @@ import type { Identity } from "../../../src/chatops/permission.ts";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
+import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
 import type {
   Merge,
   MergeHistory,
@@ -17,7 +18,6 @@ import { formatReceipt, openSigner } from "../../../src/operations/on-merge/sign
 import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
-import type { MergeNotice } from "../../../src/report/operation/render-merge-notice.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { portsOf, readCluster, type SceneOptions } from "./operate-scene.ts";

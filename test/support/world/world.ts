@@ -5,7 +5,7 @@ import type { InvariantRule } from "../../../simulators/invariants/cluster-invar
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-writes.ts";
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
-import type { Node, Role } from "../../../src/desired/cluster/cluster.ts";
+import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
 import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type {
@@ -22,6 +22,7 @@ import type { MergeState } from "../../../src/operations/state/merge-state.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
 import { atLeast } from "../../../src/talos/images/talos-version.ts";
+import type { Role } from "../../../src/talos/role.ts";
 import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Role } from "../../../src/desired/cluster/cluster.ts";
 import { documentFields, existsIn } from "../../../src/talos/fields/find-field.ts";
+import type { Role } from "../../../src/talos/role.ts";
 import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
 import { validateConfig } from "../../../src/talos/validation/validate-config.ts";
 import { accepted, configWith, refused } from "./cases.ts";

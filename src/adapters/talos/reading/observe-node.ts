@@ -2,8 +2,9 @@
 
 import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
-import type { Node, Role } from "../../../desired/cluster/cluster.ts";
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
+import type { Role } from "../../../talos/role.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
 import {

@@ -1,7 +1,6 @@
 /** One node of talconfig.yaml comes in. Its patches for topf and the config that they have to produce go out. */
 
 import { refusal } from "../../../desired/config/remarks.ts";
-import type { SecretsBundle } from "../../../desired/layouts/read-secrets-bundle.ts";
 import { buildConfig, type PatchStep } from "../../../desired/layouts/talhelper/build-config.ts";
 import type { TalhelperNode } from "../../../desired/layouts/talhelper/read-node.ts";
 import type { PatchScope } from "../../../desired/layouts/talhelper/read-patch.ts";
@@ -10,6 +9,7 @@ import { entriesOf, isEncrypted, type Talconfig } from "../../../desired/layouts
 import { mark } from "../../../desired/layouts/talhelper/variables.ts";
 import { requiredAt } from "../../../desired/layouts/topf/topf-file.ts";
 import { findField } from "../../../talos/fields/find-field.ts";
+import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
 import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
 import { type ConfigNode, equalNodes, meaning, nodeAt, scalarAt } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";

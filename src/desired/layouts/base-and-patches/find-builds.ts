@@ -1,7 +1,7 @@
 /** The repository's files in, each node's layers out: as its recipes build them, or else as the file names suggest. */
 
 import { posix } from "node:path";
-import type { Role } from "../../cluster/cluster.ts";
+import type { Role } from "../../../talos/role.ts";
 import { compareNames } from "../../cluster/node-sources.ts";
 import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
 import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";

@@ -1,6 +1,6 @@
 /** Builds in, each node's complete list of patches out. */
 import { posix } from "node:path";
-import type { Role } from "../../cluster/cluster.ts";
+import type { Role } from "../../../talos/role.ts";
 import type { Recipe } from "../../recipes/recipe.ts";
 import type { Generation, Layer } from "../../recipes/trace.ts";
 import {

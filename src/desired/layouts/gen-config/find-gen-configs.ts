@@ -1,6 +1,6 @@
 /** The repository's files in, the clusters that its recipes build with `talosctl gen config` out. Nothing is guessed. */
 import { isDeepStrictEqual } from "node:util";
-import type { Role } from "../../cluster/cluster.ts";
+import type { Role } from "../../../talos/role.ts";
 import type { Texts } from "../../recipes/trace.ts";
 import { agreeOn, buildRole, type GeneratedNode } from "./build-nodes.ts";
 import {

@@ -1,6 +1,6 @@
 /** The repository's files in, the patches that belong to one node out, with what the repository says of its role. */
 import { posix } from "node:path";
-import type { Role } from "../../cluster/cluster.ts";
+import type { Role } from "../../../talos/role.ts";
 import { compareNames } from "../../cluster/node-sources.ts";
 import { namePattern } from "../../cluster/settings-schema.ts";
 import { talosFileKind } from "../../config/talos-files.ts";

@@ -1,7 +1,7 @@
 /** What talosctl would build in a recipe that starts from `talosctl gen config`. */
 import { posix } from "node:path";
+import type { Role } from "../../../talos/role.ts";
 import { placeholder } from "../../../talos/tree/placeholder.ts";
-import type { Role } from "../../cluster/cluster.ts";
 import { followProgram, readOptions } from "../../recipes/follow-program.ts";
 import { type Shell, type ShellResult, success, write } from "../../recipes/follow-shell.ts";
 import { readData } from "../../recipes/read-data.ts";

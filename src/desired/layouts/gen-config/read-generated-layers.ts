@@ -1,10 +1,11 @@
 /** `config.generate` comes in. The config that the patches start from goes out. */
 
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
+import type { Role } from "../../../talos/role.ts";
 import { buildScalar } from "../../../talos/tree/build-map.ts";
 import { withGuess } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
-import type { Cluster, Detection, GenerateSettings, Node, Role } from "../../cluster/cluster.ts";
+import type { Cluster, Detection, GenerateSettings, Node } from "../../cluster/cluster.ts";
 import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { ConfigLayers } from "../../config/desired-node.ts";
 import { nodeVariables, type VariableScope } from "../../config/node-variables.ts";

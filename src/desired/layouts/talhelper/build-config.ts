@@ -2,6 +2,7 @@
 
 import type { Note } from "../../../shared/errors.ts";
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
+import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
 import { applyPatches } from "../../../talos/merge/apply-patches.ts";
 import { readPatchDocuments } from "../../../talos/merge/parse-patch.ts";
 import { buildMap } from "../../../talos/tree/build-map.ts";
@@ -17,7 +18,6 @@ import {
 import { documentId, type MachineConfig } from "../../../talos/tree/machine-config.ts";
 import { refusal, startPositionOf } from "../../config/remarks.ts";
 import { adaptReferences } from "../../sops/adapt-references.ts";
-import type { SecretsBundle } from "../read-secrets-bundle.ts";
 import { requiredAt } from "../topf/topf-file.ts";
 import { fieldPatches } from "./field-patches.ts";
 import { type TalhelperNode, withNodeValues } from "./read-node.ts";

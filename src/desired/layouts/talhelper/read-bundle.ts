@@ -1,5 +1,6 @@
+import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
-import { parseSecretsBundle, readSecretsBundle, type SecretsBundle } from "../read-secrets-bundle.ts";
+import { parseSecretsBundle, readSecretsBundle } from "../read-secrets-bundle.ts";
 import { aescbcVariable } from "./field-patches.ts";
 import { isEncrypted, type Talconfig } from "./talconfig.ts";
 import { hasMark } from "./variables.ts";

@@ -1,8 +1,8 @@
 import { emptySchematic } from "../../../talos/images/image-reference.ts";
+import type { Role } from "../../../talos/role.ts";
 import { resolveSchematicId, unknownId } from "../../../talos/schematic/schematic-id.ts";
 import { type ConfigNode, mapScalars, nodeAt, scalarAt, scalarsOf, withText } from "../../../talos/tree/config-node.ts";
 import { encodeYaml } from "../../../talos/tree/encode-yaml.ts";
-import type { Role } from "../../cluster/cluster.ts";
 import { refusal } from "../../config/remarks.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { Struct } from "../../templates/go/values.ts";

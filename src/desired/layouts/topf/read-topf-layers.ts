@@ -2,6 +2,7 @@
 
 import type { Note } from "../../../shared/errors.ts";
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
+import type { SecretsBundle } from "../../../talos/generate/secrets-bundle.ts";
 import { emptySchematic } from "../../../talos/images/image-reference.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
 import { sopsValue } from "../../../talos/references/check-references.ts";
@@ -17,7 +18,7 @@ import type { RenderContext } from "../../config/open-render-context.ts";
 import { readRequired } from "../../sops/read-with-references.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { type GoValue, Placeholder } from "../../templates/go/values.ts";
-import { readSecretsBundle, type SecretsBundle, standInBundle } from "../read-secrets-bundle.ts";
+import { readSecretsBundle, standInBundle } from "../read-secrets-bundle.ts";
 import { type Render, readPatches } from "./read-patches.ts";
 import { templateData } from "./template-data.ts";
 import {

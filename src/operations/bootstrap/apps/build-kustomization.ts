@@ -1,6 +1,7 @@
+import { configuredSchemes } from "../../../desired/secrets/configured-schemes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { sopsValue } from "../../../talos/references/check-references.ts";
-import { configuredSchemes, findReferences } from "../../../talos/references/find-references.ts";
+import { findReferences } from "../../../talos/references/find-references.ts";
 import { type ConfigNode, childrenOf, nodeAt } from "../../../talos/tree/config-node.ts";
 import { parseYaml } from "../../../talos/tree/parse-yaml.ts";
 import { toPlain } from "../../../talos/tree/to-plain.ts";

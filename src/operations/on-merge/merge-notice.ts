@@ -1,0 +1,17 @@
+import type { GateFinding } from "../../health/gate.ts";
+import type { NodeState } from "../state/operation.ts";
+
+/** What became of a merge. The merged pull request is told. */
+export type MergeNotice =
+  | { readonly kind: "unchanged" | "succeeded" }
+  | { readonly kind: "not-active"; readonly changes: readonly Pick<GateFinding, "message" | "hint">[] }
+  /** Workers were left out. `isOpen`: the scheduled runs wait for those that are off. */
+  | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
+  | { readonly kind: "blocked"; readonly needsConsent?: boolean }
+  | { readonly kind: "waiting" | "held" | "asked" | "outdated"; readonly reason: string }
+  | { readonly kind: "superseded"; readonly by: number }
+  | {
+      readonly kind: "failed" | "cancelled";
+      readonly reason?: string;
+      readonly nodes: readonly { readonly name: string; readonly state: NodeState }[];
+    };

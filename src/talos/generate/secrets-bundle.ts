@@ -1,0 +1,24 @@
+import type { ScalarNode } from "../tree/config-node.ts";
+
+/** What `talosctl gen secrets` writes. Each value is plain text or a secret reference. */
+export type SecretsBundle = ReturnType<typeof pickBundleValues>;
+
+/** Picks a bundle's values by their paths in its YAML. `need` reads a required value, and `find` an optional one. */
+export function pickBundleValues(need: (path: string) => ScalarNode, find: (path: string) => ScalarNode | undefined) {
+  const authority = (name: string) => ({ crt: need(`certs.${name}.crt`), key: need(`certs.${name}.key`) });
+  const aescbc = find("secrets.aescbcencryptionsecret");
+  const secretbox = "secrets.secretboxencryptionsecret";
+  return {
+    clusterId: need("cluster.id"),
+    clusterSecret: need("cluster.secret"),
+    bootstrapToken: need("secrets.bootstraptoken"),
+    secretbox: aescbc === undefined ? need(secretbox) : find(secretbox),
+    aescbc,
+    machineToken: need("trustdinfo.token"),
+    os: authority("os"),
+    etcd: authority("etcd"),
+    kubernetes: authority("k8s"),
+    aggregator: authority("k8saggregator"),
+    serviceAccountKey: need("certs.k8sserviceaccount.key"),
+  };
+}
