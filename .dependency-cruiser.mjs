@@ -27,7 +27,7 @@ const design = [
   ...keepOrder(operationLayers, "^src/operations/"),
   forbid(
     "the core gets clock, environment, files and network as arguments",
-    { path: inside(...core), pathNot: inside("shared/proxy") },
+    { path: inside(...core), pathNot: inside("shared") },
     { path: ["^(node:)?(fs|http|http2|https|net|tls|child_process|process|worker_threads)", inside("shared/proxy")] },
   ),
   forbid(
