@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
-import { evidenceTable } from "../../src/diff/evidence.ts";
-import { signals } from "../../src/operations/rules/signals.ts";
+import { evidenceTable } from "../../src/diff/effects.ts";
+import { signals } from "../../src/operations/rules/obstacles.ts";
 import { findSymptom } from "../../src/report/help-entries.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
@@ -18,9 +18,9 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/commands.md": commandsPage,
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
-  "docs/reference/evidence.md": () => fillTables("docs/reference/evidence.md", evidenceTables()),
+  "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", evidenceTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
-  "docs/reference/signals.md": () => fillTables("docs/reference/signals.md", signalTables()),
+  "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", signalTables()),
   "docs/settings.schema.json": settingsJsonSchema,
   ...exampleWorkflows,
 };

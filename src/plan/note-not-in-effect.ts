@@ -1,6 +1,6 @@
 /** A node can have the repository's config, and still not run it. */
 import pMap from "p-map";
-import { evidenceNames } from "../diff/evidence.ts";
+import { evidenceNames } from "../diff/effects.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../health/effects/describe-mismatches.ts";
 import type { Abortable } from "../health/probes.ts";

@@ -2,7 +2,7 @@
 
 import pMap from "p-map";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import type { EvidenceName } from "../../diff/evidence.ts";
+import type { EvidenceName } from "../../diff/effects.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { GateFinding } from "../gate.ts";

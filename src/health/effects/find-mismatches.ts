@@ -1,6 +1,6 @@
 /** A node and the evidence to look at come in. What its config asks for, but doesn't run, goes out. */
 
-import type { EvidenceName } from "../../diff/evidence.ts";
+import type { EvidenceName } from "../../diff/effects.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
 import { findKubeletRouteMismatches, findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";

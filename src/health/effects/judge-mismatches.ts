@@ -1,6 +1,6 @@
 /** Decides which of a node's mismatches count against a change. */
 import { sha256 } from "../../diff/digest-plan.ts";
-import { type EvidenceName, type ExpectedEffects, evidenceNames, evidenceTable } from "../../diff/evidence.ts";
+import { type EvidenceName, type ExpectedEffects, evidenceNames, evidenceTable } from "../../diff/effects.ts";
 import type { Symptom } from "../node-symptoms.ts";
 import type { Mismatch } from "./mismatch.ts";
 

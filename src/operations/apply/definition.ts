@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { compareImages } from "../../diff/compare-images.ts";
-import { expectEffects } from "../../diff/evidence.ts";
+import { expectEffects } from "../../diff/effects.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";

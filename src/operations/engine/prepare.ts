@@ -8,7 +8,7 @@ import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { openRevision, withoutUploads } from "../../plan/open-revision.ts";
 import { UserError } from "../../shared/errors.ts";
-import { judgePlan } from "../rules/signals.ts";
+import { judgePlan } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
 import { type LockReading, readLock } from "./gates/gate-lock.ts";
 import type { BoundPlan } from "./planning/bind-plan.ts";

@@ -3,7 +3,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
 import type { Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
-import { signalOf } from "./signals.ts";
+import { signalOf } from "./obstacles.ts";
 
 /** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
 export function canRunChecks({ members, seen }: Board<Glance>): boolean {

@@ -12,7 +12,7 @@ import {
 } from "../state/operation-record.ts";
 import type { Board, Member } from "./board.ts";
 import type { Failure } from "./rollout.ts";
-import { type SignalName, signalOf, signals } from "./signals.ts";
+import { type SignalName, signalOf, signals } from "./obstacles.ts";
 
 /** Names a symptom in the journal: `service/etcd`. */
 export function keyOf({ kind, name }: Symptom): string {

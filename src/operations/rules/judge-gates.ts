@@ -10,7 +10,7 @@ import { excuseDamage, gateLastMembers, gateSpread, isRepair } from "../../healt
 import type { Reason } from "../state/operation.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
 import type { Wait } from "./rollout.ts";
-import { signalOf } from "./signals.ts";
+import { signalOf } from "./obstacles.ts";
 
 export type Verdict =
   | { readonly kind: "go" }

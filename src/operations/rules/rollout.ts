@@ -7,7 +7,7 @@ import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Reason } from "../state/operation.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
-import type { SignalName } from "./signals.ts";
+import type { SignalName } from "./obstacles.ts";
 import type { Work } from "./work.ts";
 
 /** The approved plan for one walk through some nodes: a command, a round of a sync, or a Kubernetes component. */

@@ -11,7 +11,7 @@ import { awaitChecks, findWorseChecks } from "./judge-checks.ts";
 import { judgeGates, type Verdict } from "./judge-gates.ts";
 import { type Candidate, type findNext, fitsBeside } from "./order-work.ts";
 import type { ChangeAction, Decision } from "./rollout.ts";
-import { signalOf } from "./signals.ts";
+import { signalOf } from "./obstacles.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 type Readiness =

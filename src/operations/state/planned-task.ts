@@ -1,4 +1,4 @@
-import type { ExpectedEffects } from "../../diff/evidence.ts";
+import type { ExpectedEffects } from "../../diff/effects.ts";
 import type { NodeIntent } from "../../health/intent.ts";
 
 /** What a plan says about the work on one node. */

@@ -1,4 +1,4 @@
-import type { ExpectedEffects } from "../../diff/evidence.ts";
+import type { ExpectedEffects } from "../../diff/effects.ts";
 import type { DocumentDiff, RebootForecast } from "../../diff/node-diff.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Component } from "../../talos/images/kubernetes-images.ts";

@@ -5,7 +5,7 @@ import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import { expectEffects } from "../../diff/evidence.ts";
+import { expectEffects } from "../../diff/effects.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { DocumentDiff } from "../../diff/node-diff.ts";

@@ -24,7 +24,7 @@ import { requireGo } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll } from "../execution/poll.ts";
 import { judgeErrors } from "../rules/judge-gates.ts";
-import { signalOf } from "../rules/signals.ts";
+import { signalOf } from "../rules/obstacles.ts";
 import { isWritten } from "../state/object-change.ts";
 import { desiredKubernetesVersion } from "./desired-version.ts";
 import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";

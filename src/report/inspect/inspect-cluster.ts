@@ -7,7 +7,7 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
 import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
-import { evidenceNames } from "../../diff/evidence.ts";
+import { evidenceNames } from "../../diff/effects.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";

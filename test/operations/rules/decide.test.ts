@@ -6,7 +6,7 @@ import type { Journaled } from "../../../src/operations/rules/board.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
 import { hashFailures } from "../../../src/operations/rules/judge-checks.ts";
 import type { Decision, FailedCheck, Failure, Situation } from "../../../src/operations/rules/rollout.ts";
-import { judgePlan, meaningOf, signals } from "../../../src/operations/rules/signals.ts";
+import { judgePlan, meaningOf, signals } from "../../../src/operations/rules/obstacles.ts";
 import { toWork } from "../../../src/operations/rules/work.ts";
 import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
 import {

@@ -13,7 +13,7 @@ import { DialError } from "./channel.ts";
 import { classifyConnection } from "./classify-connection.ts";
 import { classifyStatus } from "./classify-status.ts";
 import type { DataCallOptions, Sessions } from "./stream-data.ts";
-import { type NodeWatch, watchNode } from "./watch-node.ts";
+import { type NodeWatch, watchNode } from "./start-heartbeat.ts";
 
 export interface NodeCall<Value> {
   /** Completes "Cannot …". */

@@ -12,7 +12,7 @@ import {
   ownersOf,
   prefer,
   roleOf,
-} from "./evidence.ts";
+} from "./clues.ts";
 import type { Build } from "./follow-talosctl.ts";
 
 export interface GeneratedNode extends Pick<Generation, "options"> {

@@ -13,7 +13,7 @@ import {
   prefer,
   roleOf,
   roles,
-} from "./evidence.ts";
+} from "./clues.ts";
 import { type NodePatches, onlyValue } from "./find-node-patches.ts";
 import type { Build } from "./follow-talosctl.ts";
 

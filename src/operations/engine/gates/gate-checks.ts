@@ -5,7 +5,7 @@ import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { runChecks, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { meaningOf, signalOf } from "../../rules/signals.ts";
+import { meaningOf, signalOf } from "../../rules/obstacles.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Runs the checks once, if the operation changes a node in a rollout. */

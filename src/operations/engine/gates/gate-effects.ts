@@ -1,5 +1,5 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
-import { evidenceTable } from "../../../diff/evidence.ts";
+import { evidenceTable } from "../../../diff/effects.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
 import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";

@@ -7,7 +7,7 @@ import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { signalOfSymptoms } from "../../rules/judge-failure.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
-import { meaningOf } from "../../rules/signals.ts";
+import { meaningOf } from "../../rules/obstacles.ts";
 import { isStale } from "../../rules/stale-decision.ts";
 import {
   baselineOf,

@@ -11,7 +11,7 @@ import { type Board, type Glance, toBoard } from "../../rules/board.ts";
 import { canRunChecks } from "../../rules/judge-checks.ts";
 import { type Candidate, findNext } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
-import { meaningOf } from "../../rules/signals.ts";
+import { meaningOf } from "../../rules/obstacles.ts";
 import type { Reason } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";

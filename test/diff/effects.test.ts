@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
-import { evidenceTable, expectEffects } from "../../src/diff/evidence.ts";
+import { evidenceTable, expectEffects } from "../../src/diff/effects.ts";
 import type { Field } from "../../src/talos/fields/field.ts";
 import { documentFields, findField } from "../../src/talos/fields/find-field.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
