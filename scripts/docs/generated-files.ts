@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
-import { evidenceTable } from "../../src/diff/effects.ts";
-import { signals } from "../../src/operations/rules/obstacles.ts";
+import { effectTable } from "../../src/diff/effects.ts";
+import { obstacles } from "../../src/operations/rules/obstacles.ts";
 import { findSymptom } from "../../src/report/help-entries.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
@@ -18,9 +18,9 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/commands.md": commandsPage,
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
-  "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", evidenceTables()),
+  "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", effectTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
-  "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", signalTables()),
+  "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", obstacleTables()),
   "docs/settings.schema.json": settingsJsonSchema,
   ...exampleWorkflows,
 };
@@ -63,17 +63,17 @@ function errorTables(): Tables {
   return { codes: [["Code", "Cause", "Fix"], ...rows.toSorted()] };
 }
 
-function evidenceTables(): Tables {
-  const rows = Object.values(evidenceTable).map(({ seen, fields }) => [
+function effectTables(): Tables {
+  const rows = Object.values(effectTable).map(({ seen, fields }) => [
     seen,
     fields.map((field) => `\`${field}\``).join(", "),
   ]);
-  return { evidence: [["What is verified", "Fields"], ...rows] };
+  return { effects: [["What is verified", "Fields"], ...rows] };
 }
 
-function signalTables(): Tables {
+function obstacleTables(): Tables {
   const code = (text: string | undefined) => (text === undefined ? "" : `\`${text}\``);
-  const rows = Object.values(signals).map(({ seen, meaning, limit, consent, refusesStart, codes = [] }) => [
+  const rows = Object.values(obstacles).map(({ seen, meaning, limit, consent, refusesStart, codes = [] }) => [
     seen,
     meaning.replace("-", " "),
     code(limit),
@@ -82,6 +82,9 @@ function signalTables(): Tables {
     codes.map(code).join(", "),
   ]);
   return {
-    signals: [["What the operation sees", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"], ...rows],
+    obstacles: [
+      ["What the operation sees", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"],
+      ...rows,
+    ],
   };
 }

@@ -8,7 +8,7 @@ import type { LiveNode } from "./live-nodes.ts";
 import type { PlanDigest } from "./plan.ts";
 
 /** The inputs of a node's diff. A side that couldn't be read is undefined. */
-export interface NodeEvidence {
+export interface NodeConfigs {
   readonly name: string;
   readonly desired?: DesiredNode;
   readonly live?: LiveNode;
@@ -17,7 +17,7 @@ export interface NodeEvidence {
 export interface DigestInput {
   readonly revision: string;
   readonly command: string;
-  readonly nodes: readonly NodeEvidence[];
+  readonly nodes: readonly NodeConfigs[];
   /** Additional parts, by name. */
   readonly more?: Readonly<Record<string, string>>;
 }
@@ -42,7 +42,7 @@ export function extendDigest(base: PlanDigest["parts"], more: Readonly<Record<st
   return { value: sha256(JSON.stringify(parts)), parts };
 }
 
-function nodeParts({ name, desired, live }: NodeEvidence, revision: string): readonly (readonly [string, string])[] {
+function nodeParts({ name, desired, live }: NodeConfigs, revision: string): readonly (readonly [string, string])[] {
   const documents = desired?.config.documents.map(({ root }) => canonicalText(root, "names")) ?? [];
   const image = [desired?.image, desired?.schematic?.id, live?.version, live?.schematicId];
   const pending = live && pendingInstall(live);

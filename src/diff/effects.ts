@@ -1,12 +1,12 @@
 /**
  * What shows that a change to a config field is in effect. The source is the controllers in Talos' `machined`.
  *
- * Every field is in this table, also those without evidence. After a change, run `npm run generate:docs`.
+ * Every field is in this table, also those whose effect Talos doesn't show. After a change, run `npm run generate:docs`.
  */
 import { findDelays, touchedBy } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
-export interface Evidence {
+export interface Effect {
   /** For the reference. */
   readonly seen: string;
   /** As `DelayRule.fields`. */
@@ -150,19 +150,19 @@ const table = {
         KubeCoreDNS KubeFlannelCNI FilesystemScrub FilesystemTrim LVMLogicalVolume LVMVolumeGroup RAIDArray`),
     ],
   },
-} as const satisfies Record<string, Evidence>;
+} as const satisfies Record<string, Effect>;
 
-export type EvidenceName = keyof typeof table;
-export const evidenceTable: Readonly<Record<EvidenceName, Evidence>> = table;
+export type EffectName = keyof typeof table;
+export const effectTable: Readonly<Record<EffectName, Effect>> = table;
 // `Object.keys` doesn't keep the type of the keys.
-export const evidenceNames = Object.keys(table) as readonly EvidenceName[];
+export const effectNames = Object.keys(table) as readonly EffectName[];
 
 /** How a change can be verified on one node. */
 export interface ExpectedEffects {
-  readonly evidence: readonly EvidenceName[];
+  readonly names: readonly EffectName[];
   /** The controllers that may fail until the node has its new image. */
   readonly excused: readonly string[];
-  /** The changed fields that become active without evidence. They are from the table, so they have no config text. */
+  /** The changed fields that become active without a visible effect. They are from the table, so they have no config text. */
   readonly unverified: readonly string[];
 }
 
@@ -173,11 +173,11 @@ export interface EffectOptions {
   readonly awaitsImage: boolean;
 }
 
-/** Looks up the evidence for each change. A field that the table doesn't know is from a newer Talos, and has none. */
+/** Looks up the effect of each change. A field that the table doesn't know is from a newer Talos, and has none. */
 export function expectEffects(documents: readonly DocumentDiff[], options: EffectOptions): ExpectedEffects {
   const { version, platform, awaitsImage } = options;
-  const isAvailable = (name: EvidenceName) => {
-    const { needsImage, needsMachine } = evidenceTable[name];
+  const isAvailable = (name: EffectName) => {
+    const { needsImage, needsMachine } = effectTable[name];
     return name !== "none" && !(needsImage && awaitsImage) && !(needsMachine && platform === "container");
   };
 
@@ -192,15 +192,15 @@ export function expectEffects(documents: readonly DocumentDiff[], options: Effec
   const names = [...new Set(found.map(({ name }) => name))];
   const unverified = found.filter(({ name, isInactive }) => !isAvailable(name) && !isInactive);
   return {
-    evidence: names.filter(isAvailable),
-    excused: awaitsImage ? names.flatMap((name) => evidenceTable[name].needsImage ?? []) : [],
+    names: names.filter(isAvailable),
+    excused: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
     unverified: [...new Set(unverified.map(({ field }) => field))],
   };
 }
 
-function findRows(touches: (field: string) => boolean): readonly { name: EvidenceName; field: string }[] {
-  const rows = evidenceNames.flatMap((name) =>
-    evidenceTable[name].fields.filter(touches).map((field) => ({ name, field })),
+function findRows(touches: (field: string) => boolean): readonly { name: EffectName; field: string }[] {
+  const rows = effectNames.flatMap((name) =>
+    effectTable[name].fields.filter(touches).map((field) => ({ name, field })),
   );
   return rows.length > 0 ? rows : [{ name: "none", field: "fields of a newer Talos" }];
 }

@@ -78,7 +78,7 @@ export async function compareWithLive(
     );
     const compared = desired
       .map((result, index) => compareLiveNode(result, readings[index], redactor, schematics[index]))
-      .map(({ diff, evidence }) => ({ diff: noteAbsent(diff, optional), evidence }));
+      .map(({ diff, configs }) => ({ diff: noteAbsent(diff, optional), configs }));
     for (const config of configsOf(desired)) redactor.learnProposed(config);
     if (trusted && request.marksPending) return await withPending(compared, built, trusted, request, stores);
     return await noteNotInEffect(compared, await access, redactor, context);
@@ -149,7 +149,7 @@ async function withPending(
   stores: readonly SecretStore[],
 ): Promise<readonly Compared[]> {
   const readings = new Map(
-    compared.map(({ evidence: { name, live } }) => [name, live && { kind: "read" as const, live }]),
+    compared.map(({ configs: { name, live } }) => [name, live && { kind: "read" as const, live }]),
   );
 
   let bases = trusted.built;
@@ -159,9 +159,9 @@ async function withPending(
   }
 
   const [headOf, baseOf] = [byName(heads), byName(bases)];
-  const sides = compared.map(({ diff, evidence }) => {
-    const [head, base] = [headOf.get(evidence.name), baseOf.get(evidence.name)];
-    return { diff: head && base ? markPending(diff, head, base) : diff, evidence, head, base };
+  const sides = compared.map(({ diff, configs }) => {
+    const [head, base] = [headOf.get(configs.name), baseOf.get(configs.name)];
+    return { diff: head && base ? markPending(diff, head, base) : diff, configs, head, base };
   });
   if (!sides.some(isUnseen)) return sides;
 
@@ -171,7 +171,7 @@ async function withPending(
   return noteUnseen(
     sides.map((side) => ({
       ...side,
-      resolved: { head: side.evidence.desired, base: resolved.get(side.evidence.name) },
+      resolved: { head: side.configs.desired, base: resolved.get(side.configs.name) },
     })),
   );
 }
@@ -224,7 +224,7 @@ function compareLiveNode(
   if (reading === undefined) throw new Error(`${name} was not read`);
   if (reading.kind === "problem") {
     const { node, notes } = desired;
-    return { diff: { kind: "unreachable", node, problem: reading.problem, notes }, evidence: { name, desired } };
+    return { diff: { kind: "unreachable", node, problem: reading.problem, notes }, configs: { name, desired } };
   }
 
   try {
@@ -233,7 +233,7 @@ function compareLiveNode(
     for (const config of [liveConfig.config, liveConfig.persistent].filter((parsed) => parsed !== undefined)) {
       redactor.learn(config);
     }
-    return { diff: compareNode(desired, live, liveConfig, schematic), evidence: { name, desired, live } };
+    return { diff: compareNode(desired, live, liveConfig, schematic), configs: { name, desired, live } };
   } catch (error) {
     if (error instanceof UserError) return invalid(name, error);
     throw error;

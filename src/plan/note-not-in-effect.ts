@@ -1,6 +1,6 @@
 /** A node can have the repository's config, and still not run it. */
 import pMap from "p-map";
-import { evidenceNames } from "../diff/effects.ts";
+import { effectNames } from "../diff/effects.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../health/effects/describe-mismatches.ts";
 import type { Abortable } from "../health/probes.ts";
@@ -16,18 +16,18 @@ export async function noteNotInEffect(
 ): Promise<readonly Compared[]> {
   if (nodes === undefined) return compared;
 
-  const note = async ({ diff, evidence }: Compared): Promise<Compared> => {
-    if (diff.kind !== "changed" && diff.kind !== "unchanged") return { diff, evidence };
+  const note = async ({ diff, configs }: Compared): Promise<Compared> => {
+    if (diff.kind !== "changed" && diff.kind !== "unchanged") return { diff, configs };
 
     const observed = { node: diff.node, reading: await nodes.observe(diff.node, { signal }) };
-    const mismatches = await describeMismatches([observed], evidenceNames, { nodes, liveNodes, redactor, signal });
+    const mismatches = await describeMismatches([observed], effectNames, { nodes, liveNodes, redactor, signal });
     const notes = mismatches.map(({ finding: { code, severity, message, evidence, hint } }) => ({
       code,
       severity,
       message: [message, ...evidence].join(". "),
       hint,
     }));
-    return { diff: { ...diff, notes: [...diff.notes, ...notes] }, evidence };
+    return { diff: { ...diff, notes: [...diff.notes, ...notes] }, configs };
   };
   return pMap(compared, note, { concurrency: 8, signal });
 }

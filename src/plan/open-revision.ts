@@ -5,7 +5,7 @@ import { openRenderContext, type RenderContext } from "../desired/config/open-re
 import { builtOf, type Desired, type DesireOptions, desireNodes } from "../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../desired/layouts/identify-nodes.ts";
-import type { NodeEvidence } from "../diff/digest-plan.ts";
+import type { NodeConfigs } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { isAboutFiles, UserError } from "../shared/errors.ts";
 import type { ImageFactory } from "../talos/schematic/image-factory.ts";
@@ -113,12 +113,12 @@ export function selectsAll({ name }: Cluster, selectors: readonly string[]): boo
 
 export interface Compared {
   readonly diff: NodeDiff;
-  readonly evidence: NodeEvidence;
+  readonly configs: NodeConfigs;
 }
 
 /** Creates the result for a node whose config can't be built or compared. */
 export function invalid(name: string, error: UserError): Compared {
-  return { diff: { kind: "invalid", node: { name }, error }, evidence: { name } };
+  return { diff: { kind: "invalid", node: { name }, error }, configs: { name } };
 }
 
 /**

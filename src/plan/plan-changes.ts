@@ -51,7 +51,7 @@ export async function planChanges(
   const planning = { request, head, ports, redactor, reads };
   const comparison = await (base === undefined ? compareLive(planning) : compareOffline(planning, base));
 
-  const evidence = comparison.compared.map((node) => node.evidence);
+  const configs = comparison.compared.map((node) => node.configs);
   const plan: Plan = {
     cluster: cluster.name,
     revision: files.revision,
@@ -61,7 +61,7 @@ export async function planChanges(
     uncompared: comparison.uncompared,
     files: comparison.files,
     detected: cluster.detected && { isOnlyCluster: !cluster.neighborPaths?.length },
-    digest: digestPlan({ revision: files.revision, command, nodes: evidence }),
+    digest: digestPlan({ revision: files.revision, command, nodes: configs }),
     notes: [...templateNotes(cluster, head.context), ...comparison.notes],
   };
 
@@ -70,7 +70,7 @@ export async function planChanges(
   redactor.addVisible([...new Set(notes.filter(({ code }) => code === grantCode).map(({ message }) => message))]);
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
-  return { plan, safe: redactor.plan(plan), evidence: base === undefined ? evidence : [], redactor };
+  return { plan, safe: redactor.plan(plan), configs: base === undefined ? configs : [], redactor };
 }
 
 interface Planning {
@@ -96,7 +96,7 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
 }
 
 function coverageOf(compared: readonly Compared[], reads: Planning["reads"]) {
-  const built = compared.flatMap(({ evidence }) => evidence.desired ?? []);
+  const built = compared.flatMap(({ configs }) => configs.desired ?? []);
   return { nodes: compared.map(({ diff }) => diff), built, read: new Set(reads.keys()) };
 }
 

@@ -1,7 +1,7 @@
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import type { SecretStore } from "../desired/secrets/secret-store.ts";
-import type { NodeEvidence } from "../diff/digest-plan.ts";
+import type { NodeConfigs } from "../diff/digest-plan.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import type { Plan } from "../diff/plan.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
@@ -62,7 +62,7 @@ export interface PlanResult {
   readonly plan: Plan;
   readonly safe: SafePlan;
   /** The configs that an operation sends. They contain secrets. An offline plan has none. */
-  readonly evidence: readonly NodeEvidence[];
+  readonly configs: readonly NodeConfigs[];
   /** Knows every secret of this plan. Use it for any other output. */
   readonly redactor: Redactor;
 }

@@ -9,10 +9,10 @@ export function estimateText({ minutes, isAssumed }: TimeEstimate): string {
 }
 
 /** Writes the sentences on the time and the jobs. Undefined if the plan has neither. */
-export function describeTime({ estimate, jobs }: { readonly estimate?: TimeEstimate; readonly jobs?: number }) {
+export function describeTime({ estimate, runCount }: { readonly estimate?: TimeEstimate; readonly runCount?: number }) {
   const time = estimate && `It takes ${estimateText(estimate)}.`;
   const split =
-    jobs &&
-    `It needs about ${jobs} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
+    runCount &&
+    `It needs about ${runCount} jobs. Each pauses before its time limit, and the next one continues under the same approval.`;
   return [time, split].filter(Boolean).join(" ") || undefined;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { DesiredNode } from "../../src/desired/config/desired-node.ts";
-import { digestPlan, type NodeEvidence } from "../../src/diff/digest-plan.ts";
+import { digestPlan, type NodeConfigs } from "../../src/diff/digest-plan.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
 import type { MapNode } from "../../src/talos/tree/config-node.ts";
 import { Secret } from "../../src/talos/tree/secret.ts";
@@ -30,7 +30,7 @@ const live = (config: string): LiveNode => ({
   secureBoot: false,
 });
 
-const digest = (evidence: Omit<NodeEvidence, "name">) =>
+const digest = (evidence: Omit<NodeConfigs, "name">) =>
   digestPlan({ revision: "r", command: "diff all", nodes: [{ name: "m01", ...evidence }] });
 
 /** The parts in which two digests differ. */

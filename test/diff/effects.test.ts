@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
-import { evidenceTable, expectEffects } from "../../src/diff/effects.ts";
+import { effectTable, expectEffects } from "../../src/diff/effects.ts";
 import type { Field } from "../../src/talos/fields/field.ts";
 import { documentFields, findField } from "../../src/talos/fields/find-field.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
-const listed = Object.values(evidenceTable).flatMap(({ fields }) => fields);
+const listed = Object.values(effectTable).flatMap(({ fields }) => fields);
 
 function unlisted(field: Field, path: string): readonly string[] {
   if (listed.includes(path)) return [];
@@ -13,11 +13,11 @@ function unlisted(field: Field, path: string): readonly string[] {
   return [...field.fields].flatMap(([key, child]) => unlisted(child, path === "" ? key : `${path}.${key}`));
 }
 
-test("evidenceTable has every field of every document", () => {
+test("effectTable has every field of every document", () => {
   expect([...documentFields].flatMap(([kind, field]) => unlisted(field, kind === "v1alpha1" ? "" : kind))).toEqual([]);
 });
 
-test("evidenceTable has only fields that exist", () => {
+test("effectTable has only fields that exist", () => {
   const exists = (field: string) => {
     const [first = "", ...rest] = field.split(".");
     return (documentFields.has(first) ? findField(first, rest) : findField(undefined, [first, ...rest])) !== undefined;
@@ -31,29 +31,29 @@ const parse = (text: string) => parseMachineConfig(`version: v1alpha1\n${text}\n
 test.each([
   {
     change: "machine: { kubelet: { extraConfig: { maxPods: 200 } } }",
-    evidence: ["kubelet", "kubelet-route"],
+    names: ["kubelet", "kubelet-route"],
     unverified: [],
   },
-  { change: "machine: { time: { servers: [a] } }", evidence: [], unverified: ["machine.time"] },
+  { change: "machine: { time: { servers: [a] } }", names: [], unverified: ["machine.time"] },
   {
     change: "machine: { network: { interfaces: [{ interface: eth0, mtu: 9000, dhcp: true }] } }",
-    evidence: ["kubelet-route", "network"],
+    names: ["kubelet-route", "network"],
     unverified: ["machine.network.interfaces.*.dhcp"],
   },
-  { change: "cluster: { proxy: { mode: ipvs } }", evidence: [], unverified: [] },
-  { change: "machine: { kernel: { modules: [{ name: a }] } }", evidence: ["kernel-modules"], unverified: [] },
+  { change: "cluster: { proxy: { mode: ipvs } }", names: [], unverified: [] },
+  { change: "machine: { kernel: { modules: [{ name: a }] } }", names: ["kernel-modules"], unverified: [] },
   {
     change: "machine: { kernel: { modules: [{ name: a }] } }",
     platform: "container",
-    evidence: [],
+    names: [],
     unverified: ["machine.kernel"],
   },
-  { change: "machine: { future: true }", evidence: [], unverified: ["fields of a newer Talos"] },
-])("expectEffects() finds $evidence for $change", ({ change, platform = "metal", evidence, unverified }) => {
+  { change: "machine: { future: true }", names: [], unverified: ["fields of a newer Talos"] },
+])("expectEffects() finds $names for $change", ({ change, platform = "metal", names, unverified }) => {
   const documents = compareConfigs(parse(change), parse(""));
 
   expect(expectEffects(documents, { version: "v1.13.9", platform, awaitsImage: false })).toMatchObject({
-    evidence,
+    names,
     unverified,
   });
 });

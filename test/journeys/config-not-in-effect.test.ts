@@ -1,7 +1,7 @@
 /** Configs that another tool has applied. The operations on such configs are in the suite of `test:talos`. */
 import { expect, it, onTestFinished } from "vitest";
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
-import { evidenceNames } from "../../src/diff/effects.ts";
+import { effectNames } from "../../src/diff/effects.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../../src/health/effects/describe-mismatches.ts";
 import { start } from "../support/cli-scene.ts";
@@ -84,7 +84,7 @@ it.each([
   const node = cluster.node("m1");
   const describe = async () => {
     const observed = { node, reading: await access.nodes.observe(node, signals) };
-    const reports = await describeMismatches([observed], evidenceNames, {
+    const reports = await describeMismatches([observed], effectNames, {
       ...access,
       ...signals,
       redactor: createRedactor(),

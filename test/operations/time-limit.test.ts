@@ -53,7 +53,7 @@ describe("operate() with a time limit", () => {
 
   it("needs one job if the time is enough", async () => {
     const scene = await operateScene();
-    expect((await scene.prepare("reboot all", { job: jobOf(scene.world, 360) })).jobs).toBeUndefined();
+    expect((await scene.prepare("reboot all", { job: jobOf(scene.world, 360) })).runCount).toBeUndefined();
     expect(ends(await operateOverJobs(scene, "reboot all"))).toEqual(["succeeded"]);
   });
 
@@ -62,8 +62,8 @@ describe("operate() with a time limit", () => {
     const earlier = await scene.operate("reboot worker-1");
     scene.world.durations = measureDurations(earlier?.progress ?? { nodes: [] });
 
-    const { jobs } = await scene.prepare("reboot all", { job: jobOf(scene.world, 240) });
-    expect(await operateOverJobs(scene, "reboot all", { minutes: 240 })).toHaveLength(jobs ?? 1);
+    const { runCount } = await scene.prepare("reboot all", { job: jobOf(scene.world, 240) });
+    expect(await operateOverJobs(scene, "reboot all", { minutes: 240 })).toHaveLength(runCount ?? 1);
   });
 
   it("pauses between batches, which go on growing in the next job", async () => {

@@ -70,11 +70,11 @@ async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveN
 /** Returns nodes that run these files. */
 async function running(files: RepositoryFiles, off?: string): Promise<LiveNodes> {
   const silent = { kind: "problem", problem: { kind: "unreachable", message: "off" } } as const;
-  const { evidence } = await plan(files, {}, { read: async () => silent });
+  const { configs } = await plan(files, {}, { read: async () => silent });
   const facts = { version: "v1.13.8", platform: "metal", extensions: [], secureBoot: false };
   return {
     async read({ name }) {
-      const desired = evidence.find((node) => node.name === name)?.desired;
+      const desired = configs.find((node) => node.name === name)?.desired;
       if (desired === undefined || name === off) return silent;
       const config = Buffer.from(encodeMachineConfig(desired.config, { secrets: "reveal" }));
       return { kind: "read", live: { ...facts, hostname: name, config } };

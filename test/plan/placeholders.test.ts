@@ -56,11 +56,11 @@ describe.each(repositories)("$name", ({ main, files }) => {
     const cluster = chooseCluster(await readSettings(settingsOf(main), { nodesFrom: head }), {});
     const request = { cluster, files: head, base, selectors: ["all"], command: "diff all" };
 
-    const { plan, evidence } = await planChanges(request, {}, { signal });
+    const { plan, configs } = await planChanges(request, {}, { signal });
 
     const changes = [{ path: ["machine", "sysctls", "vm.swappiness"] }];
     expect(plan.nodes).toMatchObject([{ kind: "changed", documents: [{ changes }], notes: [] }]);
-    expect(evidence).toEqual([]);
+    expect(configs).toEqual([]);
   });
 
   test("the config for a node can't be built", async () => {

@@ -316,7 +316,7 @@ function approvalPort(verified: VerifiedOperation, resumed: OperationRecord | un
 
   // The sync workflow resumes it in the next window.
   const followsWindows = command.name === "sync" ? !command.now : isScheduled(resumed);
-  return { approvalFor: ({ evidence }) => (followsWindows ? withDesired(approval, evidence) : approval) };
+  return { approvalFor: ({ configs }) => (followsWindows ? withDesired(approval, configs) : approval) };
 }
 
 /** Lets a sync of the default branch pause for a newer merge. */

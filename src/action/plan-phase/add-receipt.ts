@@ -11,9 +11,9 @@ export function addReceipt(diff: ClusterDiff, target: Target, writeIds: readonly
   const { pullRequest, sha: headSha, settingsSha: base } = target;
   if (diff.kind !== "planned" || pullRequest === undefined) return diff;
 
-  const { safe, evidence } = diff.result;
+  const { safe, configs } = diff.result;
   const isComplete = findUncompared(safe).length === 0 && diff.showsDetails && !isCutOff([diff.summary]);
-  const signer = isComplete && openSigner(evidence);
+  const signer = isComplete && openSigner(configs);
   if (!signer) return diff;
 
   const subject = { cluster: safe.cluster, pullRequest, headSha };

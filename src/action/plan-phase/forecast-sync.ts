@@ -94,7 +94,7 @@ async function planSync(spec: OperationSpec, { connector, repository }: Job): Pr
 }
 
 function describePlan(
-  { nodes, taskKinds = [], estimate, jobs, objects, findings, redactor }: OperationPlan,
+  { nodes, taskKinds = [], estimate, runCount, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
 ) {
   const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
@@ -109,7 +109,7 @@ function describePlan(
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
       reboots: taskKinds.filter((kind) => kind === "reboot" || kind === "upgrade").length,
       estimate,
-      jobs,
+      runCount,
     },
     objects,
     losses: findings.filter(({ code }) => code.startsWith("drain_")),

@@ -2,7 +2,7 @@
 
 import pMap from "p-map";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import type { EvidenceName } from "../../diff/effects.ts";
+import type { EffectName } from "../../diff/effects.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { GateFinding } from "../gate.ts";
@@ -31,24 +31,24 @@ const maxDetailLength = 400;
 /** Gives one warning for each node whose mismatches exist or can't be read. Other gates report a silent node. */
 export async function describeMismatches(
   nodes: readonly ObservedNode[],
-  evidence: readonly EvidenceName[],
+  effects: readonly EffectName[],
   ports: MismatchPorts,
 ): Promise<readonly MismatchReport[]> {
   const describe = async ({ node, reading }: ObservedNode) =>
-    reading.kind === "read" ? describeNode({ ...ports, node, facts: reading.facts }, evidence, ports.redactor) : [];
+    reading.kind === "read" ? describeNode({ ...ports, node, facts: reading.facts }, effects, ports.redactor) : [];
   return (await pMap(nodes, describe, { concurrency: 8, signal: ports.signal })).flat();
 }
 
 async function describeNode(
   source: MismatchSource,
-  evidence: readonly EvidenceName[],
+  effects: readonly EffectName[],
   redactor: LogRedactor,
 ): Promise<readonly MismatchReport[]> {
   const { name } = source.node;
   const warning = { severity: "warning", node: name } as const;
 
   try {
-    const mismatches = (await findMismatches(source, evidence)).filter(
+    const mismatches = (await findMismatches(source, effects)).filter(
       ({ state, needsBaseline }) => state.kind !== "past" && !needsBaseline,
     );
     if (mismatches.length === 0) return [];

@@ -1,6 +1,6 @@
-/** A node and the evidence to look at come in. What its config asks for, but doesn't run, goes out. */
+/** A node and the effects to look at come in. What its config asks for, but doesn't run, goes out. */
 
-import type { EvidenceName } from "../../diff/effects.ts";
+import type { EffectName } from "../../diff/effects.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
 import { findKubeletRouteMismatches, findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";
@@ -10,8 +10,8 @@ import { findExtensionMismatches, findKubeletMismatches } from "./service-mismat
 import { findParameterMismatches, findVolumeMismatches } from "./system-mismatches.ts";
 import { withoutConfigData } from "./without-config-data.ts";
 
-/** The other evidence is the controllers' success and the node's health, which are always checked. */
-const finders: Partial<Record<EvidenceName, (source: MismatchSource) => Promise<readonly Mismatch[]>>> = {
+/** The other effects show in the controllers' success and the node's health, which are always checked. */
+const finders: Partial<Record<EffectName, (source: MismatchSource) => Promise<readonly Mismatch[]>>> = {
   kubelet: findKubeletMismatches,
   "kubelet-route": findKubeletRouteMismatches,
   "control-plane": findControlPlaneMismatches,
@@ -31,8 +31,8 @@ const finders: Partial<Record<EvidenceName, (source: MismatchSource) => Promise<
  */
 export async function findMismatches(
   source: MismatchSource,
-  evidence: readonly EvidenceName[],
+  effects: readonly EffectName[],
 ): Promise<readonly Mismatch[]> {
-  const chosen = [findControllerMismatches, ...evidence.flatMap((name) => finders[name] ?? [])];
+  const chosen = [findControllerMismatches, ...effects.flatMap((name) => finders[name] ?? [])];
   return (await Promise.all(chosen.map((find) => find(source)))).flat().map(withoutConfigData);
 }

@@ -1,12 +1,12 @@
 /** Decides which of a node's mismatches count against a change. */
 import { sha256 } from "../../diff/digest-plan.ts";
-import { type EvidenceName, type ExpectedEffects, evidenceNames, evidenceTable } from "../../diff/effects.ts";
+import { type EffectName, type ExpectedEffects, effectNames, effectTable } from "../../diff/effects.ts";
 import type { Symptom } from "../node-symptoms.ts";
 import type { Mismatch } from "./mismatch.ts";
 
 /** What a change has to achieve on a node. The journal stores it. */
 export interface EffectBaseline {
-  readonly evidence: readonly EvidenceName[];
+  readonly names: readonly EffectName[];
   /** Hashes of the causes that the node had before, and names of controllers that may fail for any cause. */
   readonly known: readonly string[];
   /** Talos refused the previous config in a way that would fail the next boot. */
@@ -31,7 +31,7 @@ export function toBaseline(
     upgrades && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
   );
   return {
-    evidence: expected.evidence,
+    names: expected.names,
     known: [...new Set([...expected.excused, ...known])].slice(0, maxKnown),
     brokeBoot: breaksBoot(mismatches) || undefined,
   };
@@ -51,24 +51,24 @@ export function judgeMismatches(
   if (blamed.every(isOver)) return [];
 
   // A controller that the change depends on is the likely cause, also in the middle of a retry.
-  return blamed.filter((mismatch) => !isOver(mismatch) || stopsAny(baseline.evidence, mismatch)).map(toSymptom);
+  return blamed.filter((mismatch) => !isOver(mismatch) || stopsAny(baseline.names, mismatch)).map(toSymptom);
 }
 
 function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   const { controller = "", causes, state } = mismatch;
   const { known } = baseline;
   const isKnown = known.includes(controller) || causes.every((cause) => known.includes(hashOf(cause)));
-  return state.kind === "backing-off" || stopsAny(baseline.evidence, mismatch) || !isKnown;
+  return state.kind === "backing-off" || stopsAny(baseline.names, mismatch) || !isKnown;
 }
 
-/** Checks for a controller that the fields with this evidence depend on. */
-export function stopsAny(evidence: readonly EvidenceName[], { controller = "" }: Mismatch): boolean {
-  return evidence.some((name) => evidenceTable[name].stoppedBy?.test(controller));
+/** Checks for a controller that the fields with these effects depend on. */
+export function stopsAny(names: readonly EffectName[], { controller = "" }: Mismatch): boolean {
+  return names.some((name) => effectTable[name].stoppedBy?.test(controller));
 }
 
 /** Checks whether a stopped controller would keep Kubernetes from starting at the next boot. */
 export function breaksBoot(mismatches: readonly Mismatch[]): boolean {
-  const needed = evidenceNames.filter((name) => evidenceTable[name].isNeededToBoot);
+  const needed = effectNames.filter((name) => effectTable[name].isNeededToBoot);
   return mismatches.some((mismatch) => mismatch.state.kind !== "past" && stopsAny(needed, mismatch));
 }
 

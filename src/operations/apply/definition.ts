@@ -52,20 +52,20 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
 };
 
 function configChange(node: Node, known: NodeInputs): ConfigChange {
-  const { diff, evidence } = known;
-  if (evidence?.desired === undefined || evidence.live === undefined) throw unread(node);
+  const { diff, configs } = known;
+  if (configs?.desired === undefined || configs.live === undefined) throw unread(node);
 
   const documents = diff?.kind === "changed" ? diff.documents : [];
-  const awaitsImage = compareImages(evidence.desired, evidence.live).upgrade !== "none";
+  const awaitsImage = compareImages(configs.desired, configs.live).upgrade !== "none";
   return {
-    config: Buffer.from(encodeMachineConfig(evidence.desired.config, { secrets: "reveal" })),
-    live: evidence.live.config,
+    config: Buffer.from(encodeMachineConfig(configs.desired.config, { secrets: "reveal" })),
+    live: configs.live.config,
     unchanged: diff?.kind === "unchanged",
     unsaved: diff?.kind === "unchanged" && known.facts?.stagedConfig === true,
     reboot: diff?.kind === "changed" ? diff.reboot : { kind: "none" as const },
     changes: listChanges(documents),
     restarts: forecastRestarts(documents, node.role),
-    effects: expectEffects(documents, { ...evidence.live, awaitsImage }),
+    effects: expectEffects(documents, { ...configs.live, awaitsImage }),
   };
 }
 

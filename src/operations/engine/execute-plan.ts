@@ -60,9 +60,9 @@ export interface OperationContext {
 /** Starts to record an operation's progress, and publishes each state of it, redacted. */
 export function openOperation(context: Omit<OperationContext, "progress">): OperationContext {
   const { plan, ports } = context;
-  const { redactor, evidence, findings, nodes, stages } = plan.prepared;
+  const { redactor, configs, findings, nodes, stages } = plan.prepared;
   // From now on, the nodes' errors and logs can quote the desired configs.
-  for (const { desired } of evidence) if (desired) redactor.learn(desired.config);
+  for (const { desired } of configs) if (desired) redactor.learn(desired.config);
 
   const initial: OperationProgress = {
     ...headerOf(context),
@@ -158,8 +158,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
   });
   if (plan.intent.repairs?.length) journal.beginRepair();
 
-  const { redactor, evidence } = plan.prepared;
-  const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, evidence);
+  const { redactor, configs } = plan.prepared;
+  const redacting = <Port extends object>(port: Port) => withRedactedErrors(port, redactor, configs);
   const probes = { ...access, kubernetes: redacting(access.kubernetes) };
   const execution: Execution = {
     id,

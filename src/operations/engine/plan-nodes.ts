@@ -2,7 +2,7 @@
 
 import type { RebootMode } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateImages } from "../../health/gates/gate-images.ts";
@@ -41,7 +41,7 @@ export interface NodeInputs {
   /** Undefined if the node can't be read. */
   readonly facts: NodeFacts | undefined;
   readonly diff: NodeDiff | undefined;
-  readonly evidence: NodeEvidence | undefined;
+  readonly configs: NodeConfigs | undefined;
   readonly rebootMode: RebootMode;
 }
 
@@ -122,7 +122,7 @@ async function planOrBlock(
     return await planner.planNode(node, {
       diff,
       facts: factsIn(observation, node.name),
-      evidence: bound.evidence.get(node.name),
+      configs: bound.configs.get(node.name),
       rebootMode: chooseRebootMode(command, node, cluster),
     });
   } catch (error) {

@@ -40,8 +40,8 @@ export async function prepare(
   requireClusterName(spec);
 
   const inputs = await readInputs(definition, spec, given, options);
-  const { redactor, evidence } = inputs.bound;
-  const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...evidence.values()]);
+  const { redactor, configs } = inputs.bound;
+  const kubernetes = withRedactedErrors(given.access.kubernetes, redactor, [...configs.values()]);
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
   const draft = withBatches(await definition.plan(spec, inputs, ports, abortable), spec);

@@ -3,7 +3,7 @@
  * contains has to stay readable, because redacting the pull request's own text would confirm the guess.
  */
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { redactData, type Safe, type SafeText } from "../../diff/redaction/redact-data.ts";
 import { rewriteError } from "../../diff/redaction/secret-scope.ts";
@@ -16,12 +16,12 @@ import type { OperationPlan } from "./planning/operation-spec.ts";
 export function withRedactedErrors<Port extends object>(
   port: Port,
   redactor: Redactor,
-  evidence: readonly NodeEvidence[],
+  configs: readonly NodeConfigs[],
 ): Port {
   const redactAnswer = (message: string) => {
     // "Cannot <action>: " is our own text.
     const [, action = "", answer = ""] = /^(Cannot .*?: )?(.*)$/s.exec(message) ?? [];
-    return action + redactor.log(answer, configsOf(evidence));
+    return action + redactor.log(answer, joinConfigs(configs));
   };
   const fail = (error: unknown) => Promise.reject(rewriteError(error, redactAnswer));
 
@@ -38,11 +38,11 @@ export function withRedactedErrors<Port extends object>(
 }
 
 /** Joins the configs of all nodes, because Kubernetes can quote any of them. */
-function configsOf(evidence: readonly NodeEvidence[]) {
-  const live = evidence.flatMap(({ desired, live }) =>
+function joinConfigs(configs: readonly NodeConfigs[]) {
+  const live = configs.flatMap(({ desired, live }) =>
     desired && live ? parseLiveConfig(desired.node, live).config.documents : [],
   );
-  const desired = evidence.flatMap((node) => node.desired?.config.documents ?? []);
+  const desired = configs.flatMap((node) => node.desired?.config.documents ?? []);
   return { live: { documents: live }, desired: { documents: desired } };
 }
 

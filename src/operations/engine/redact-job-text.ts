@@ -14,10 +14,10 @@ import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 export function createJobRedactor(
   nodes: readonly Node[],
   { liveNodes, credentials = [] }: ReadAccess,
-  { redactor, evidence }: OperationPlan,
+  { redactor, configs }: OperationPlan,
 ): ExecutionPorts["redactJobText"] {
-  const planned = new Map(evidence.map((node) => [node.name, node]));
-  const desired = evidence.flatMap((node) => node.desired?.config ?? []);
+  const planned = new Map(configs.map((node) => [node.name, node]));
+  const desired = configs.flatMap((node) => node.desired?.config ?? []);
   // A node is read once, because it may be down when a later Job ends.
   const live = new Map<string, MachineConfig>();
 
@@ -37,8 +37,8 @@ export function createJobRedactor(
     if (unknown !== undefined) return { kind: "withheld", node: unknown.name };
 
     for (const config of [...live.values(), ...desired]) redactor.learn(config);
-    const configs = { live: join([...live.values()]), desired: join(desired), nodeNames: [...live.keys()] };
-    const text = redactor.log(withoutCredentials(lines.join("\n"), credentials), configs);
+    const all = { live: join([...live.values()]), desired: join(desired), nodeNames: [...live.keys()] };
+    const text = redactor.log(withoutCredentials(lines.join("\n"), credentials), all);
     return { kind: "redacted", lines: text.split("\n") };
   };
 }

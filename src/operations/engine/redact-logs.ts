@@ -11,13 +11,13 @@ import type { OperationPlan, ReadAccess } from "./planning/operation-spec.ts";
 /** Returns a function that gives a node's log only after the redactor has learned that node's config. */
 export function createLogRedactor(
   { liveNodes }: ReadAccess,
-  { redactor, evidence }: OperationPlan,
+  { redactor, configs }: OperationPlan,
 ): ExecutionPorts["redactLog"] {
   return async (node, log, abortable) => {
     const lines = log.filter((line) => line.trim() !== "").map(withoutWorkloadData);
     if (lines.length === 0) return [];
 
-    const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
+    const { desired, live } = configs.find(({ name }) => name === node.name) ?? {};
     const reading: LiveReading = live ? { kind: "read", live } : await liveNodes.read(node, abortable);
     if (reading.kind !== "read") return [];
 
@@ -28,16 +28,16 @@ export function createLogRedactor(
 }
 
 /** Returns a control whose warnings are redacted like logs, because they can quote both a secret and a guess at it. */
-export function withRedactedWarnings(control: NodeControl, { redactor, evidence }: OperationPlan): NodeControl {
+export function withRedactedWarnings(control: NodeControl, { redactor, configs }: OperationPlan): NodeControl {
   return {
     ...control,
     apply: async (node, request, abortable) => {
       const answer = await control.apply(node, request, abortable);
-      const { desired, live } = evidence.find(({ name }) => name === node.name) ?? {};
+      const { desired, live } = configs.find(({ name }) => name === node.name) ?? {};
       if (live === undefined || answer.warnings.length === 0) return answer;
 
-      const configs = { live: parseLiveConfig(node, live).config, desired: desired?.config };
-      return { ...answer, warnings: answer.warnings.map((warning) => redactor.log(warning, configs)) };
+      const both = { live: parseLiveConfig(node, live).config, desired: desired?.config };
+      return { ...answer, warnings: answer.warnings.map((warning) => redactor.log(warning, both)) };
     },
   };
 }

@@ -6,7 +6,7 @@ import type { Execution, NextWork } from "../execution/execution.ts";
 import type { NodeProgress, Reason, StepName } from "../state/operation.ts";
 import { timeLimitCode } from "../state/operation-record.ts";
 import { restartStages } from "../steps/verify-node.ts";
-import type { JobLimit } from "./planning/operation-spec.ts";
+import type { TimeLimit } from "./planning/operation-spec.ts";
 
 const timeLimit: Reason = {
   code: timeLimitCode,
@@ -23,7 +23,7 @@ const timeLimit: Reason = {
 export function reasonToChangeJobs(
   next: NextWork,
   execution: Execution,
-  { job, hasQueued }: { readonly job: JobLimit; readonly hasQueued?: boolean },
+  { job, hasQueued }: { readonly job: TimeLimit; readonly hasQueued?: boolean },
 ): Reason | undefined {
   const { cluster, clock, intent, progress } = execution;
   // A repair needs no maintenance window, but can reboot a node.

@@ -202,7 +202,7 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
 
   const isPlannedAlready = sha === context.sha && command === "sync";
   const plan = isPlannedAlready ? latest : await tryPlanSync({ ...context, sha }, command);
-  if (plan === undefined || openSigner(plan.evidence)?.desired !== approval.desired) {
+  if (plan === undefined || openSigner(plan.configs)?.desired !== approval.desired) {
     return "The desired state has changed";
   }
 

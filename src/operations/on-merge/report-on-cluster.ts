@@ -127,8 +127,8 @@ async function examineNodes(
   const lacksWorkers = workers.length > 0 && workers.every(({ node }) => excused.includes(node.name));
   if (lacksWorkers) return { kind: "broken", reason: "has left out all its workers" };
 
-  const signer = openSigner(plan.evidence);
-  const isCompared = plan.evidence.every(({ name, desired, live }) => (desired && live) || excused.includes(name));
+  const signer = openSigner(plan.configs);
+  const isCompared = plan.configs.every(({ name, desired, live }) => (desired && live) || excused.includes(name));
   const isSynced = isCompared && plan.nodes.every(({ unchanged }) => unchanged) && errorsOf(plan.findings).length === 0;
   if (!isSynced || signer === undefined) return { kind: "broken", reason: "doesn't match the default branch" };
 

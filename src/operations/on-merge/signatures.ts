@@ -4,7 +4,7 @@
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import { digestPlan, type NodeEvidence, secretValues } from "../../diff/digest-plan.ts";
+import { digestPlan, type NodeConfigs, secretValues } from "../../diff/digest-plan.ts";
 import { scalarAt } from "../../talos/tree/config-node.ts";
 import { rootDocument } from "../../talos/tree/machine-config.ts";
 import type { JournalApproval } from "../state/operation-record.ts";
@@ -20,8 +20,8 @@ export interface Signer {
  *
  * @returns undefined if no control plane node with a CA key or a token was read
  */
-export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefined {
-  const nodes = evidence.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+export function openSigner(configs: readonly NodeConfigs[]): Signer | undefined {
+  const nodes = configs.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   // Whoever owns a worker can make it report any key.
   const controlPlanes = nodes.filter(({ desired }) => desired?.node.role === "controlplane");
   const key = findSecret(controlPlanes, "machine.ca.key") ?? findSecret(controlPlanes, "machine.token");
@@ -49,7 +49,7 @@ export function openSigner(evidence: readonly NodeEvidence[]): Signer | undefine
 }
 
 /** Returns the value at this path from the first live config that has one. */
-function findSecret(nodes: readonly NodeEvidence[], path: string): string | undefined {
+function findSecret(nodes: readonly NodeConfigs[], path: string): string | undefined {
   for (const { desired, live } of nodes) {
     const config = desired && live && parseLiveConfig(desired.node, live).config;
     const secret = config && scalarAt(rootDocument(config)?.root, path)?.text;
@@ -104,6 +104,6 @@ function signatureOf({ at, base, writeIds }: Receipt, subject: PlanSubject, { de
 }
 
 /** Binds an approval to the desired state of its plan, so that the sync workflow can resume the operation. */
-export function withDesired(approval: JournalApproval, evidence: readonly NodeEvidence[]): JournalApproval {
-  return { ...approval, desired: openSigner(evidence)?.desired };
+export function withDesired(approval: JournalApproval, configs: readonly NodeConfigs[]): JournalApproval {
+  return { ...approval, desired: openSigner(configs)?.desired };
 }

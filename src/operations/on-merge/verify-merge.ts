@@ -3,7 +3,7 @@
  * So each value that the sync changes must now be as it was before one of the latest merges, and those must all be approvals.
  */
 
-import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import { type Difference, findDifferences, overlap } from "../../diff/find-differences.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
@@ -27,7 +27,7 @@ export async function verifyMerge(
 ): Promise<MergePeople | string> {
   if (context.cluster.onMerge !== "sync") return "The settings require a separate approval (`onMerge: ask`)";
 
-  const signer = openSigner(plan.evidence);
+  const signer = openSigner(plan.configs);
   if (signer === undefined) return "The plan's signature can't be verified, because no control plane node gave its key";
 
   const approval = await readApproval(merge, signer, context);
@@ -55,7 +55,7 @@ interface PendingNode {
 /** Goes back through the approving merges, and returns the nodes with differences that none of them explains. */
 async function findUnapproved(plan: OperationPlan, latest: ApprovingMerge, context: SyncContext) {
   const { handled } = context;
-  let pending = plan.evidence.flatMap(({ name, desired, live }): PendingNode[] =>
+  let pending = plan.configs.flatMap(({ name, desired, live }): PendingNode[] =>
     desired && live ? [{ name, live, differences: findDifferences(desired, live) }] : [],
   );
 
@@ -75,14 +75,14 @@ async function findUnapproved(plan: OperationPlan, latest: ApprovingMerge, conte
   }
 }
 
-type Base = readonly NodeEvidence[];
+type Base = readonly NodeConfigs[];
 
 /** Renders the default branch as it was at the plan, and after any merge that came between the plan and this one. */
 async function renderBases(base: string, previous: Merge | undefined, context: SyncContext): Promise<readonly Base[]> {
   const atPlan = await findLatestMerge({ ...context, sha: base });
   const hasMergeBetween = previous !== undefined && previous.number !== atPlan?.number;
   const commits = hasMergeBetween ? [base, previous.sha] : [base];
-  return Promise.all(commits.map(async (sha) => (await tryPlanSync({ ...context, sha }))?.evidence ?? []));
+  return Promise.all(commits.map(async (sha) => (await tryPlanSync({ ...context, sha }))?.configs ?? []));
 }
 
 async function findPrevious({ number }: Merge, { history, sha }: SyncContext): Promise<Merge | undefined> {

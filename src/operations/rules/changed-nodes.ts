@@ -38,7 +38,7 @@ export function awaitSilent(board: Board): readonly Wait[] {
     const isWorker = board.members.get(name)?.observed.node.role === "worker";
     const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
     return {
-      signal: "no_answer",
+      obstacle: "no_answer",
       message: `Cannot check ${name}, which was changed: ${symptom?.text}`,
       hint: `Check the node's console. If the change is the cause, revert its commit and run \`sync\`.${leaveOut}`,
       seconds: board.plan.settings.rebootSeconds,
@@ -75,7 +75,7 @@ export function blameRestart(board: Board, now: number): Decision | undefined {
   if (!isSettled(observed.reading)) {
     // A revert needs a node that takes writes.
     const message = `${name} has rebooted by itself, and hasn't finished its boot`;
-    return waitOrPause([{ signal: "no_answer", message, seconds: board.plan.settings.rebootSeconds }], board, now);
+    return waitOrPause([{ obstacle: "no_answer", message, seconds: board.plan.settings.rebootSeconds }], board, now);
   }
 
   const text = `it has rebooted by itself${entry.restarted ? " twice" : ", as an earlier node did"}`;

@@ -58,7 +58,7 @@ function judgeSuspects(board: Board, now: number): Decision | undefined {
   if (nodes.length === 0 || waits.length === 0 || isUndoing(board)) return undefined;
 
   const overdue = findOverdue(waits, board, now);
-  if (overdue?.signal !== "check_false") return waitOrPause(waits, board, now);
+  if (overdue?.obstacle !== "check_false") return waitOrPause(waits, board, now);
 
   const message = `${describeWait(overdue)} since the change of ${nodes.join(", ")}`;
   const hint = "If a commit has caused this, revert it and run `sync`. Otherwise run `continue` when the check passes.";

@@ -2,8 +2,8 @@
 
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
+import { obstacleOf } from "./obstacles.ts";
 import type { Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
-import { signalOf } from "./obstacles.ts";
 
 /** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
 export function canRunChecks({ members, seen }: Board<Glance>): boolean {
@@ -45,7 +45,7 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
 export function findWorseChecks({ journal: { knownFailures }, seen }: Board): readonly FailedCheck[] {
   const isNew = (hash: string) => knownFailures !== undefined && !knownFailures.includes(hash);
   return (seen.checks ?? []).filter(
-    (failed) => signalOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew),
+    (failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew),
   );
 }
 
@@ -74,7 +74,7 @@ function cannotRun({ plan, members }: Board): Wait {
   const drained = [...members.values()].find(({ isDrained }) => isDrained);
   const cause = drained ? `${drained.name} is drained` : "the Kubernetes API doesn't answer";
   const message = `Cannot run the checks while ${cause}`;
-  return { signal: "check_unreadable", message, seconds: plan.settings.rebootSeconds };
+  return { obstacle: "check_unreadable", message, seconds: plan.settings.rebootSeconds };
 }
 
 /** Turns a failing check into a wait for its timeout. */
@@ -82,7 +82,7 @@ export function toWait({ check, finding, seconds, log }: FailedCheck): Wait {
   const accept = "To go on without the checks, run `<command> --allow failing-checks`.";
   const advice = finding.hint ?? "If the check only needs more time, raise its `timeout`.";
   return {
-    signal: signalOf(finding) ?? "check_unreadable",
+    obstacle: obstacleOf(finding) ?? "check_unreadable",
     message: finding.message,
     subject: idOf(check),
     // The first line is the expression.

@@ -1,4 +1,4 @@
-/** Says which signal a failed action is, and whether its change can be undone. */
+/** Says which obstacle a failed action is, and whether its change can be undone. */
 
 import { quorumOf } from "../../health/etcd-members.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
@@ -11,8 +11,8 @@ import {
   waitingCode,
 } from "../state/operation-record.ts";
 import type { Board, Member } from "./board.ts";
+import { type ObstacleName, obstacleOf, obstacles } from "./obstacles.ts";
 import type { Failure } from "./rollout.ts";
-import { type SignalName, signalOf, signals } from "./obstacles.ts";
 
 /** Names a symptom in the journal: `service/etcd`. */
 export function keyOf({ kind, name }: Symptom): string {
@@ -20,22 +20,22 @@ export function keyOf({ kind, name }: Symptom): string {
 }
 
 /** Every other symptom means that the node is broken. */
-const signalsByKind: Partial<Record<Symptom["kind"], SignalName>> = {
+const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
   check: "check_broken",
   controller: "controller_failed",
   effect: "not_in_effect",
   "locked-out": "locked_out",
 };
 
-/** Finds the signal behind the symptoms of a node that didn't become healthy after its change. */
-export function signalOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): SignalName {
+/** Finds the obstacle behind the symptoms of a node that didn't become healthy after its change. */
+export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
   const open = openChangeOf(entry);
   if (open?.revertsAt !== undefined) return "try_failed";
 
   const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
   if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
-  if (caused.some(({ kind }) => signalsByKind[kind] === undefined)) return "node_broken";
-  const [named] = caused.flatMap(({ kind }) => signalsByKind[kind] ?? []);
+  if (caused.some(({ kind }) => obstaclesByKind[kind] === undefined)) return "node_broken";
+  const [named] = caused.flatMap(({ kind }) => obstaclesByKind[kind] ?? []);
   if (named !== undefined) return named;
   if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
 
@@ -53,8 +53,8 @@ export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
   if (failure.action === "revert" || failure.action === "uncordon") return false;
   if (failure.code === waitingCode) return true;
 
-  const signal = failure.symptoms ? signalOfSymptoms(failure.symptoms, entry) : signalOf(failure);
-  return signal !== undefined && signals[signal].meaning !== "harm";
+  const obstacle = failure.symptoms ? obstacleOfSymptoms(failure.symptoms, entry) : obstacleOf(failure);
+  return obstacle !== undefined && obstacles[obstacle].meaning !== "harm";
 }
 
 /** As `isOnlyLate`. Also, no control plane node can be healthy while the other members have taken etcd's quorum away. */
@@ -65,7 +65,7 @@ export function isExcused(name: string, failure: Failure, { members, seen }: Boa
   const lacksQuorum = controlPlane.length - silent.length < quorumOf(controlPlane.length);
 
   const isBlind = lacksQuorum && failure.action !== "revert" && failure.symptoms !== undefined;
-  return isOnlyLate(failure, entry) || (isBlind && signalOfSymptoms(failure.symptoms ?? [], entry) === "node_broken");
+  return isOnlyLate(failure, entry) || (isBlind && obstacleOfSymptoms(failure.symptoms ?? [], entry) === "node_broken");
 }
 
 /** Checks whether a failure is harm, and the settings and the plan allow a revert that can work. */
@@ -78,10 +78,10 @@ export function canRevert({ name, entry, work }: Member, failure: Failure, board
   const isPlanned = work?.revertible === true && !work.takesRunnerDown && (entry.step !== undefined || !work.unchanged);
   if (!isPlanned || baselineOf(entry)?.config === undefined) return false;
 
-  const signal = signalOfSymptoms(failure.symptoms, entry);
+  const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   // Talos ends a try in any case, also on a node that is cut off.
-  if (signal === "try_failed") return true;
+  if (obstacle === "try_failed") return true;
   // Talos has gone back by itself. Only a config that came with the upgrade is left.
-  if (signal === "rolled_back") return plan.settings.autoRevert && hasStarted(entry, "apply");
-  return plan.settings.autoRevert && signal !== "node_lost";
+  if (obstacle === "rolled_back") return plan.settings.autoRevert && hasStarted(entry, "apply");
+  return plan.settings.autoRevert && obstacle !== "node_lost";
 }

@@ -9,8 +9,8 @@ import type { ClusterObservation } from "../../health/observation.ts";
 import { excuseDamage, gateLastMembers, gateSpread, isRepair } from "../../health/repair.ts";
 import type { Reason } from "../state/operation.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
+import { obstacleOf } from "./obstacles.ts";
 import type { Wait } from "./rollout.ts";
-import { signalOf } from "./obstacles.ts";
 
 export type Verdict =
   | { readonly kind: "go" }
@@ -34,15 +34,15 @@ export function judgeGates(node: Node, { cluster, intent, settings, underWay, en
   return judgeErrors(errorsOf(findings), settings);
 }
 
-/** Waits if every error is a signal. Any other error won't go away by itself. */
+/** Waits if every error is an obstacle. Any other error won't go away by itself. */
 export function judgeErrors(errors: readonly GateFinding[], { rebootSeconds }: OperationSettings): Verdict {
   if (errors.length === 0) return { kind: "go" };
 
   const waits = errors.flatMap((error): Wait[] => {
-    const signal = signalOf(error);
+    const obstacle = obstacleOf(error);
     const { message, hint, evidence } = error;
-    return signal
-      ? [{ signal, message, hint, evidence: evidence.length === 1 ? evidence[0] : undefined, seconds: rebootSeconds }]
+    return obstacle
+      ? [{ obstacle, message, hint, evidence: evidence.length === 1 ? evidence[0] : undefined, seconds: rebootSeconds }]
       : [];
   });
   return waits.length === errors.length ? { kind: "wait", waits } : { kind: "refuse", reason: refusalOf(errors) };

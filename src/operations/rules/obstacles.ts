@@ -1,7 +1,7 @@
 /**
  * What everything that an operation can observe means. No other file decides that.
  *
- * To add a signal, add a row, and run `npm run generate:docs`. An error that has no row refuses or stops the operation.
+ * To add an obstacle, add a row, and run `npm run generate:docs`. An error that has no row refuses or stops the operation.
  */
 
 import { asWarning, type GateCode, type GateFinding } from "../../health/gate.ts";
@@ -17,14 +17,14 @@ import type { ErrorCode } from "../../shared/errors.ts";
  */
 export type Meaning = "harm" | "not-yet" | "unknown" | "accepted";
 
-export interface Signal {
+export interface Obstacle {
   /** For the reference. */
   readonly seen: string;
   readonly meaning: Exclude<Meaning, "accepted">;
   /** For the reference: the setting that says how long it may last. */
   readonly limit?: string;
   readonly consent?: ConsentName;
-  /** The findings and errors that report it. Other signals come from a node's symptoms. */
+  /** The findings and errors that report it. Other obstacles come from a node's symptoms. */
   readonly codes?: readonly (GateCode | ErrorCode)[];
   /** It may need a person, so a new operation is refused. An operation that has started waits. */
   readonly refusesStart?: boolean;
@@ -144,24 +144,26 @@ const table = {
     codes: ["etcd_unreadable", "kubernetes_unreachable", "kubernetes_unreadable", "node_unreachable", "unreachable"],
     refusesStart: true,
   },
-} as const satisfies Record<string, Signal>;
+} as const satisfies Record<string, Obstacle>;
 
-export type SignalName = keyof typeof table;
-export const signals: Readonly<Record<SignalName, Signal>> = table;
+export type ObstacleName = keyof typeof table;
+export const obstacles: Readonly<Record<ObstacleName, Obstacle>> = table;
 
-const byCode = new Map<string, SignalName>(
+const byCode = new Map<string, ObstacleName>(
   // `Object.keys` doesn't keep the type of the keys.
-  (Object.keys(signals) as SignalName[]).flatMap((name) => signals[name].codes?.map((code) => [code, name]) ?? []),
+  (Object.keys(obstacles) as ObstacleName[]).flatMap(
+    (name) => obstacles[name].codes?.map((code) => [code, name]) ?? [],
+  ),
 );
 
-/** Finds the signal that a finding or an error reports, if it reports one. */
-export function signalOf({ code }: { readonly code: string }): SignalName | undefined {
+/** Finds the obstacle that a finding or an error reports, if it reports one. */
+export function obstacleOf({ code }: { readonly code: string }): ObstacleName | undefined {
   return byCode.get(code);
 }
 
-/** Returns what a signal means for a command with these consents. */
-export function meaningOf(name: SignalName, { allow = [] }: Pick<Consents, "allow">): Meaning {
-  const { meaning, consent } = signals[name];
+/** Returns what an obstacle means for a command with these consents. */
+export function meaningOf(name: ObstacleName, { allow = [] }: Pick<Consents, "allow">): Meaning {
+  const { meaning, consent } = obstacles[name];
   return consent !== undefined && allow.includes(consent) ? "accepted" : meaning;
 }
 
@@ -171,8 +173,8 @@ export function judgePlan(
   { hasStarted }: { readonly hasStarted: boolean },
 ): readonly GateFinding[] {
   return findings.map((finding) => {
-    const name = finding.severity === "error" ? signalOf(finding) : undefined;
-    const isWaitedFor = name !== undefined && (hasStarted || !signals[name].refusesStart);
+    const name = finding.severity === "error" ? obstacleOf(finding) : undefined;
+    const isWaitedFor = name !== undefined && (hasStarted || !obstacles[name].refusesStart);
     return isWaitedFor
       ? { ...asWarning(finding), hint: `The operation waits for this. ${finding.hint ?? ""}`.trim() }
       : finding;

@@ -7,7 +7,7 @@ import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Reason } from "../state/operation.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
-import type { SignalName } from "./obstacles.ts";
+import type { ObstacleName } from "./obstacles.ts";
 import type { Work } from "./work.ts";
 
 /** The approved plan for one walk through some nodes: a command, a round of a sync, or a Kubernetes component. */
@@ -80,10 +80,10 @@ export interface ChangeAction {
 }
 
 export interface Wait {
-  readonly signal: SignalName;
+  readonly obstacle: ObstacleName;
   /** Another message counts as progress, and starts the time again. */
   readonly message: string;
-  /** What it waits for, whatever the message says. Default: the signal. */
+  /** What it waits for, whatever the message says. Default: the obstacle. */
   readonly subject?: string;
   /** What was observed. It may differ each time. */
   readonly evidence?: string;

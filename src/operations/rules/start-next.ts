@@ -9,9 +9,9 @@ import type { TaskStatus } from "../state/planned-task.ts";
 import type { Board } from "./board.ts";
 import { awaitChecks, findWorseChecks } from "./judge-checks.ts";
 import { judgeGates, type Verdict } from "./judge-gates.ts";
+import { obstacleOf } from "./obstacles.ts";
 import { type Candidate, type findNext, fitsBeside } from "./order-work.ts";
 import type { ChangeAction, Decision } from "./rollout.ts";
-import { signalOf } from "./obstacles.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 type Readiness =
@@ -125,11 +125,11 @@ function readStatus(candidate: Candidate, board: Board, now: number): Readiness 
 
   const status = seen.statuses.get(name) ?? "pending";
   if (typeof status === "string") return { kind: "go", status };
-  return signalOf(status) ? unknown(status.message, status.hint) : { kind: "refuse", reason: status };
+  return obstacleOf(status) ? unknown(status.message, status.hint) : { kind: "refuse", reason: status };
 }
 
 function waitForAnswer(message: string, seconds: number, hint?: string): Readiness {
-  return { kind: "wait", waits: [{ signal: "no_answer", message, hint, seconds }] };
+  return { kind: "wait", waits: [{ obstacle: "no_answer", message, hint, seconds }] };
 }
 
 /** Waits for a node that an earlier run has taken down. One that answers needn't be ready: its work verifies that. */

@@ -33,8 +33,8 @@ export function findOverdue(waits: readonly Wait[], board: Board, now: number): 
 }
 
 /** Returns the key under which a wait is timed across its changing messages. */
-export function subjectOf({ subject, signal }: Wait): string {
-  return subject ?? signal;
+export function subjectOf({ subject, obstacle }: Wait): string {
+  return subject ?? obstacle;
 }
 
 function hasLasted(key: string, seconds: number, { seen }: Board, now: number): boolean {

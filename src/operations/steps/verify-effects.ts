@@ -30,7 +30,7 @@ export async function sampleEffects(
   if (effects === undefined) return { symptoms: [], mismatches: [] };
 
   try {
-    const mismatches = await findMismatches(mismatchSourceOf(context, facts), effects.evidence);
+    const mismatches = await findMismatches(mismatchSourceOf(context, facts), effects.names);
     return { symptoms: judgeMismatches(mismatches, effects, earlier), mismatches };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

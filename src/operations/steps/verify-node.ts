@@ -66,7 +66,7 @@ export async function waitUntilStable(
   const { node, limits } = context;
   let symptoms: readonly Symptom[] = [];
   const attempt = async (noteState: NoteState) => {
-    symptoms = await watchNode(context, detail);
+    symptoms = await findFirstSymptoms(context, detail);
     noteState(stateOf(symptoms));
     detail(symptoms[0]?.text ?? `healthy for ${watchSeconds(node, limits)} s`);
     return symptoms.length === 0 ? true : undefined;
@@ -98,7 +98,7 @@ export const unhealthyHint =
   "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
 
 /** Returns the first symptoms that appear within the stabilization time. Effects are read at its start and its end. */
-async function watchNode(context: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
+async function findFirstSymptoms(context: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
   const { node, limits, clock, signal } = context;
   const first = await sampleHealth(context, 1);
   if (first.kind === "unhealthy") return first.symptoms;

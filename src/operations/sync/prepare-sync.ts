@@ -218,7 +218,7 @@ async function findGaps(
 
   for (const node of nodes) {
     const diff = bound.diffs.get(node.name);
-    const { desired, live } = bound.evidence.get(node.name) ?? {};
+    const { desired, live } = bound.configs.get(node.name) ?? {};
     try {
       if (desired === undefined) throw diff?.kind === "invalid" ? diff.error : unread(node);
       const target = desiredUpgrade(desired);

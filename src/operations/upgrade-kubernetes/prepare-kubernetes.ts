@@ -24,7 +24,7 @@ import { requireGo } from "../execution/await-gates.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll } from "../execution/poll.ts";
 import { judgeErrors } from "../rules/judge-gates.ts";
-import { signalOf } from "../rules/obstacles.ts";
+import { obstacleOf } from "../rules/obstacles.ts";
 import { isWritten } from "../state/object-change.ts";
 import { desiredKubernetesVersion } from "./desired-version.ts";
 import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";
@@ -130,7 +130,7 @@ export async function planKubernetesRound(
     const planned = await planNow();
     const errors = errorsOf(planned.gates);
     const mayClear = errors.some(
-      (error) => signalOf(error) !== undefined || error.code === "kubernetes_removed_feature",
+      (error) => obstacleOf(error) !== undefined || error.code === "kubernetes_removed_feature",
     );
     return mayClear ? undefined : planned;
   };

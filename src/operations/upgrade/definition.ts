@@ -20,10 +20,10 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
   plan(spec, inputs, ports, abortable) {
     const lookUp = createSchematicLookup(ports.factory, abortable);
     return planNodes(spec, inputs, ports, abortable, {
-      async planNode(node, { facts, evidence, rebootMode }) {
+      async planNode(node, { facts, configs, rebootMode }) {
         if (facts === undefined) throw unread(node);
 
-        const target = upgradeTarget(node, spec.command, spec.cluster, facts, evidence);
+        const target = upgradeTarget(node, spec.command, spec.cluster, facts, configs);
         return upgradeNode(node, await lookUp(target, facts.schematicId), { ...spec.command, mode: rebootMode, facts });
       },
       // Before Talos 1.13, a staged upgrade reboots a second time by itself.

@@ -2,7 +2,7 @@
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
-import type { NodeEvidence } from "../../diff/digest-plan.ts";
+import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { installerImage, isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
@@ -21,13 +21,13 @@ export function upgradeTarget(
   { version, image }: { readonly version?: string; readonly image?: string },
   cluster: Pick<Cluster, "factory">,
   facts: NodeFacts,
-  evidence: NodeEvidence | undefined,
+  configs: NodeConfigs | undefined,
 ): UpgradeTarget {
   let given = image;
   if (given === undefined && version !== undefined) given = imageAtVersion(version, cluster.factory, facts);
   if (given !== undefined) return targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId);
 
-  const target = evidence?.desired && desiredUpgrade(evidence.desired);
+  const target = configs?.desired && desiredUpgrade(configs.desired);
   if (target === undefined) {
     throw new UserError(`Cannot upgrade ${name}: its config has no install image`, {
       code: "config_invalid",

@@ -43,14 +43,14 @@ export function compareSides({ name, head, base }: NodeSides, clusters: ClusterS
     return { name, cause: mayBeOurs ? "limit" : "repaired", error };
   }
 
-  if (head === undefined) return { diff: compareRevisions(undefined, base?.desired), evidence: { name } };
+  if (head === undefined) return { diff: compareRevisions(undefined, base?.desired), configs: { name } };
 
   const error = findContradiction(head.desired, base?.desired, clusters.head);
   if (error !== undefined) return { name, cause: "limit", error };
 
   const desired = { ...head.desired, keys: clusters.keys };
   const diff = base ? compareExisting(desired, base.desired, clusters.head) : compareNew(desired, clusters);
-  return { diff, evidence: { name, desired: head.desired } };
+  return { diff, configs: { name, desired: head.desired } };
 }
 
 /** If a detected layout gives a node the config of the other role, and the change didn't cause that, it is wrong. */

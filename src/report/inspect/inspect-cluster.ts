@@ -7,7 +7,7 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
 import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
-import { evidenceNames } from "../../diff/effects.ts";
+import { effectNames } from "../../diff/effects.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
@@ -83,7 +83,7 @@ export async function inspectCluster(
 
     const shown = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
-    const mismatches = await describeMismatches(shown, evidenceNames, { ...access, kubernetes, redactor, signal });
+    const mismatches = await describeMismatches(shown, effectNames, { ...access, kubernetes, redactor, signal });
 
     const absent = findAbsent(cluster, identified, observation, lock);
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];

@@ -32,7 +32,7 @@ export interface OperationPlanView {
   readonly batches?: Safe<PlannedBatches>;
   readonly estimate?: TimeEstimate;
   /** Set if it is expected to need several jobs. */
-  readonly jobs?: number;
+  readonly runCount?: number;
   readonly findings: readonly Safe<GateFinding>[];
   /** For `continue`: the operation, and how far it got. */
   readonly resumes?: SafeText;
@@ -90,7 +90,7 @@ interface UnredactedPlan {
   readonly kubernetesJobs?: readonly PlannedJob[];
   readonly batches?: PlannedBatches;
   readonly estimate?: TimeEstimate;
-  readonly jobs?: number;
+  readonly runCount?: number;
   readonly canaries?: readonly Node[];
   readonly pullsFirst?: boolean;
   readonly silences?: readonly Readonly<Record<string, string>>[];
@@ -134,7 +134,7 @@ export function describePreparation(
     kubernetesJobs: redactor.data(rest.kubernetesJobs),
     batches: redactor.data(rest.batches),
     estimate: rest.estimate,
-    jobs: rest.jobs,
+    runCount: rest.runCount,
     resumes: rest.resumes && redactor.text(describeResumed(rest.resumes)),
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(rest, planned)),

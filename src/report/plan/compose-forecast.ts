@@ -25,7 +25,7 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
     readonly reboots: number;
     readonly estimate?: TimeEstimate;
     /** Set if it is expected to need several jobs. */
-    readonly jobs?: number;
+    readonly runCount?: number;
   };
   readonly objects?: readonly ObjectChange[];
   /** The `writeId` of each of them that is written. A merge approves only these. */
@@ -96,10 +96,10 @@ export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readon
 
 function workText(work: SyncForecast["work"]): string {
   if (work === undefined || work.nodes.length === 0) return "";
-  const { nodes, reboots, estimate, jobs } = work;
+  const { nodes, reboots, estimate, runCount } = work;
   const order = `${nodes.length === 1 ? "only" : `${nodes.length} nodes in the order`} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
   const time = estimate === undefined ? "" : `, ${estimateText(estimate)}`;
-  const split = jobs === undefined ? "" : `, in about ${jobs} jobs`;
+  const split = runCount === undefined ? "" : `, in about ${runCount} jobs`;
   return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}${split}`;
 }
 

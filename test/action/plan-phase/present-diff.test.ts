@@ -9,7 +9,7 @@ import { quietJob } from "../../support/quiet-job.ts";
 function present(made: Plan, inputs: Readonly<Record<string, string>> = {}) {
   const redactor = createRedactor();
   const job = quietJob(inputs);
-  return presentDiff({ plan: made, safe: redactor.plan(made), evidence: [], redactor }, job.inputs, job.publisher);
+  return presentDiff({ plan: made, safe: redactor.plan(made), configs: [], redactor }, job.inputs, job.publisher);
 }
 
 const changed = changedNode("talos-m01", {
@@ -43,7 +43,7 @@ describe("presentDiff()", () => {
     const job = quietJob();
     // A secret that is learned after redaction looks like a failed redaction.
     job.publisher.log.credentials.learnValue("net.ipv4.ip_forward");
-    const shown = presentDiff({ plan: made, safe, evidence: [], redactor }, job.inputs, job.publisher);
+    const shown = presentDiff({ plan: made, safe, configs: [], redactor }, job.inputs, job.publisher);
     expect(JSON.stringify([shown.comment, shown.check, shown.summary, shown.issue, shown.failure])).not.toContain(
       "ip_forward",
     );

@@ -540,7 +540,7 @@ describe("followMerges() while a command is between two jobs", () => {
   });
 
   it("resumes a sync whose next run was lost", async () => {
-    const scene = await betweenJobs("sync", (scene) => (plan) => withDesired(commandApproval(scene), plan.evidence));
+    const scene = await betweenJobs("sync", (scene) => (plan) => withDesired(commandApproval(scene), plan.configs));
     await scene.world.time.elapse(dayMs);
     await scene.run();
     expect(upgraded(scene)).toBe(4);

@@ -3,7 +3,7 @@ import { formatReceipt, openSigner, readReceipt } from "../../../src/operations/
 import type { MapNode } from "../../../src/talos/tree/config-node.ts";
 import { Secret } from "../../../src/talos/tree/secret.ts";
 
-function evidenceFor({
+function configsFor({
   token = "abcdef.0123456789abcdef",
   caKey = "",
   secret = "one",
@@ -28,8 +28,8 @@ function evidenceFor({
   return [{ name, desired, live }];
 }
 
-function signerFor(change?: Parameters<typeof evidenceFor>[0]) {
-  return openSigner(evidenceFor(change)) ?? expect.fail("no signer");
+function signerFor(change?: Parameters<typeof configsFor>[0]) {
+  return openSigner(configsFor(change)) ?? expect.fail("no signer");
 }
 
 describe("the receipt of a plan", () => {
@@ -66,7 +66,7 @@ describe("the receipt of a plan", () => {
 
   it("can't be made with a key that a worker reports as its own", () => {
     const worker = { name: "a-worker", caKey: "bWluZQ==" };
-    const signer = openSigner([...evidenceFor({ ...worker, isWorker: true }), ...evidenceFor({ caKey: "a2V5" })]);
+    const signer = openSigner([...configsFor({ ...worker, isWorker: true }), ...configsFor({ caKey: "a2V5" })]);
     const forged = formatReceipt(shown, subject, { ...signerFor(worker), desired: signer?.desired ?? "" });
 
     expect(signer && readReceipt(forged, subject, signer)?.matches).toBe(false);

@@ -5,8 +5,8 @@ import type { Symptom } from "../../../src/health/node-symptoms.ts";
 import type { Journaled } from "../../../src/operations/rules/board.ts";
 import { decide } from "../../../src/operations/rules/decide.ts";
 import { hashFailures } from "../../../src/operations/rules/judge-checks.ts";
+import { judgePlan, meaningOf, obstacles } from "../../../src/operations/rules/obstacles.ts";
 import type { Decision, FailedCheck, Failure, Situation } from "../../../src/operations/rules/rollout.ts";
-import { judgePlan, meaningOf, signals } from "../../../src/operations/rules/obstacles.ts";
 import { toWork } from "../../../src/operations/rules/work.ts";
 import type { NodeRecord } from "../../../src/operations/state/operation-record.ts";
 import {
@@ -89,7 +89,7 @@ function decideFor(
 
 function describeDecision(decision: Decision): string {
   if (decision.kind === "start") return decision.actions.map(({ kind, node }) => `${kind} ${node}`).join(", ");
-  if (decision.kind === "wait") return ["wait", ...new Set(decision.waits.map(({ signal }) => signal))].join(" ");
+  if (decision.kind === "wait") return ["wait", ...new Set(decision.waits.map(({ obstacle }) => obstacle))].join(" ");
   if (decision.kind === "settle" || decision.kind === "blame") return [decision.kind, ...decision.nodes].join(" ");
   return "reason" in decision ? `${decision.kind} ${decision.reason.code}` : decision.kind;
 }
@@ -275,7 +275,7 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
     },
     { name: "of a drain pauses", seen: failing({ code: "drain_blocked", message: "" }), expected: "pause waiting" },
     {
-      name: "that is no signal stops",
+      name: "that is no obstacle stops",
       seen: failing({ code: "config_rejected", message: "" }),
       expected: "stop config_rejected",
     },
@@ -345,9 +345,9 @@ describe.each(Object.entries(tables))("decide(): %s", (_, cases) => {
   });
 });
 
-describe("the signals", () => {
+describe("the obstacles", () => {
   it("each have their own codes", () => {
-    const codes = Object.values(signals).flatMap((signal) => signal.codes ?? []);
+    const codes = Object.values(obstacles).flatMap((obstacle) => obstacle.codes ?? []);
     expect(new Set(codes).size).toBe(codes.length);
   });
 

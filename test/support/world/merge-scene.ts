@@ -125,7 +125,7 @@ export class MergeScene {
       marksPending: true,
     };
     const diff = await planChanges(request, { openAccess: async () => access }, { signal });
-    const { evidence } = diff;
+    const { configs } = diff;
     const sync = {
       ...request,
       command: recordedCommand({ command: "sync" }),
@@ -136,7 +136,7 @@ export class MergeScene {
     const { objects } = await prepareOperation(sync, portsOf(world, this.process(), {}), { signal });
     // The short configs of this world aren't valid for Talos.
     const isComplete = findUncompared(diff.safe).every(({ kind }) => kind === "changed");
-    const signer = isComplete && openSigner(evidence);
+    const signer = isComplete && openSigner(configs);
     const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: String(pull.number) };
     const receipt = { at: world.time.now(), base, writeIds: writeIds(objects) };
     pull.plans = signer ? [formatReceipt(receipt, subject, signer)] : [];

@@ -19,7 +19,7 @@ const baselineSchema = z.object({
   servedApi: z.optional(z.boolean()),
   endpoints: z.optional(z.array(z.string())),
   effects: z.optional(
-    z.object({ evidence: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),
+    z.object({ names: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),
   ),
 });
 const openChange = {

@@ -12,8 +12,8 @@ import type { Channel, Connection } from "./channel.ts";
 import { DialError } from "./channel.ts";
 import { classifyConnection } from "./classify-connection.ts";
 import { classifyStatus } from "./classify-status.ts";
+import { type Heartbeat, startHeartbeat } from "./start-heartbeat.ts";
 import type { DataCallOptions, Sessions } from "./stream-data.ts";
-import { type NodeWatch, watchNode } from "./start-heartbeat.ts";
 
 export interface NodeCall<Value> {
   /** Completes "Cannot …". */
@@ -126,23 +126,27 @@ async function tryOnce<Value>(
   const { callMs, goneMs } = caller.limits;
   const limitMs = call.limitMs ?? callMs;
   let connected: Connection | undefined;
-  let watch: NodeWatch | undefined;
+  let heartbeat: Heartbeat | undefined;
 
   try {
     connected = await untilAborted(() => channel.open(), signal);
     // With a `node` header, apid would forward the call to itself over a second connection.
     const headers = isDirect(channel, node) ? caller.headers : { ...caller.headers, node: node.address };
     const { transport, sessions } = connected;
-    if (limitMs > callMs) watch = watchNode(transport, { headers, goneMs, signal });
+    if (limitMs > callMs) heartbeat = startHeartbeat(transport, { headers, goneMs, signal });
 
-    const options = { headers, timeoutMs: limitMs, signal: watch ? AbortSignal.any([signal, watch.gone]) : signal };
+    const options = {
+      headers,
+      timeoutMs: limitMs,
+      signal: heartbeat ? AbortSignal.any([signal, heartbeat.gone]) : signal,
+    };
     const value = await call.run(transport, options, sessions);
-    if (!call.staysOpen) watch?.stop();
+    if (!call.staysOpen) heartbeat?.stop();
     return { kind: "answered", value };
   } catch (error) {
-    watch?.stop();
+    heartbeat?.stop();
     signal.throwIfAborted();
-    if (watch?.gone.aborted) return { kind: "failed", failure: nodeGone(node, goneMs) };
+    if (heartbeat?.gone.aborted) return { kind: "failed", failure: nodeGone(node, goneMs) };
 
     const failure = classifyFailure(error, {
       node,

@@ -2,13 +2,13 @@
 import { type CallOptions, Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 
-export interface NodeWatch {
+export interface Heartbeat {
   /** Aborted when the node hasn't answered for `goneMs`. */
   readonly gone: AbortSignal;
   stop(): void;
 }
 
-interface WatchOptions extends Pick<CallOptions, "headers"> {
+interface HeartbeatOptions extends Pick<CallOptions, "headers"> {
   readonly goneMs: number;
   readonly signal: AbortSignal;
 }
@@ -21,7 +21,7 @@ const probesUntilGone = 6;
  * apid doesn't notice that a node behind it has lost power until it sends something. If the node has booted again,
  * a probe makes it reset that connection, and apid ends the long call. If it stays off, the probes get no answer.
  */
-export function watchNode(transport: Transport, { headers, goneMs, signal }: WatchOptions): NodeWatch {
+export function startHeartbeat(transport: Transport, { headers, goneMs, signal }: HeartbeatOptions): Heartbeat {
   const gone = new AbortController();
   const stopped = new AbortController();
   const ended = AbortSignal.any([signal, gone.signal, stopped.signal]);

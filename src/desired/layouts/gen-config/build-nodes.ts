@@ -4,7 +4,7 @@ import type { Role } from "../../../talos/role.ts";
 import type { Recipe } from "../../recipes/recipe.ts";
 import type { Generation, Layer } from "../../recipes/trace.ts";
 import {
-  type Evidence,
+  type Clues,
   hasCommittedBase,
   hasPatchFiles,
   isGenerated,
@@ -32,12 +32,12 @@ export const nameOf = ({ name, role }: GeneratedNode) => name ?? (role === "work
 export const hostnameEdit = /\b(g?sed|yq|awk|perl|grep)\b.*(HostnameConfig|auto: stable)/;
 
 /** Turns a build into a node. If it starts from a file that another recipe generates, that recipe's patches come first. */
-function completeBuild(build: Build, role: Role, evidence: Evidence): GeneratedNode {
+function completeBuild(build: Build, role: Role, clues: Clues): GeneratedNode {
   const [base, ...patches] = build.layers;
   const own = { patches, recipes: [build.recipe], unclear: build.unclear };
   if (base?.generation) return { ...base.generation, ...own };
 
-  const start = generatedBase(role, base?.file, evidence);
+  const start = generatedBase(role, base?.file, clues);
   return {
     ...start,
     patches: [...start.patches, ...patches],
@@ -47,25 +47,25 @@ function completeBuild(build: Build, role: Role, evidence: Evidence): GeneratedN
 }
 
 /** Finds what the recipes write to a role's file. */
-function generatedBase(role: Role, file: string | undefined, evidence: Evidence): GeneratedNode {
-  const written = sharedBuilds(role, evidence).filter((build) => isGenerated(build) && build.output);
+function generatedBase(role: Role, file: string | undefined, clues: Clues): GeneratedNode {
+  const written = sharedBuilds(role, clues).filter((build) => isGenerated(build) && build.output);
   const hasName = ({ output = "" }: Build) => posix.basename(output) === posix.basename(file ?? `${role}.yaml`);
   const build = mostComplete(prefer(written, hasPatchFiles, ({ output }) => output === file, hasName));
 
-  if (build !== undefined) return completeBuild(build, role, evidence);
+  if (build !== undefined) return completeBuild(build, role, clues);
   return { role, options: {}, patches: [], recipes: [], unclear: [`what writes ${file}`] };
 }
 
 /** Lists the builds that any node of a role could get. */
-function sharedBuilds(role: Role, evidence: Evidence): readonly Build[] {
-  const isShared = (build: Build) => ownersOf(build, evidence.nodes).length === 0 && !hasCommittedBase(build, evidence);
-  return evidence.builds.filter((build) => roleOf(build) === role && isShared(build));
+function sharedBuilds(role: Role, clues: Clues): readonly Build[] {
+  const isShared = (build: Build) => ownersOf(build, clues.nodes).length === 0 && !hasCommittedBase(build, clues);
+  return clues.builds.filter((build) => roleOf(build) === role && isShared(build));
 }
 
 /** Builds the config that all nodes of a role share. Undefined if the recipes with patches build only the other role. */
-export function buildRole(role: Role, evidence: Evidence): GeneratedNode | undefined {
-  const patching = evidence.builds.filter(hasPatchFiles).map(({ recipe }) => recipe.file);
-  const final = sharedBuilds(role, evidence).filter(
+export function buildRole(role: Role, clues: Clues): GeneratedNode | undefined {
+  const patching = clues.builds.filter(hasPatchFiles).map(({ recipe }) => recipe.file);
+  const final = sharedBuilds(role, clues).filter(
     (build) => !build.isIntermediate && patching.includes(build.recipe.file),
   );
 
@@ -74,18 +74,18 @@ export function buildRole(role: Role, evidence: Evidence): GeneratedNode | undef
   return agreeOn(
     final.filter(({ recipe }) => recipes.includes(recipe)),
     role,
-    evidence,
+    clues,
   );
 }
 
 /** Builds a node from the patches that all of its possible builds have. Undefined without builds. */
-export function agreeOn(builds: readonly Build[], role: Role, evidence: Evidence): GeneratedNode | undefined {
+export function agreeOn(builds: readonly Build[], role: Role, clues: Clues): GeneratedNode | undefined {
   const longest = mostComplete(builds);
   if (longest === undefined) return undefined;
 
-  const model = completeBuild(longest, role, evidence);
+  const model = completeBuild(longest, role, clues);
   const patches = sharedBy(
-    builds.map((build) => completeBuild(build, role, evidence)),
+    builds.map((build) => completeBuild(build, role, clues)),
     model.patches,
   );
   const disputed = model.patches.flatMap((layer) =>

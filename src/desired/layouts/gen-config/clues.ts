@@ -6,7 +6,7 @@ import { type Candidate, type Texts, Trace } from "../../recipes/trace.ts";
 import { clusterFolderOf, findNodePatches, type NodePatches, roleIn } from "./find-node-patches.ts";
 import { type Build, followBuilds } from "./follow-talosctl.ts";
 
-export interface Evidence {
+export interface Clues {
   readonly folder: string;
   readonly texts: Texts;
   readonly nodes: readonly NodePatches[];
@@ -23,7 +23,7 @@ const appliesPatches = /apply-config|(machineconfig|mc) patch|talosctl .*\bapply
 const noNode = { name: "another-node", file: "", role: undefined };
 
 /** Follows the recipes, and sorts what they build into `folders`. It is empty unless a recipe generates configs. */
-export function collectEvidence(texts: Texts, folders: readonly string[]): readonly Evidence[] {
+export function collectClues(texts: Texts, folders: readonly string[]): readonly Clues[] {
   const recipes = readRecipes(texts);
   const has = (pattern: RegExp) => (recipe: Recipe) => pattern.test(withoutComments(recipe.text));
   if (!recipes.some(has(generates))) return [];
@@ -99,7 +99,7 @@ export function ownersOf(build: Build, nodes: readonly NodePatches[]): readonly 
 }
 
 /** Checks whether a build starts from a file in Git that no recipe writes. Generating it would give another config. */
-export function hasCommittedBase({ layers: [base] }: Build, { texts, builds }: Evidence): boolean {
+export function hasCommittedBase({ layers: [base] }: Build, { texts, builds }: Clues): boolean {
   const file = base?.file ?? "";
   return texts.has(file) && !builds.some(({ output }) => output === file);
 }

@@ -5,7 +5,7 @@ import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { runChecks, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { meaningOf, signalOf } from "../../rules/obstacles.ts";
+import { meaningOf, obstacleOf } from "../../rules/obstacles.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Runs the checks once, if the operation changes a node in a rollout. */
@@ -41,7 +41,7 @@ function describeEffect(
   const disrupts = passes.some(
     ({ tasks, isKubernetes }) => isKubernetes || tasks.some(({ intent }) => intent.disrupts),
   );
-  if (disrupts || signalOf(finding) === "check_unreadable") {
+  if (disrupts || obstacleOf(finding) === "check_unreadable") {
     return "The operation waits for the check before each node, and pauses if that takes too long.";
   }
   if (knownFailures !== undefined)

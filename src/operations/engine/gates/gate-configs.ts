@@ -20,11 +20,11 @@ import type { BoundPlan } from "../planning/bind-plan.ts";
  * @param options.upgrades whether the nodes get the Talos version that the configs were validated for
  */
 export async function gateConfigs(
-  { diffs, evidence }: BoundPlan,
+  { diffs, configs }: BoundPlan,
   { upgrades }: { readonly upgrades: boolean },
 ): Promise<readonly GateFinding[]> {
   const findings: GateFinding[] = [];
-  for (const { name, desired, live } of evidence.values()) {
+  for (const { name, desired, live } of configs.values()) {
     if (desired === undefined || live === undefined || diffs.get(name)?.kind === "unchanged") continue;
 
     const errors = desired.notes.filter(({ severity }) => severity === "error");

@@ -110,7 +110,7 @@ async function dangersOf(
   { access }: PreparePorts,
   architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
 ) {
-  const { desired, live: known } = bound.evidence.get(node.name) ?? {};
+  const { desired, live: known } = bound.configs.get(node.name) ?? {};
   const config = known && plan.intent.traits.appliesConfig ? desired?.config : undefined;
   if (config === undefined && target?.image === undefined) return { dangers: [], grants: [] };
 

@@ -1,5 +1,5 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
-import { evidenceTable } from "../../../diff/effects.ts";
+import { effectTable } from "../../../diff/effects.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
 import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
@@ -43,10 +43,10 @@ export async function gateRefusedConfigs(
 }
 
 function isAtRisk({ intent, effects }: PlannedTask): boolean {
-  return intent.disrupts || effects?.evidence.some((name) => evidenceTable[name].stoppedBy) === true;
+  return intent.disrupts || effects?.names.some((name) => effectTable[name].stoppedBy) === true;
 }
 
 function isHindered({ intent, effects }: PlannedTask, mismatches: readonly Mismatch[]): boolean {
-  const stopsChange = mismatches.some((mismatch) => stopsAny(effects?.evidence ?? [], mismatch));
+  const stopsChange = mismatches.some((mismatch) => stopsAny(effects?.names ?? [], mismatch));
   return stopsChange || (intent.disrupts && breaksBoot(mismatches));
 }

@@ -64,7 +64,7 @@ export function gateFirewall(
 ): readonly GateFinding[] {
   const tasks = passes.flatMap((pass) => pass.tasks).filter(({ changes }) => changes?.some(isFirewallChange));
   const evidence = tasks.flatMap(({ intent: { node } }) => {
-    const { desired, live } = bound.evidence.get(node.name) ?? {};
+    const { desired, live } = bound.configs.get(node.name) ?? {};
     if (desired === undefined || live === undefined) return [];
 
     const firewalls = { before: readFirewall(parseLiveConfig(node, live).config), after: readFirewall(desired.config) };

@@ -1,6 +1,6 @@
 /** Computes what an approval is bound to: the commit, command and nodes, and the diff if the operation uses it. */
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { digestPlan, extendDigest, type NodeEvidence } from "../../../diff/digest-plan.ts";
+import { digestPlan, extendDigest, type NodeConfigs } from "../../../diff/digest-plan.ts";
 import type { NodeDiff } from "../../../diff/node-diff.ts";
 import type { Plan } from "../../../diff/plan.ts";
 import { createRedactor, type Redactor } from "../../../diff/redaction/create-redactor.ts";
@@ -14,7 +14,7 @@ export interface BoundPlan {
   readonly redactor: Redactor;
   /** By node name. Empty if the operation doesn't use the desired config. */
   readonly diffs: ReadonlyMap<string, NodeDiff>;
-  readonly evidence: ReadonlyMap<string, NodeEvidence>;
+  readonly configs: ReadonlyMap<string, NodeConfigs>;
 }
 
 /** The diff of a node that could be read and rendered. */
@@ -31,14 +31,14 @@ export async function planFromRepository(
   // The operation still needs the connections. The entry point closes them.
   const openAccess = async () => ({ liveNodes, stores, close: () => undefined });
   const request = { cluster, files, defaultBranch, selectors, command: commandText };
-  const { plan, safe, evidence, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
+  const { plan, safe, configs, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
 
   return {
     safe: { ...safe, nodes: safe.nodes.map(withoutGatedNotes) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
-    evidence: new Map(evidence.map((node) => [node.name, node])),
+    configs: new Map(configs.map((node) => [node.name, node])),
   };
 }
 
@@ -64,7 +64,7 @@ export function bind(
   const places = Object.fromEntries(chosen.map(({ name, role, address }) => [`place/${name}`, `${role} ${address}`]));
   const digest = digestPlan({ revision, command, nodes: chosen.map(({ name }) => ({ name })), more: places });
   const plan: Plan = { cluster: cluster.name, revision, command, mode: "live", nodes: [], digest, notes: [] };
-  return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), evidence: new Map() };
+  return { safe: redactor.plan(plan), digest, redactor, diffs: new Map(), configs: new Map() };
 }
 
 const gatedNotes = [

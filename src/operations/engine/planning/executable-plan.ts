@@ -101,7 +101,7 @@ interface PlanContent {
 /** Builds the plan that the approver sees. The first node of each role with a revertible change is a canary. */
 export function toPrepared(
   command: OperationCommand,
-  { safe, digest, evidence, redactor }: BoundPlan,
+  { safe, digest, configs, redactor }: BoundPlan,
   { observation, tasks, findings }: PlanContent,
 ): OperationPlan {
   const nodes = tasks.map(({ intent: { node, disrupts }, summary, unchanged }) => ({
@@ -121,7 +121,7 @@ export function toPrepared(
     canaries,
     safe,
     digest,
-    evidence: [...evidence.values()],
+    configs: [...configs.values()],
     observation,
     nodes,
     findings,

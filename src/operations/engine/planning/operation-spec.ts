@@ -4,7 +4,7 @@ import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Cluster, Node, NotificationTarget } from "../../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../../desired/cluster/repository-files.ts";
 import type { SecretStore } from "../../../desired/secrets/secret-store.ts";
-import type { NodeEvidence } from "../../../diff/digest-plan.ts";
+import type { NodeConfigs } from "../../../diff/digest-plan.ts";
 import type { LiveNodes } from "../../../diff/live-nodes.ts";
 import type { PlanDigest } from "../../../diff/plan.ts";
 import type { Redactor } from "../../../diff/redaction/create-redactor.ts";
@@ -106,7 +106,7 @@ export interface OperationPlan {
   readonly safe: SafePlan;
   readonly digest: PlanDigest;
   /** The configs behind the diffs. They contain secrets. */
-  readonly evidence: readonly NodeEvidence[];
+  readonly configs: readonly NodeConfigs[];
   readonly observation: ClusterObservation;
   /** In execution order, including nodes with nothing to do. */
   readonly nodes: readonly PreparedNode[];
@@ -116,7 +116,7 @@ export interface OperationPlan {
   readonly batches?: PlannedBatches;
   readonly estimate?: TimeEstimate;
   /** How many jobs it is expected to need, if that is more than one. */
-  readonly jobs?: number;
+  readonly runCount?: number;
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];
   /** The objects of the bootstrap manifests that differ from the cluster. */
@@ -179,7 +179,7 @@ export interface OperatePorts extends PreparePorts {
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
   /** Set if this process is ended at a certain time. The operation then pauses before that. */
-  readonly job?: JobLimit;
+  readonly job?: TimeLimit;
 }
 
 export interface OperationStart {
@@ -189,7 +189,7 @@ export interface OperationStart {
   readonly hasLock: boolean;
 }
 
-export interface JobLimit {
+export interface TimeLimit {
   /** Unix milliseconds. */
   readonly endsAt: number;
   /** Called after the lock is released. */

@@ -121,14 +121,14 @@ function requireNodesLeft(chosen: readonly IdentifiedNode[], absent: readonly Ab
 /**
  * Takes the absent workers out of the diff and the digest, and binds the approval to their absence instead.
  *
- * Their desired configs stay in the evidence: a merge approves the state of all nodes, whichever of them are on.
+ * Their desired configs stay in the plan: a merge approves the state of all nodes, whichever of them are on.
  */
 export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundPlan {
   if (absent.length === 0) return bound;
 
   const names = new Set<string>(absent.map(({ name }) => name));
   const parts = Object.entries(bound.digest.parts).filter(([part]) => !names.has(part.split("/")[1] ?? ""));
-  const evidence = [...bound.evidence.values()].map((node) =>
+  const configs = [...bound.configs.values()].map((node) =>
     names.has(node.name) ? { ...node, live: undefined } : node,
   );
   const present: BoundPlan = {
@@ -136,7 +136,7 @@ export function bindAbsent(bound: BoundPlan, absent: readonly Absence[]): BoundP
     safe: { ...bound.safe, nodes: bound.safe.nodes.filter(({ name }) => !names.has(name)) },
     digest: { ...bound.digest, parts: Object.fromEntries(parts) },
     diffs: new Map([...bound.diffs].filter(([name]) => !names.has(name))),
-    evidence: new Map(evidence.map((node) => [node.name, node])),
+    configs: new Map(configs.map((node) => [node.name, node])),
   };
   return bindParts(
     present,

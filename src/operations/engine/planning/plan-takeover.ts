@@ -50,7 +50,7 @@ export function findUndone(
 
   const changed = changedNodes(found.nodes);
   const entries = new Map(found.nodes.map((entry) => [entry.name, entry]));
-  const configs = new Map(prepared.evidence.map(({ name, desired }) => [name, desired?.config]));
+  const configs = new Map(prepared.configs.map(({ name, desired }) => [name, desired?.config]));
   const getsOldConfig = (name: string) => {
     const config = configs.get(name);
     return config !== undefined && found.oldConfigs?.includes(hashConfig(name, config)) === true;
@@ -81,7 +81,7 @@ const maxOldConfigs = 200;
 
 /** Hashes the configs that the unfinished operation has replaced, and those that the plan replaces. */
 export function listOldConfigs({ intent, prepared }: ExecutablePlan, found: OperationRecord | undefined): string[] {
-  const lives = new Map(prepared.evidence.map(({ name, live }) => [name, live]));
+  const lives = new Map(prepared.configs.map(({ name, live }) => [name, live]));
   const own = intent.nodes.slice(0, maxOldConfigs).flatMap(({ node }) => {
     const live = intent.repairs === undefined ? undefined : lives.get(node.name);
     return live === undefined ? [] : [hashConfig(node.name, parseLiveConfig(node, live).config)];

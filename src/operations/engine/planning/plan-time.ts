@@ -21,9 +21,9 @@ export async function withTime(
   if (batches.length === 0) return plan;
 
   const expected = { batches, durations: await readDurations(prepared, ports, abortable) };
-  const jobs = countJobs(expected, spec, ports);
-  if (!isTimed) return { ...plan, prepared: { ...prepared, jobs } };
-  return { ...plan, expected, prepared: { ...prepared, jobs, estimate: estimateTime(expected) } };
+  const runCount = countJobs(expected, spec, ports);
+  if (!isTimed) return { ...plan, prepared: { ...prepared, runCount } };
+  return { ...plan, expected, prepared: { ...prepared, runCount, estimate: estimateTime(expected) } };
 }
 
 /** Lists the work that is left, for nodes that go one by one. */

@@ -69,7 +69,7 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
 
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
   const source = mismatchSourceOf({ ...execution, node, kubernetesName }, facts);
-  const readOnce = () => retry(() => findMismatches(source, effects.evidence), execution, apiSeconds);
+  const readOnce = () => retry(() => findMismatches(source, effects.names), execution, apiSeconds);
   const hasLostAnswer = (mismatches: readonly Mismatch[]) => mismatches.some(({ needsBaseline }) => needsBaseline);
   const read = async () => (await readUntilSure(readOnce, hasLostAnswer, execution)).at(-1) ?? [];
   // An error from an earlier config mustn't excuse the same error when that config is sent again.

@@ -5,9 +5,9 @@ import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
-import { signalOfSymptoms } from "../../rules/judge-failure.ts";
-import type { ChangeAction } from "../../rules/rollout.ts";
+import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
+import type { ChangeAction } from "../../rules/rollout.ts";
 import { isStale } from "../../rules/stale-decision.ts";
 import {
   baselineOf,
@@ -122,7 +122,7 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
   } catch (error) {
     // Only an error of the verification comes after all writes.
     const symptoms = context.isVerifying() ? findUnhealthy(error)?.symptoms : undefined;
-    if (symptoms && meaningOf(signalOfSymptoms(symptoms, journal.entry(node.name)), intent.consents) === "accepted")
+    if (symptoms && meaningOf(obstacleOfSymptoms(symptoms, journal.entry(node.name)), intent.consents) === "accepted")
       return false;
     throw error;
   }
@@ -149,7 +149,7 @@ async function explain(error: unknown, context: NodeContext, { journal }: Execut
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;
 
   const log = await readFailureLog(context, symptoms);
-  const isStillDamaged = signalOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
+  const isStillDamaged = obstacleOfSymptoms(symptoms, journal.entry(context.node.name)) === "damaged";
   throw new UserError(error.message, {
     code: error.code,
     hint: isStillDamaged ? stillDamagedHint : error.hint,

@@ -243,7 +243,7 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  * @returns a sentence about the node's state
  */
 async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
-  await verifyNode(withoutEvidence(await openNodeContext(task, execution)));
+  await verifyNode(withoutEffects(await openNodeContext(task, execution)));
 
   // The Kubernetes API may be back only now, and with it the node's cordon.
   const context = await openNodeContext(task, execution);
@@ -259,9 +259,7 @@ async function verifyRevert(task: NodeTask, execution: Execution): Promise<strin
 }
 
 /** The previous config may not have been in effect either. Only the controllers have to be as they were. */
-function withoutEvidence(context: NodeContext): NodeContext {
+function withoutEffects(context: NodeContext): NodeContext {
   const { before } = context;
-  return before?.effects
-    ? { ...context, before: { ...before, effects: { ...before.effects, evidence: [] } } }
-    : context;
+  return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;
 }
