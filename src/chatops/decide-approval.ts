@@ -1,5 +1,6 @@
 /** Finds the request that `/talos approve` or `/talos reject` refers to, and decides whether the decision is valid. */
 
+import type { Problem } from "../shared/errors.ts";
 import type { ApprovalRecord } from "./approval-record.ts";
 import type { ApprovalCommand, CommandScope } from "./command.ts";
 import type { PermissionDecision } from "./decide-permission.ts";
@@ -36,7 +37,7 @@ export type ApprovalResult =
   | { readonly kind: "known"; readonly waiting: WaitingRequest }
   | ApprovalRefusal;
 
-export interface ApprovalRefusal {
+export interface ApprovalRefusal extends Problem {
   readonly kind: "refused";
   readonly code:
     | "approval_elsewhere"
@@ -48,9 +49,6 @@ export interface ApprovalRefusal {
     | "self_approval"
     | "approval_ambiguous"
     | "already_decided";
-  /** One sentence without a full stop. */
-  readonly message: string;
-  readonly hint?: string;
 }
 
 /**

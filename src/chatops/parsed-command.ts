@@ -1,5 +1,7 @@
 /** The result of parsing a command line. */
 
+import type { Problem } from "../shared/errors.ts";
+import type { Suggestion } from "../shared/nearest-name.ts";
 import type { Command, DestroyCommand } from "./command.ts";
 
 export type CommandProblemCode =
@@ -24,13 +26,9 @@ export interface Span {
   readonly length: number;
 }
 
-export interface CommandProblem extends Span {
+/** Its message never quotes the line. */
+export interface CommandProblem extends Problem, Span, Suggestion {
   readonly code: CommandProblemCode;
-  /** One sentence without a full stop. It never quotes the line. */
-  readonly message: string;
-  /** The command, flag, value or node that was probably meant. */
-  readonly nearest?: string;
-  readonly hint?: string;
 }
 
 export interface PlacedSelector extends Span {
@@ -48,16 +46,11 @@ export type ParsedCommand =
     }
   | { readonly kind: "problem"; readonly problem: CommandProblem };
 
-interface Advice {
-  readonly nearest?: string;
-  readonly hint?: string;
-}
-
 /** Stops parsing at the first problem. It never leaves the parser: `catchProblem` turns it into a result. */
 export class ParseError extends Error {
   readonly problem: CommandProblem;
 
-  constructor(code: CommandProblemCode, message: string, { offset, length }: Span, { nearest, hint }: Advice = {}) {
+  constructor(code: CommandProblemCode, message: string, { offset, length }: Span, { nearest, hint }: Suggestion = {}) {
     super(message);
     this.problem = { code, message, offset, length, nearest, hint };
   }

@@ -54,6 +54,7 @@ function explainSchematics(desired: DesiredNode, desiredId: string, live: LiveNo
 export function checkImageChange(
   { config }: DesiredNode,
   current: Pick<LiveNode, "version" | "secureBoot">,
+  { isOffline = false } = {},
 ): readonly Note[] {
   const image = readInstallImage(config);
   const notes: Note[] = [];
@@ -65,7 +66,7 @@ export function checkImageChange(
       hint: "Use the installer whose name ends in -secureboot. Otherwise the command needs `--allow hardware`.",
     });
   }
-  if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag));
+  if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag, { isOffline }));
 
   const kernelArgs = nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
   const usesInstallApi = image !== undefined && image.tag !== current.version && atLeast(current.version, "1.13");

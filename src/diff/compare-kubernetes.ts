@@ -80,6 +80,7 @@ export function describeKubernetesChanges(changes: readonly KubernetesChange[]):
       code: "kubernetes_change",
       severity: "warning",
       message: changeText(change),
+      subject: { kind: "version", product: "Kubernetes", to: change.desired },
       hint: nextStep(change),
       location: change.origin,
     }));

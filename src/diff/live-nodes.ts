@@ -1,6 +1,7 @@
 /** Read-only access to the nodes. */
 
 import type { Node } from "../desired/cluster/cluster.ts";
+import type { Problem } from "../shared/errors.ts";
 import type { BootFacts } from "./install-record.ts";
 
 export interface LiveExtension {
@@ -31,10 +32,8 @@ export interface LiveNode extends BootFacts {
 }
 
 /** Never contains a secret, or text that the node sent. */
-export interface NodeProblem {
+export interface NodeProblem extends Problem {
   readonly kind: "credential" | "unreachable" | "rebooting" | "maintenance" | "refused" | "unsupported" | "timeout";
-  readonly message: string;
-  readonly hint?: string;
 }
 
 export type LiveReading =

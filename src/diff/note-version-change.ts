@@ -14,12 +14,11 @@ export function noteVersionChange({ product, from, to, location }: VersionChange
   const code = product === "Talos" ? "talos_change" : "kubernetes_change";
   const warnings =
     product === "Talos"
-      ? checkVersionPath(`v${from}`, `v${to}`).map(asOfflineWarning)
+      ? checkVersionPath(`v${from}`, `v${to}`, { isOffline: true }).map(asOfflineWarning)
       : checkKubernetesStep(`v${from}`, `v${to}`);
-  return [{ code, severity: "info", message: `${product} ${from} → ${to}` } as const, ...warnings].map((note) => ({
-    ...note,
-    location,
-  }));
+  const subject = { kind: "version", product, to } as const;
+  const change: Note = { code, severity: "info", message: `${product} ${from} → ${to}`, subject };
+  return [change, ...warnings].map((note) => ({ ...note, location }));
 }
 
 const talosHints: ReadonlyMap<string, string> = new Map([
@@ -29,8 +28,7 @@ const talosHints: ReadonlyMap<string, string> = new Map([
 
 /** Offline, the nodes may run another version than the base, or be upgraded in steps. So nothing is an error. */
 export function asOfflineWarning(note: Note): Note {
-  const message = note.message.replace(" the running ", " ");
-  return { ...note, message, severity: "warning", hint: talosHints.get(note.code) ?? note.hint };
+  return { ...note, severity: "warning", hint: talosHints.get(note.code) ?? note.hint };
 }
 
 /** Warns of a step that Kubernetes doesn't support: https://kubernetes.io/releases/version-skew-policy/ */

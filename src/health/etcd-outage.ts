@@ -1,4 +1,5 @@
 /** Names the states in which the control plane nodes don't form one etcd cluster with a leader. */
+import type { Problem } from "../shared/errors.ts";
 import { type EtcdSource, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "./etcd-members.ts";
 import type { GateCode, GateFinding } from "./gate.ts";
 import type { ObservedNode } from "./observation.ts";
@@ -21,7 +22,7 @@ const outages = {
     message: "Cannot read the etcd members from any control plane node",
     hint: "Check that the nodes are reachable, then run `talosctl service etcd`.",
   },
-} satisfies Partial<Record<GateCode, Pick<GateFinding, "message" | "hint">>>;
+} satisfies Partial<Record<GateCode, Problem>>;
 
 /** Reports that etcd is split, or why no node can list its members. Returns undefined if neither is the case. */
 export function findEtcdOutage(nodes: readonly ObservedNode[]): GateFinding | undefined {

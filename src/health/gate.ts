@@ -4,7 +4,9 @@
  * To add a gate, add its code here and to the docs, and write the function in `gates/`. Call it from `gateNode` (before
  * each node), `gateOperation` (once) or `gateCluster` (`health`). Gates that need the diff are in `operations/`.
  */
+
 import type { ConsentName } from "../shared/consents.ts";
+import type { Problem } from "../shared/errors.ts";
 
 /** Part of the result JSON. Don't rename a code. */
 export type GateCode =
@@ -112,14 +114,12 @@ export type GateCode =
   | "topology_key_unknown"
   | "workers_unavailable";
 
-export interface GateFinding {
+export interface GateFinding extends Problem {
   readonly code: GateCode;
   /** An error blocks the operation. A warning is shown to the approver. */
   readonly severity: "error" | "warning";
-  readonly message: string;
   /** The observed facts, such as `talos-m01: 2 of 3 members`. */
   readonly evidence: readonly string[];
-  readonly hint?: string;
   readonly node?: string;
   /** The name for `--allow` that makes this finding a warning. Set by `requireConsent`. */
   readonly consent?: ConsentName;

@@ -3,6 +3,7 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { BootFacts } from "../diff/install-record.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
+import type { Problem } from "../shared/errors.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
 import type { Role } from "../talos/role.ts";
 
@@ -136,10 +137,8 @@ export type KubernetesReading =
   | { readonly kind: "problem"; readonly problem: KubernetesProblem };
 
 /** Contains no secrets and no text from a server. */
-export interface KubernetesProblem {
+export interface KubernetesProblem extends Problem {
   readonly kind: "unreachable" | "credential" | "refused" | "timeout";
-  readonly message: string;
-  readonly hint?: string;
 }
 
 export interface KubernetesFacts {

@@ -6,7 +6,7 @@
 import { type Desired, desireNodes } from "../desired/layouts/desire-nodes.ts";
 import { layoutOf } from "../desired/layouts/table.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
-import type { Note } from "../shared/errors.ts";
+import type { FileProblem, Note } from "../shared/errors.ts";
 import type { Revision } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
 
@@ -51,9 +51,7 @@ export function desireForRunning(
   return Promise.all(built.map(desire));
 }
 
-type Problem = Pick<Note, "message" | "location">;
-
-function problemOf(result: Desired): Problem | undefined {
+function problemOf(result: Desired): FileProblem | undefined {
   return result.kind === "failed" ? result.error : result.desired.notes.find(({ severity }) => severity === "error");
 }
 
@@ -62,7 +60,7 @@ function withNote(result: Desired, note: Note): Desired {
   return { ...result, desired: { ...result.desired, notes: [...result.desired.notes, note] } };
 }
 
-function invalidAfterUpgrade({ message, location }: Problem): Note {
+function invalidAfterUpgrade({ message, location }: FileProblem): Note {
   return {
     code: "patches_outdated",
     severity: "warning",

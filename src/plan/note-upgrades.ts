@@ -11,10 +11,10 @@ import { codeOf } from "../desired/layouts/programs/program.ts";
 import { findTupprFiles, kustomizationOf } from "../desired/layouts/programs/tuppr.ts";
 import { readVersion } from "../diff/compare-kubernetes.ts";
 import type { FileChange } from "../diff/files/compare-file.ts";
-import { findNewVersions, type NewVersion, type Product } from "../diff/files/find-version-changes.ts";
+import { findNewVersions, type NewVersion } from "../diff/files/find-version-changes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import { talosVersionOf } from "../diff/offline/compare-desired-images.ts";
-import { ignoreUserError, type Note } from "../shared/errors.ts";
+import { ignoreUserError, type Note, type Product } from "../shared/errors.ts";
 import { imagePlace } from "../talos/images/kubernetes-images.ts";
 import { atLeast, parseTalosVersion } from "../talos/images/talos-version.ts";
 import { kubernetesRange } from "../talos/validation/kubernetes-matrix.ts";
@@ -92,7 +92,7 @@ function compareWithTuppr({ product, to, location }: NewVersion, nodes: readonly
   const [desired] = listVersions(product, nodes);
   if (desired === to) {
     const message = `tuppr already has this version for ${product === "Talos" ? "the nodes" : product}`;
-    return [{ code: "tuppr_upgrade", severity: "info", message }];
+    return [{ code: "tuppr_upgrade", severity: "info", message, subject: { kind: "tuppr", product } }];
   }
 
   const message = `tuppr's object has ${product} ${to}, and the configs have ${desired}`;
@@ -113,7 +113,9 @@ function noteTuppr({ product, from, to, location }: NewVersion, text: string, bu
   const owner = ownerOf(built.cluster, location.file) === "own" ? "" : " in the cluster that applies this file";
   const isUpgrade = from !== undefined && atLeast(`v${to}`, `v${from}`);
   const action = isUpgrade ? `upgrades ${target}` : `brings ${target} to v${to}`;
-  return { code: "tuppr_upgrade", severity: "info", message: `tuppr ${action}${owner} after the merge` };
+  const message = `tuppr ${action}${owner} after the merge`;
+  const upgrades = isUpgrade ? target + owner : undefined;
+  return { code: "tuppr_upgrade", severity: "info", message, subject: { kind: "tuppr", product, upgrades } };
 }
 
 /** Counts the nodes only if all are known, and if the file is for this cluster. */

@@ -1,12 +1,12 @@
 /** The first section of every plan: the changes that grant access. */
+
 import { grantCode } from "../diff/dangers/find-grants.ts";
+import type { Problem } from "../shared/errors.ts";
 import { hintText } from "./text/escape-markdown.ts";
 import type { Piece } from "./text/pack-pieces.ts";
 import { logLine, paint, type TerminalOptions, wrapText } from "./text/terminal.ts";
 
-export interface GrantLine {
-  readonly message: string;
-  readonly hint?: string;
+export interface GrantLine extends Problem {
   /** The nodes and the template's line, already written for the output's format. */
   readonly where: string;
 }

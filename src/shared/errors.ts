@@ -85,6 +85,36 @@ export type ErrorCode =
   | "already_decided"
   | "workflow_outdated";
 
+/** What is wrong, and what a person can do about it. Every type that has a message for people extends it. */
+export interface Problem {
+  /** What has failed, then why, without a full stop. */
+  readonly message: string;
+  /** The next step, as a sentence. */
+  readonly hint?: string;
+}
+
+/** A problem that a file may have caused. */
+export interface FileProblem extends Problem {
+  readonly location?: SourceLocation;
+}
+
+/** A remark that is reported instead of thrown. */
+export interface Note extends FileProblem {
+  /** Stable reason code, snake_case. */
+  readonly code: string;
+  readonly severity: "info" | "warning" | "error";
+  readonly subject?: NoteSubject;
+}
+
+export type Product = "Talos" | "Kubernetes";
+
+/** What a report has to know about a note, besides its code. No code reads that from the message. */
+export type NoteSubject =
+  | { readonly kind: "version"; readonly product: Product; readonly to?: string }
+  // `upgrades` names what tuppr takes to a newer version, such as `3 nodes`.
+  | { readonly kind: "tuppr"; readonly product: Product; readonly upgrades?: string }
+  | { readonly kind: "foreign-installer" };
+
 export interface UserErrorOptions {
   readonly code: ErrorCode;
   /** The next step, as a sentence. */
@@ -132,16 +162,6 @@ export function isAboutFiles(error: unknown): error is UserError {
 /** Formats a location as `file:line:column`, as editors and compilers write it. */
 export function formatLocation(location: SourceLocation): string {
   return [location.file, location.line, location.column].filter((part) => part !== undefined).join(":");
-}
-
-/** A remark that is reported instead of thrown. */
-export interface Note {
-  /** Stable reason code, snake_case. */
-  readonly code: string;
-  readonly severity: "info" | "warning" | "error";
-  readonly message: string;
-  readonly hint?: string;
-  readonly location?: SourceLocation;
 }
 
 /** For `catch`: turns the error for a missing file into undefined, and throws any other. */

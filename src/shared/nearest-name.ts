@@ -1,3 +1,10 @@
+/** What an error about a wrong word can offer. */
+export interface Suggestion {
+  /** The word that was probably meant. */
+  readonly nearest?: string;
+  readonly hint?: string;
+}
+
 /** Finds the candidate that a mistyped word most likely meant. Undefined if none is close. */
 export function nearestName(word: string, candidates: readonly string[]): string | undefined {
   const typed = word.toLowerCase();

@@ -102,7 +102,7 @@ describe("a merge", () => {
     const pull = await open(label());
     const token = world.addWorkflowToken(repository, { checks: "write" }).value;
     const github = connectGitHub({ apiUrl: server.url, repository: "acme/home-ops", token, log: console });
-    const forged = { name: "talos sync / main", title: "The nodes match the default branch", summary: "Done" };
+    const forged = { name: "talos sync / main", externalId: "succeeded", title: "Done", summary: "Done" };
     await recordCheckRun(github, { ...forged, sha: pull.pull?.headSha ?? "", conclusion: "success" }, calm);
 
     await merge(pull, "bob");

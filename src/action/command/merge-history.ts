@@ -63,9 +63,7 @@ const checks = {
   outage: { conclusion: "neutral", title: "The Kubernetes API was down, so later clusters wait the full time again" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
-// `Object.keys` forgets their type.
-const outcomesWith = (title: string | null) =>
-  (Object.keys(checks) as MergeOutcome[]).filter((outcome) => checks[outcome].title === title);
+const isOutcome = (id: string): id is MergeOutcome => Object.hasOwn(checks, id);
 
 /** Gives access to the merges that affect a cluster. The run must be on the default branch. */
 export function openMergeHistory(cluster: Cluster, repository: JobRepository, publisher: Publisher): MergeHistory {
@@ -79,12 +77,13 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
     expectsSync: (merge) => expectsSync(merge, cluster, repository),
     async showOutcome({ headSha: sha, number }, outcome) {
       const { conclusion, title } = checks[outcome];
-      const check = { name: syncCheck, sha, conclusion, title, summary: `See the comments on #${number}.` };
+      const summary = `See the comments on #${number}.`;
+      const check = { name: syncCheck, sha, externalId: outcome, conclusion, title, summary };
       await recordCheckRun(github, check, { signal: publisher.finalSignal() });
     },
     async listOutcomes({ headSha: sha }) {
       const found = await listCheckRuns(github, { name: syncCheck, sha }, { signal });
-      return found.flatMap(({ title, at }) => outcomesWith(title).map((outcome) => ({ outcome, at })));
+      return found.flatMap(({ externalId, at }) => (isOutcome(externalId) ? [{ outcome: externalId, at }] : []));
     },
     async listPlans({ headSha: sha }) {
       const found = await listCheckRuns(github, { name: `talos plan / ${cluster.name}`, sha }, { signal });

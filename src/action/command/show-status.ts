@@ -1,7 +1,8 @@
 /** Updates a command's comment while no operation shows its progress there. */
+
 import { openLiveComment } from "../../adapters/github/sticky-comment.ts";
 import { isScheduled, isStopped, type OperationRecord } from "../../operations/state/operation-record.ts";
-import { approvalText, commandTitle, replaceStatus } from "../../report/operation/command-status.ts";
+import { approvalText, commandTitle, openStates, replaceStatus } from "../../report/operation/command-status.ts";
 import { operationStates } from "../../report/operation/render-progress.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { footerLine } from "../../report/text/markdown.ts";
@@ -44,7 +45,7 @@ export function composeStatusReply(
 /** Shows who approved a command, and that it starts. Does nothing if nobody had to approve it. */
 export async function showApproval(subject: StatusSubject, publisher: Publisher): Promise<void> {
   if (subject.approvedBy.length === 0) return;
-  await showStatus(subject, "🚀 starts now", "Nothing runs if the plan has changed since.", publisher);
+  await showStatus(subject, openStates.starts, "Nothing runs if the plan has changed since.", publisher);
 }
 
 /**

@@ -18,6 +18,7 @@ import {
 import { announceOperation } from "../../report/announce/announce-operation.ts";
 import type { Announcer } from "../../report/announce/announcer.ts";
 import { inComment } from "../../report/complete-hint.ts";
+import { openStates } from "../../report/operation/command-status.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { audienceOfCommand } from "../command/audience.ts";
@@ -295,7 +296,7 @@ function queuePorts(verified: VerifiedOperation, publisher: Publisher) {
   const onQueued = async ({ name }: LockHolder) => {
     const text = `The command was queued behind the operation of ${codeSpan(publisher.redactor.text(name))}.`;
     publisher.log.info(text);
-    await showStatus(verified, "⏳ queued", `${text} It starts when the cluster lock is free.`, publisher);
+    await showStatus(verified, openStates.queued, `${text} It starts when the cluster lock is free.`, publisher);
   };
   return { onQueued, onDequeued: verified.verifyAgain };
 }

@@ -8,6 +8,7 @@ import { operate } from "../../operations/operate.ts";
 import { completeHint, inComment } from "../../report/complete-hint.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
+import type { Problem } from "../../shared/errors.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
@@ -80,7 +81,7 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector
   }
 }
 
-function failure({ message, hint = "" }: { readonly message: string; readonly hint?: string }) {
+function failure({ message, hint = "" }: Problem) {
   return {
     isSuccess: false,
     text: `${message}. ${completeHint(hint, { command: "etcd snapshot" }, inComment)}`.trimEnd(),

@@ -7,7 +7,7 @@ import { abortOperation, watchLock } from "../../operations/engine/watch-lock.ts
 import type { StoredBranch } from "../../operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import type { OperationRecord } from "../../operations/state/operation-record.ts";
-import { commentApprovalText, planMarker, reviewText } from "../../report/operation/command-status.ts";
+import { commentApprovalText, openStates, planMarker, reviewText } from "../../report/operation/command-status.ts";
 import { hintText } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type ApprovalPolicy, choosePolicy, requireReviewers } from "../command/approval-policy.ts";
@@ -86,7 +86,7 @@ async function proposeUnlock(
   if (policy.kind === "environment") await requireReviewers(policy.environment, riskOf(command), context.repository);
 
   const text = [describeApproval(policy, publisher), planMarker, hintText(redactor.text(description))].join("\n\n");
-  const title = policy.kind === "none" ? "🚀 starts now" : "✋ needs approval";
+  const title = policy.kind === "none" ? openStates.starts : openStates.approval;
   const summary = composeStatusReply({ operation, approvedBy: [] }, title, text, publisher);
 
   const copy = await postPlan(commandPlace(context, line.number), [summary], publisher);

@@ -72,15 +72,20 @@ interface CheckPlace {
   readonly sha: string;
 }
 
+interface EndedCheck extends CheckPlace, Pick<CheckResult, "conclusion" | "title" | "summary"> {
+  /** For code that reads the check run later. GitHub doesn't show it. */
+  readonly externalId?: string;
+}
+
 /** Creates a check run that has already ended. */
 export async function recordCheckRun(
   github: GitHub,
-  { name, sha, conclusion, ...output }: CheckPlace & Pick<CheckResult, "conclusion" | "title" | "summary">,
+  { name, sha, externalId, conclusion, ...output }: EndedCheck,
   options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
   await awaitApi(
-    rest.checks.create({ ...repo, name, head_sha: sha, conclusion, output }),
+    rest.checks.create({ ...repo, name, head_sha: sha, external_id: externalId, conclusion, output }),
     "create the check run",
     "checks: write",
   );
@@ -131,8 +136,8 @@ export async function listCheckRuns(github: GitHub, { name, sha }: CheckPlace, o
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.checks.listForRef, { ...repo, ref: sha, check_name: name, filter: "all", per_page: 100 });
   const checks = await awaitApi(call, "read the check runs", "checks: read");
-  return checks.flatMap(({ completed_at: at, output: { title, summary } }) =>
-    at ? { at: Date.parse(at), title, summary: summary ?? "" } : [],
+  return checks.flatMap(({ completed_at: at, external_id: externalId, output: { summary } }) =>
+    at ? { at: Date.parse(at), externalId: externalId ?? "", summary: summary ?? "" } : [],
   );
 }
 

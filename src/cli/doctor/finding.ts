@@ -6,6 +6,7 @@ import {
   type TerminalOptions,
   wrapText,
 } from "../../report/text/terminal.ts";
+import type { Problem } from "../../shared/errors.ts";
 import { UserError } from "../../shared/errors.ts";
 import { logText, plural } from "../../shared/plain-text.ts";
 
@@ -13,16 +14,12 @@ export const areas = ["settings", "workflow", "environment", "credentials", "run
 
 export type Area = (typeof areas)[number];
 
-export interface Finding {
+export interface Finding extends Problem {
   readonly area: Area;
   /** `unknown`: it couldn't be checked from here. */
   readonly severity: "ok" | "unknown" | "warning" | "error";
   /** Stable reason code, snake_case. */
   readonly code: string;
-  /** One sentence without a period. */
-  readonly message: string;
-  /** How to fix it. */
-  readonly hint?: string;
 }
 
 export type Findings = Iterable<Finding>;

@@ -1,9 +1,8 @@
 /** Names the undefined variables behind a problem. Unless it is strict, a template prints them as nothing. */
+import type { FileProblem } from "../../shared/errors.ts";
 import { formatLocation, type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import type { Blank } from "../templates/jinja/index.ts";
 import type { RenderContext } from "./open-render-context.ts";
-
-type Problem = Pick<Note, "message" | "hint" | "location">;
 
 /**
  * Returns a context that remembers what its templates leave blank, and functions that add this to their problems.
@@ -52,7 +51,7 @@ function explainNotes(notes: readonly Note[], blanks: readonly Blank[]): readonl
   ];
 }
 
-function explain({ message, hint, location }: Problem, blanks: readonly Blank[]): Problem {
+function explain({ message, hint, location }: FileProblem, blanks: readonly Blank[]): FileProblem {
   const names = blanks.filter((blank) => isAt(blank, location)).map(({ name }) => name);
   const [first] = names;
   if (first === undefined) return { message, hint };

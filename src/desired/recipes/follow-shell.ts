@@ -1,4 +1,5 @@
 /** Follows a shell script without running anything. What depends on an unknown condition becomes unknown itself. */
+
 import { posix } from "node:path";
 import {
   type Assignment,
@@ -12,7 +13,7 @@ import {
   type WordPart,
 } from "unbash";
 import { matchGlob } from "../../chatops/select-nodes.ts";
-import { root, type Trace } from "./trace.ts";
+import { conditional, root, type Trace } from "./trace.ts";
 
 export interface Shell {
   readonly trace: Trace;
@@ -147,7 +148,7 @@ function maybe(shell: Shell, step: () => ShellResult): ShellResult {
   // An exit or a failing return guards against errors. Any other jump may skip what follows.
   shell.uncertain = uncertain || (shell.jump !== undefined && shell.jump !== "exit" && ok !== false);
   shell.jump = undefined;
-  return { output: output && output + shell.trace.unknown("(under a condition)"), ok: undefined };
+  return { output: output && output + shell.trace.unknown(conditional), ok: undefined };
 }
 
 /** Follows commands that are joined by `&&` and `||`. */
@@ -238,7 +239,7 @@ function redirect(
 /** Records output as a file in the trace, or returns it if it goes to stdout. */
 export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): ShellResult {
   if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
-  trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown("(under a condition)") : ""));
+  trace.written.set(trace.path(folder, file), output + (uncertain ? trace.unknown(conditional) : ""));
   return success();
 }
 
@@ -278,7 +279,7 @@ function assign({ name, value, append, index, text }: Assignment, shell: Shell):
     value.type === "Word"
       ? before + expand(value, shell)
       : [before, ...value.elements.flatMap((word) => fields(word, shell))].join(separator);
-  const result = shell.uncertain || index ? shell.trace.unknown(`${text} (under a condition)`) : after;
+  const result = shell.uncertain || index ? shell.trace.unknown(`${text} ${conditional}`) : after;
   shell.variables.set(name, result);
   return result;
 }

@@ -2,6 +2,9 @@
 import { posix } from "node:path";
 import type { Role } from "../../talos/role.ts";
 
+/** The source of a value that is unknown only because a condition decides whether it is written. */
+export const conditional = "(under a condition)";
+
 /** The repository's text files, by path. */
 export type Texts = ReadonlyMap<string, string>;
 

@@ -1,5 +1,6 @@
 /** Checks `after` and `soak`, which put the clusters in an order. */
 
+import type { Problem } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { type SettingsDocument, settingsError } from "./settings-problem.ts";
@@ -16,11 +17,6 @@ export function checkOrder(source: SettingsDocument, clusters: readonly Cluster[
   for (const cluster of clusters) refuse(cluster, "after", findWrongAfter(cluster, clusters));
   // These follow the chains, so they need an order without cycles.
   for (const cluster of clusters) refuse(cluster, "soak", findWrongSoak(cluster, clusters));
-}
-
-interface Problem {
-  readonly message: string;
-  readonly hint: string;
 }
 
 function findWrongAfter(cluster: Cluster, clusters: readonly Cluster[]): Problem | undefined {

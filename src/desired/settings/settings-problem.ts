@@ -1,5 +1,6 @@
 import { type Document, isMap, isPair, isScalar, type LineCounter, type Node, type Pair } from "yaml";
 import type * as z from "zod/mini";
+import type { Problem } from "../../shared/errors.ts";
 import { type SourceLocation, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import { settingsSchema } from "../cluster/settings-schema.ts";
@@ -14,10 +15,8 @@ export type SettingsPath = readonly PropertyKey[];
 
 type Issue = z.core.$ZodIssue;
 
-interface Problem {
+interface SettingsProblem extends Problem {
   readonly path: SettingsPath;
-  readonly message: string;
-  readonly hint?: string;
   /** The key itself is wrong, not its value. */
   readonly atKey?: boolean;
 }
@@ -35,7 +34,7 @@ export function settingsProblem(source: SettingsDocument, issues: readonly Issue
 }
 
 /** Builds an error about the settings at a path; `message` continues "Cannot use FILE: PATH". */
-export function settingsError(source: SettingsDocument, problem: Problem): UserError {
+export function settingsError(source: SettingsDocument, problem: SettingsProblem): UserError {
   const place = problem.path.length === 0 ? "" : `${formatSettingsPath(problem.path)} `;
   return new UserError(`Cannot use ${source.path}: ${place}${problem.message}`, {
     code: "settings_invalid",
@@ -44,7 +43,7 @@ export function settingsError(source: SettingsDocument, problem: Problem): UserE
   });
 }
 
-function describe(source: SettingsDocument, issue: Issue): readonly Problem[] {
+function describe(source: SettingsDocument, issue: Issue): readonly SettingsProblem[] {
   switch (issue.code) {
     case "unrecognized_keys":
       return issue.keys.map((key) => unknownKey([...issue.path, key]));
@@ -59,7 +58,7 @@ function describe(source: SettingsDocument, issue: Issue): readonly Problem[] {
   }
 }
 
-function wrongChoice(source: SettingsDocument, { path, values }: z.core.$ZodIssueInvalidValue): Problem {
+function wrongChoice(source: SettingsDocument, { path, values }: z.core.$ZodIssueInvalidValue): SettingsProblem {
   const choices = values.map(String);
   const nearest = nearestName(String(source.document.getIn([...path])), choices);
   return { path, message: `must be one of ${choices.join(", ")}`, hint: nearest && `Did you mean ${nearest}?` };
@@ -70,7 +69,7 @@ function messageOf(issue: Issue | undefined): string | undefined {
   return issue === undefined || issue.message === "Invalid input" ? undefined : issue.message;
 }
 
-function unknownKey(path: SettingsPath): Problem {
+function unknownKey(path: SettingsPath): SettingsProblem {
   const known = knownKeys(path.slice(0, -1));
   const nearest = nearestName(String(path.at(-1)), known);
   const hint = nearest === undefined ? `Use one of: ${known.join(", ")}.` : `Did you mean ${nearest}?`;
@@ -85,7 +84,7 @@ const typeNames: Readonly<Record<string, string>> = {
   boolean: "true or false",
 };
 
-function wrongType(source: SettingsDocument, issue: z.core.$ZodIssueInvalidType): Problem {
+function wrongType(source: SettingsDocument, issue: z.core.$ZodIssueInvalidType): SettingsProblem {
   const value = source.document.getIn([...issue.path]);
   if (value === undefined) return { path: issue.path, message: "is missing" };
 

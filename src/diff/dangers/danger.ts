@@ -13,6 +13,8 @@ export interface DangerRule {
   readonly reason: string;
   /** A worker that keeps the old value can lose its way into the cluster. */
   readonly strandsWorkers?: true;
+  /** What the change waits for, if `reason` says that. An offline diff then has no second note about the wait. */
+  readonly waitsFor?: "first-install" | "new-volume";
 }
 
 export interface Danger {

@@ -3,7 +3,7 @@
 import type { Note } from "../../shared/errors.ts";
 import { formatField } from "../../talos/references/check-references.ts";
 import type { Origin } from "../../talos/tree/config-node.ts";
-import { accessRules, imageAccessRules } from "./access-rules.ts";
+import { accessRules, imageAccessRules, installerHostRule } from "./access-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
 import type { ImagePair } from "./image-rules.ts";
@@ -53,8 +53,9 @@ function describe({ change }: DangerRule, subject: string | undefined): string {
 const quote = (text: string) => `\`${text.replaceAll("`", "'")}\``;
 
 /** Turns a grant into a note that names no command. */
-export function explainGrant({ message, origin }: Grant): Note {
-  return { code: grantCode, severity: "warning", message, location: origin };
+export function explainGrant({ rule, message, origin }: Grant): Note {
+  const subject = rule === installerHostRule ? ({ kind: "foreign-installer" } as const) : undefined;
+  return { code: grantCode, severity: "warning", message, location: origin, subject };
 }
 
 /** Turns a grant into a note that names the consent it needs, if any. */

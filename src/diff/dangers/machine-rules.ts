@@ -31,6 +31,7 @@ export const machineRules: readonly ConfigRule[] = [
     consent: "disks",
     change: "A volume gets another disk, type or file system",
     reason: "Talos doesn't move or convert data. The volume can fail to mount, or come back empty.",
+    waitsFor: "new-volume",
     find: changed(dataVolumeLayouts, systemVolumeDisks),
   },
   {
@@ -49,12 +50,14 @@ export const machineRules: readonly ConfigRule[] = [
     consent: "disks",
     change: "The install disk changes",
     reason: "Talos stays where it is. The next fresh install overwrites the new disk.",
+    waitsFor: "first-install",
     find: changed(installDisk),
   },
   {
     consent: "disks",
     change: "Wiping the install disk is turned on",
     reason: "The next fresh install erases the whole disk, including its user volumes.",
+    waitsFor: "first-install",
     find: added(installWipe),
   },
   {

@@ -5,7 +5,7 @@ import { talosPatches } from "../../talos/fields/find-field.ts";
 import { parsePatch } from "../../talos/merge/parse-patch.ts";
 import type { ConfigDocument } from "../../talos/tree/machine-config.ts";
 import { parseDocuments } from "../../talos/tree/parse-documents.ts";
-import { parseYaml } from "../../talos/tree/parse-yaml.ts";
+import { parseYaml, YamlContentError } from "../../talos/tree/parse-yaml.ts";
 import type { ConfigValue } from "../../talos/validation/config-value.ts";
 import { controllerCode } from "../../talos/validation/finding.ts";
 import { validateConfig } from "../../talos/validation/validate-config.ts";
@@ -60,7 +60,7 @@ function findSyntaxError(file: string, text: string): Note | undefined {
     const isBroken = parseDocuments(text).documents.some(
       ({ errors }) => errors[0] && errors[0].code !== "RESOURCE_EXHAUSTION",
     );
-    if (!isBroken && !/occurs twice|has no anchor/.test(error.message)) return undefined;
+    if (!isBroken && !(error instanceof YamlContentError)) return undefined;
     return { code: error.code, severity: "error", message: error.message, hint: error.hint, location: error.location };
   }
 }

@@ -1,8 +1,7 @@
 /** Finds new versions of Talos and Kubernetes in a file of any language, by the words that come before each number. */
-import { buildsConfigs, isForOthers } from "../../desired/config/talos-files.ts";
-import type { SourceLocation } from "../../shared/errors.ts";
 
-export type Product = "Talos" | "Kubernetes";
+import { buildsConfigs, isForOthers } from "../../desired/config/talos-files.ts";
+import type { Product, SourceLocation } from "../../shared/errors.ts";
 
 /** Only version numbers leave this file, because the rest of a line may be secret. They have no leading `v`. */
 export interface NewVersion {

@@ -6,7 +6,7 @@ import {
   parseImageReference,
   readInstallImage,
 } from "../../talos/images/image-reference.ts";
-import { compareSchematics } from "../../talos/schematic/compare-schematics.ts";
+import { compareSchematics, haveOtherKernelArguments } from "../../talos/schematic/compare-schematics.ts";
 import { nameUpgrade } from "../compare-images.ts";
 import type { ImageComparison } from "../node-diff.ts";
 
@@ -33,6 +33,13 @@ export function compareDesiredImages(head: DesiredNode, base: DesiredNode): Imag
     upgrade: nameUpgrade({ version, schematic, isPending: false }),
     reasons: schematic && before.text && after.text ? compareSchematics(before.text, after.text) : [],
   };
+}
+
+/** Checks whether the head's schematic has other kernel arguments than the base's, as far as Git has both. */
+export function changesKernelArguments(head: DesiredNode, base: DesiredNode): boolean {
+  const [before, after] = chooseSchematics(base, head);
+  if (!before?.text || !after?.text || before.id === after.id) return false;
+  return haveOtherKernelArguments(before.text, after.text);
 }
 
 /** Returns the tag of the install image, or else the version that the layout names. */

@@ -46,7 +46,7 @@ function compareBoth(head: DesiredNode, base: DesiredNode): NodeDiff {
     image,
     presence: isRenamed ? "renamed" : undefined,
     reboot: version === undefined ? { kind: "none" } : forecastReboot(documents, version),
-    notes: [...notes, ...secrets.notes, ...noteChanges(head, { ...base, config: secrets.base }, { documents, image })],
+    notes: [...notes, ...secrets.notes, ...noteChanges(head, { ...base, config: secrets.base }, documents)],
   };
 }
 

@@ -14,9 +14,9 @@ import type { Trigger } from "../delayed-changes.ts";
 import { describeInactive } from "../describe-inactive.ts";
 import { noteGrants } from "../files/note-grants.ts";
 import { readTalosFile } from "../files/read-talos-file.ts";
-import type { ChangedNode, DocumentDiff } from "../node-diff.ts";
+import type { DocumentDiff } from "../node-diff.ts";
 import { asOfflineWarning, checkKubernetesStep } from "../note-version-change.ts";
-import { talosVersionOf } from "./compare-desired-images.ts";
+import { changesKernelArguments, talosVersionOf } from "./compare-desired-images.ts";
 
 /** Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays. */
 export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {
@@ -24,13 +24,11 @@ export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[])
   return notes.filter((note) => note.code !== "address_secret" && !(note.severity === "warning" && isOld(note)));
 }
 
-type Changes = Pick<ChangedNode, "documents" | "image">;
-
 /** Says what the step from the base to the head means for a node, and warns of its dangers. */
-export function noteChanges(head: DesiredNode, base: DesiredNode, { documents, image }: Changes): readonly Note[] {
+export function noteChanges(head: DesiredNode, base: DesiredNode, documents: readonly DocumentDiff[]): readonly Note[] {
   const version = talosVersionOf(base) ?? "";
   const { dangers, grants } = listDangers(head, base, version);
-  const planned = listExplained(dangers, head.image !== base.image, image?.reasons ?? []);
+  const planned = listExplained(head, base, dangers);
   const unexplained = documents.filter((document) => !isEndangeredVolume(document, dangers));
 
   return [
@@ -64,17 +62,17 @@ function noteSchematicFile({ schematic, image = "" }: DesiredNode, base: Desired
 }
 
 /** Lists what changes may wait for without a note of their own, because a danger or the upgrade says it already. */
-function listExplained(dangers: readonly Danger[], upgrades: boolean, reasons: readonly string[]): readonly Trigger[] {
+function listExplained(head: DesiredNode, base: DesiredNode, dangers: readonly Danger[]): readonly Trigger[] {
   const explained: Trigger[] = [];
-  if (upgrades) explained.push("upgrade");
-  if (reasons.some((reason) => reason.includes("kernel argument"))) explained.push("schematic");
-  if (dangers.some(({ rule }) => rule.change.includes("install disk"))) explained.push("first-install");
+  if (head.image !== base.image) explained.push("upgrade");
+  if (changesKernelArguments(head, base)) explained.push("schematic");
+  if (dangers.some(({ rule }) => rule.waitsFor === "first-install")) explained.push("first-install");
   return explained;
 }
 
 /** Checks whether a danger is about this data volume. It already says that Talos doesn't change one that exists. */
 function isEndangeredVolume({ id }: DocumentDiff, dangers: readonly Danger[]): boolean {
-  return dangers.some(({ rule, place }) => rule.change.includes("file system") && place === formatDocumentId(id));
+  return dangers.some(({ rule, place }) => rule.waitsFor === "new-volume" && place === formatDocumentId(id));
 }
 
 function noteDangers(dangers: readonly Danger[]): readonly Note[] {
@@ -103,7 +101,8 @@ function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: stri
     return [{ code: "talos_change", severity: "info", message: `Talos ${version.replace(/^v/, "")} → unknown`, hint }];
   }
 
-  return checkImageChange(head, { version, secureBoot: image.includes("-secureboot") }).map(asOfflineWarning);
+  const current = { version, secureBoot: image.includes("-secureboot") };
+  return checkImageChange(head, current, { isOffline: true }).map(asOfflineWarning);
 }
 
 function noteKubernetes(head: DesiredNode, base: DesiredNode): readonly Note[] {
@@ -112,10 +111,11 @@ function noteKubernetes(head: DesiredNode, base: DesiredNode): readonly Note[] {
   return [...Map.groupBy(changes, changeText)].flatMap(([message, alike]): readonly Note[] => {
     const isPartial = alike.length < componentsOf(head).length;
     const hint = isPartial ? `Only for ${alike.map(({ component }) => component).join(", ")}.` : undefined;
-    const change: Note = { code: "kubernetes_change", severity: "info", message, hint, location: alike[0]?.origin };
+    const { live, desired, origin: location } = alike[0] ?? {};
+    const subject = { kind: "version", product: "Kubernetes", to: desired } as const;
     return [
-      change,
-      ...alike.slice(0, 1).flatMap(({ live, desired, origin }) => checkKubernetesStep(live, desired, origin)),
+      { code: "kubernetes_change", severity: "info", message, hint, location, subject },
+      ...checkKubernetesStep(live, desired, location),
     ];
   });
 }

@@ -1,3 +1,4 @@
+import type { FileProblem, NoteSubject } from "../../shared/errors.ts";
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import { type ConfigPath, formatPath, scalarAt } from "../../talos/tree/config-node.ts";
 import type { FileDiff } from "../file-diff.ts";
@@ -5,6 +6,7 @@ import type { Change, DocumentDiff, NodeDiff } from "../node-diff.ts";
 import type { Plan } from "../plan.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { showUnknown } from "./placeholders.ts";
+import type { Safe } from "./redact-data.ts";
 import { redactData } from "./redact-data.ts";
 import { redactFileDocuments } from "./redact-file.ts";
 import { redactKey, redactLiveKey, redactLiveTree, redactTree } from "./redact-tree.ts";
@@ -155,7 +157,15 @@ function redactRebootPaths(paths: readonly string[], documents: readonly Documen
 }
 
 function redactNote(note: Note, text: RedactText): SafeNote {
-  return { code: note.code, severity: note.severity, ...redactMessage(note, text) };
+  const { code, severity, subject } = note;
+  return { code, severity, subject: subject && redactSubject(subject, text), ...redactMessage(note, text) };
+}
+
+/** Only the texts from the repository are redacted. A secret that equals a kind or a product must not change a report. */
+function redactSubject(subject: NoteSubject, text: RedactText): Safe<NoteSubject> {
+  if (subject.kind === "version") return { ...subject, to: redactData(subject.to, text) };
+  if (subject.kind === "tuppr") return { ...subject, upgrades: redactData(subject.upgrades, text) };
+  return subject;
 }
 
 /** Redacts a `UserError`. Any other error loses its text, which may hold a secret. */
@@ -165,7 +175,7 @@ export function redactError(error: unknown, text: RedactText): SafeError {
     : { kind: "bug" };
 }
 
-function redactMessage({ message, hint, location }: Omit<Note, "code" | "severity">, text: RedactText): SafeMessage {
+function redactMessage({ message, hint, location }: FileProblem, text: RedactText): SafeMessage {
   return {
     message: showUnknown(text(message)) as SafeText,
     hint: redactData(hint, text),

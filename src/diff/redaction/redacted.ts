@@ -1,6 +1,6 @@
 /** Only redaction/ creates these types, and reports accept no others. */
 
-import type { ErrorCode, SourceLocation } from "../../shared/errors.ts";
+import type { ErrorCode, NoteSubject, SourceLocation } from "../../shared/errors.ts";
 import type { MapNode, Origin } from "../../talos/tree/config-node.ts";
 import type { DocumentId } from "../../talos/tree/machine-config.ts";
 import type { FileDiff } from "../file-diff.ts";
@@ -23,6 +23,7 @@ export interface SafeMessage {
 export interface SafeNote extends SafeMessage {
   readonly code: string;
   readonly severity: "info" | "warning" | "error";
+  readonly subject?: Safe<NoteSubject>;
 }
 
 /** Secrets are replaced by strings like `<secret ak://talos/TOKEN>`. */

@@ -1,10 +1,11 @@
 import type { GateFinding } from "../../health/gate.ts";
+import type { Problem } from "../../shared/errors.ts";
 import type { NodeState } from "../state/operation.ts";
 
 /** What became of a merge. The merged pull request is told. */
 export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
-  | { readonly kind: "not-active"; readonly changes: readonly Pick<GateFinding, "message" | "hint">[] }
+  | { readonly kind: "not-active"; readonly changes: readonly Problem[] }
   /** Workers were left out. `isOpen`: the scheduled runs wait for those that are off. */
   | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
   | { readonly kind: "blocked"; readonly needsConsent?: boolean }

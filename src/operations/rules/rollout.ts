@@ -5,6 +5,7 @@ import type { CheckFailure } from "../../health/gates/run-checks.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import type { Problem } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import type { ObstacleName } from "./obstacles.ts";
@@ -79,17 +80,15 @@ export interface ChangeAction {
   readonly passedChecks: boolean;
 }
 
-export interface Wait {
+/** Another message counts as progress, and starts the time again. */
+export interface Wait extends Problem {
   readonly obstacle: ObstacleName;
-  /** Another message counts as progress, and starts the time again. */
-  readonly message: string;
   /** What it waits for, whatever the message says. Default: the obstacle. */
   readonly subject?: string;
   /** What was observed. It may differ each time. */
   readonly evidence?: string;
   /** For `Reason.log`, if the wait ends in a pause. */
   readonly log?: string;
-  readonly hint?: string;
   /** How long it may last. */
   readonly seconds: number;
 }

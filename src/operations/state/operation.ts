@@ -1,6 +1,8 @@
 /** The progress of an operation. Step names and states are part of the result JSON, so don't rename them. */
+
 import type { StageName } from "../../desired/cluster/cluster.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { Problem } from "../../shared/errors.ts";
 import type { Role } from "../../talos/role.ts";
 
 export type StepName =
@@ -67,13 +69,11 @@ export interface NodeProgress {
   readonly reason?: Reason;
 }
 
-export interface Reason {
+export interface Reason extends Problem {
   /** A gate's or an error's code. */
   readonly code: string;
-  readonly message: string;
   /** The last log lines of what failed, below a title. */
   readonly log?: string;
-  readonly hint?: string;
   /** Who has stopped the operation with `abort`. */
   readonly by?: string;
 }

@@ -5,6 +5,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { runningComponents } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { Problem } from "../../shared/errors.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { OperationSpec, ReadAccess } from "../engine/planning/operation-spec.ts";
 import { isWritten, type ObjectChange, objectTitle, partName } from "../state/object-change.ts";
@@ -145,7 +146,7 @@ function gateKept(planned: readonly PlannedObject[]): readonly GateFinding[] {
   }));
 }
 
-function explainKept(consents: string | undefined): { readonly message: string; readonly hint: string } {
+function explainKept(consents: string | undefined): Problem {
   const command = `\`<command> --allow ${consents}\``;
   switch (consents) {
     case undefined:

@@ -9,6 +9,17 @@ export const planMarker = "<!-- plan -->";
 
 const collapsed = { open: `<details><summary>Plan</summary>\n\n${planMarker}`, close: "\n\n</details>" };
 
+/** The states in the heading of a command that hasn't ended. A later job finds the comment by them. */
+export const openStates = {
+  approval: "✋ needs approval",
+  starts: "🚀 starts now",
+  queued: "⏳ queued",
+  running: "🔄 running",
+} as const;
+
+/** A state that starts with one of these is kept when a `continue` replaces it. */
+const failureIcons = ["❌", "🛑"];
+
 /** GitHub allows 65,536 characters, including the comment's marker. */
 const maxLength = 65_000;
 
@@ -30,7 +41,7 @@ export function replaceStatus(comment: string, status: string): string {
 /** Collapses a status that says that the operation has failed or was stopped, so that `replaceStatus` keeps it. */
 export function keepFailure(comment: string): string {
   const { state, status, failures } = splitStatus(comment);
-  if (!/^(❌|🛑)/.test(state)) return comment;
+  if (!failureIcons.some((icon) => state.startsWith(icon))) return comment;
 
   const failure = `<details><summary>Earlier attempt: ${state}</summary>\n\n${status}${collapsed.close}`;
   const plan = planIn(comment);
@@ -51,7 +62,7 @@ const heading = /^## (`.*`): (.*)$/m;
 /** Checks whether a comment says that a command for this cluster waits for its job or is running. */
 export function isUnderWay(comment: string, { cluster }: { readonly cluster: string }): boolean {
   const [, title = "", state = ""] = heading.exec(comment) ?? [];
-  return title.endsWith(` on ${codeSpan(cluster)}`) && /^(🔄|🚀|⏳ queued|✋)/.test(state);
+  return title.endsWith(onCluster(cluster)) && Object.values(openStates).some((open) => state.startsWith(open));
 }
 
 /**
@@ -62,7 +73,7 @@ export function isUnderWay(comment: string, { cluster }: { readonly cluster: str
 export function endStatus(comment: string, { state, text }: { state: string; text: string }, context: ReportContext) {
   const { title, state: before, status } = splitStatus(comment);
   const progress = `<details><summary>Last progress</summary>\n\n${status}${collapsed.close}`;
-  const kept = before.startsWith("🔄") && status.length < maxLength / 2 ? [progress] : [];
+  const kept = before.startsWith(openStates.running) && status.length < maxLength / 2 ? [progress] : [];
   return replaceStatus(comment, [`## ${title}: ${state}`, text, ...kept, footerLine([], context)].join("\n\n"));
 }
 
@@ -79,8 +90,10 @@ export function planIn(comment: string): string | undefined {
 
 /** Names a command and its cluster, for a heading. */
 export function commandTitle({ command, cluster }: { readonly command: string; readonly cluster?: string }): string {
-  return `${codeSpan(`/talos ${command}`)}${cluster ? ` on ${codeSpan(cluster)}` : ""}`;
+  return `${codeSpan(`/talos ${command}`)}${cluster ? onCluster(cluster) : ""}`;
 }
+
+const onCluster = (cluster: string) => ` on ${codeSpan(cluster)}`;
 
 /** Names the approvers. Empty if there are none. */
 export function approvalText(approvedBy: readonly SafeText[]): string {

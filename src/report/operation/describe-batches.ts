@@ -22,7 +22,9 @@ export function describeBatches({ list, topologyKey }: PlannedBatches): string {
     `${list.length} batches${rounds.length === 1 ? "" : ` in ${rounds.length} passes over the nodes`}`,
     ...shorten(groups),
   ];
-  const unlabelled = new Set(list.flatMap((batch) => (titleOf(batch) === "Without a zone" ? batch.nodes : [])));
+  const lacksZone = ({ role, zone }: PlannedBatch) =>
+    role === "worker" && topologyKey !== undefined && zone === undefined;
+  const unlabelled = new Set(list.filter(lacksZone).flatMap(({ nodes }) => nodes));
   if (unlabelled.size > 0) {
     const names = shorten([...unlabelled]).join(", ");
     sentences.push(`A worker without the label ${topologyKey} is a zone of its own: ${names}`);

@@ -7,7 +7,7 @@ import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
-import { reviewText } from "./command-status.ts";
+import { openStates, reviewText } from "./command-status.ts";
 
 export interface NoticeContext extends ReportContext {
   readonly cluster: string;
@@ -23,7 +23,7 @@ export interface NoticeContext extends ReportContext {
 }
 
 const states: Readonly<Record<MergeNotice["kind"], string>> = {
-  asked: "✋ needs approval",
+  asked: openStates.approval,
   blocked: "⛔ blocked",
   cancelled: "🛑 stopped",
   failed: "❌ failed",

@@ -18,7 +18,7 @@ import {
 } from "../text/markdown.ts";
 import { composeNodeTable } from "../text/node-tables.ts";
 import { commentLimits, type PackLimits, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
-import { commandTitle, commentApprovalText, planMarker, reviewText } from "./command-status.ts";
+import { commandTitle, commentApprovalText, openStates, planMarker, reviewText } from "./command-status.ts";
 import { composeUpgrades } from "./compose-upgrades.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { describeJobs } from "./describe-jobs.ts";
@@ -62,9 +62,9 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
 }
 
 const states = {
-  approval: "✋ needs approval",
-  "comment-approval": "✋ needs approval",
-  starts: "🚀 starts now",
+  approval: openStates.approval,
+  "comment-approval": openStates.approval,
+  starts: openStates.starts,
   "dry-run": "🔍 dry run",
   refused: "⛔ refused",
   changed: "🔀 the plan has changed",

@@ -28,7 +28,7 @@ import {
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import { commentLimits, isCutOff, type Piece, paginate } from "../text/pack-pieces.ts";
 import { logLine } from "../text/terminal.ts";
-import { approvalText, commandTitle } from "./command-status.ts";
+import { approvalText, commandTitle, openStates } from "./command-status.ts";
 import { composeTimeline } from "./compose-timeline.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { nodeStates } from "./operation-rows.ts";
@@ -85,7 +85,7 @@ function foldedLast(pieces: readonly Piece[]): readonly Piece[] {
 }
 
 export const operationStates: Readonly<Record<OperationState, string>> = {
-  running: "🔄 running",
+  running: openStates.running,
   succeeded: "✅ done",
   failed: "❌ failed",
   refused: "⛔ refused",

@@ -82,8 +82,8 @@ function composeHighlights(plan: SafePlan, context: ReportContext): readonly Pie
   const { said = [], others = [] } = Object.groupBy(listHighlights(plan), (one) => (isSaid(one) ? "said" : "others"));
 
   const details = said.flatMap((one) => (one.details ? hintText(one.details) : []));
-  const links = said.flatMap(({ title, releaseNotes, locations }) => [
-    releaseNotes && link(`${title.split(" ")[0]} release notes`, releaseNotes),
+  const links = said.flatMap(({ releaseNotes, locations }) => [
+    releaseNotes && link(`${releaseNotes.product} release notes`, releaseNotes.url),
     linkPlaces(locations, plan, context),
   ]);
   const line = [...details, links.filter(Boolean).join(" · ")].filter(Boolean).join(" ");
@@ -106,7 +106,7 @@ function highlightText(highlight: Highlight, plan: SafePlan, context: ReportCont
 
   const subject = nodes.length === 0 ? bold(title) : `${bold(title)}: ${who}`;
   const sentence = `${subject}.${details === undefined ? "" : ` ${hintText(details)}`}`;
-  const links = [releaseNotes && link("Release notes", releaseNotes), linkPlaces(locations, plan, context)];
+  const links = [releaseNotes && link("Release notes", releaseNotes.url), linkPlaces(locations, plan, context)];
   const target = image === undefined ? "" : `<br>Image: ${codeSpan(image)}`;
   return `${sentence} ${links.filter(Boolean).join(" · ")}`.trimEnd() + target;
 }

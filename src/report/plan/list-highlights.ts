@@ -1,6 +1,5 @@
 /** What a plan means, in a few lines above its table. Markdown and the terminal only format them. */
 
-import { installerHostRule } from "../../diff/dangers/access-rules.ts";
 import type {
   SafeImage,
   SafeLocation,
@@ -9,6 +8,7 @@ import type {
   SafePlan,
   SafeText,
 } from "../../diff/redaction/redacted.ts";
+import type { Product } from "../../shared/errors.ts";
 import { shortId } from "../../shared/plain-text.ts";
 import { emptySchematic } from "../../talos/images/image-reference.ts";
 import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, nodesDo } from "./plan-facts.ts";
@@ -22,7 +22,7 @@ export interface Highlight {
   readonly effect?: string;
   readonly details?: string;
   readonly locations: readonly SafeLocation[];
-  readonly releaseNotes?: string;
+  readonly releaseNotes?: { readonly product: Product; readonly url: string };
   /** The image to install, if the diff may not show it. */
   readonly image?: string;
 }
@@ -40,7 +40,7 @@ function listUpgrades(plan: SafePlan): readonly Highlight[] {
     details: describeImage(image),
     releaseNotes:
       image.upgrade.startsWith("version") && !notes.some(isForeignInstaller)
-        ? talosNotes(image.desiredVersion ?? "")
+        ? findReleaseNotes("Talos", image.desiredVersion)
         : undefined,
     image: plan.mode === "live" && image.upgrade !== "discard" ? shortImage(image) : undefined,
   });
@@ -59,7 +59,7 @@ function shortImage({ desiredImage, liveSchematic, upgrade }: SafeImage): string
 }
 
 /** Sidero's release notes say nothing about such an image. */
-const isForeignInstaller = ({ message }: SafeNote) => message.startsWith(installerHostRule.change);
+const isForeignInstaller = ({ subject }: SafeNote) => subject?.kind === "foreign-installer";
 
 function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSchematic }: SafeImage) {
   if (upgrade === "discard") return `Talos ${liveVersion} stays.`;
@@ -76,28 +76,26 @@ function listNotes(plan: SafePlan): readonly Highlight[] {
   const notes = collectNotes(plan).filter(({ note }) => isHighlight(note) && note.code !== "tuppr_upgrade");
 
   // Only some nodes may have a hint, such as the control plane nodes.
-  return [...Map.groupBy(notes, ({ note }) => note.message)].map(([title, shared]) => ({
-    title,
-    nodes: plan.nodes.map(({ name }) => name).filter((name) => shared.some(({ nodes }) => nodes.includes(name))),
-    details: shared.find(({ note }) => note.hint !== undefined)?.note.hint,
-    locations: shared[0]?.locations ?? [],
-    releaseNotes: kubernetesNotes(title) ?? talosNotes(/^Talos .+ → (.+)$/.exec(title)?.[1] ?? ""),
-  }));
+  return [...Map.groupBy(notes, ({ note }) => note.message)].map(([title, shared]) => {
+    const subject = shared[0]?.note.subject;
+    return {
+      title,
+      nodes: plan.nodes.map(({ name }) => name).filter((name) => shared.some(({ nodes }) => nodes.includes(name))),
+      details: shared.find(({ note }) => note.hint !== undefined)?.note.hint,
+      locations: shared[0]?.locations ?? [],
+      releaseNotes: subject?.kind === "version" ? findReleaseNotes(subject.product, subject.to) : undefined,
+    };
+  });
 }
 
 /** A custom build has no release notes. */
 const release = /^v?(?<version>(?<minor>\d+\.\d+)\.\d+(-(alpha|beta|rc)\.\d+)?)$/;
 
-function talosNotes(tag: string): string | undefined {
-  const version = release.exec(tag)?.groups?.["version"];
-  return version && `https://github.com/siderolabs/talos/releases/tag/v${version}`;
-}
-
-function kubernetesNotes(title: string): string | undefined {
-  const target = /^Kubernetes .+ → (.+)$/.exec(title)?.[1] ?? "";
-  const { version, minor } = release.exec(target)?.groups ?? {};
+function findReleaseNotes(product: Product, tag = ""): Highlight["releaseNotes"] {
+  const { version, minor } = release.exec(tag)?.groups ?? {};
   if (version === undefined) return undefined;
+  if (product === "Talos") return { product, url: `https://github.com/siderolabs/talos/releases/tag/v${version}` };
 
-  const anchor = `v${version.replaceAll(".", "")}`;
-  return `https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/CHANGELOG-${minor}.md#${anchor}`;
+  const page = `CHANGELOG-${minor}.md#v${version.replaceAll(".", "")}`;
+  return { product, url: `https://github.com/kubernetes/kubernetes/blob/master/CHANGELOG/${page}` };
 }

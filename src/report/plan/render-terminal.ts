@@ -92,7 +92,7 @@ function highlightText(highlight: Highlight, plan: SafePlan, options: TerminalOp
 
   const subject = nodes.length === 0 ? logLine(title) : `${logLine(title)}: ${who}`;
   const text = wrapText(`${subject}${placesText(locations)}. ${logLine(details)}`.trim(), options.width);
-  const links = [image && `image: ${logLine(image)}`, releaseNotes].filter(Boolean);
+  const links = [image && `image: ${logLine(image)}`, releaseNotes?.url].filter(Boolean);
   return [text, ...links].join("\n  ");
 }
 

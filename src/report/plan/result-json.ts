@@ -3,6 +3,7 @@ import type {
   SafeFileDiff,
   SafeImage,
   SafeLocation,
+  SafeMessage,
   SafeNodeDiff,
   SafeNote,
   SafePlan,
@@ -148,6 +149,6 @@ function noteResult(note: SafeNote): Note {
   return { code: note.code, severity: note.severity, ...problemOf(note) };
 }
 
-function problemOf({ message, hint, location }: Pick<SafeNote, "message" | "hint" | "location">) {
+function problemOf({ message, hint, location }: SafeMessage) {
   return { message, hint, location };
 }

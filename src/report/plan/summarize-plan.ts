@@ -119,18 +119,26 @@ function headline(plan: SafePlan, counts: Counts): string {
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
 
-const tupprNotes = (plan: SafePlan) => [
-  ...new Set(plan.notes.flatMap(({ code, message }) => (code === "tuppr_upgrade" ? message : []))),
-];
-
 /** `Talos 1.13.8 → 1.13.9, tuppr upgrades 3 nodes after the merge` */
 function subjectOf(plan: SafePlan): string {
   const topics = listTopics(plan).map((topic) =>
     topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()),
   );
-  return [shortList(topics, 3), tupprNotes(plan).join(", ").replace(" after the merge, tuppr upgrades", " and")]
-    .filter(Boolean)
-    .join(", ");
+  return [shortList(topics, 3), describeTuppr(plan)].filter(Boolean).join(", ");
+}
+
+/** Says what tuppr does. Several upgrades share one sentence. */
+function describeTuppr({ notes }: SafePlan): string {
+  const upgrades = new Set<string>();
+  const others = new Set<string>();
+  for (const { subject, message } of notes) {
+    if (subject?.kind !== "tuppr") continue;
+    if (subject.upgrades === undefined) others.add(message);
+    else upgrades.add(subject.upgrades);
+  }
+
+  const upgrading = upgrades.size === 0 ? [] : [`tuppr upgrades ${[...upgrades].join(" and ")} after the merge`];
+  return [...upgrading, ...others].join(", ");
 }
 
 function liveParts(plan: SafePlan, counts: Counts): readonly string[] {
@@ -173,7 +181,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
 }
 
 function rebootParts(changed: readonly SafeNodeDiff[], plan: SafePlan): readonly string[] {
-  const isByTuppr = tupprNotes(plan).some((message) => message.includes("node"));
+  const isByTuppr = plan.notes.some(({ subject }) => subject?.kind === "tuppr" && subject.product === "Talos");
   const rebooting = changed.filter(
     (node) => rebootCause(node) !== undefined && !(isByTuppr && rebootCause(node) === "upgrade"),
   );

@@ -86,8 +86,9 @@ function compareIdentifiers(a: string, b: string): number {
  * Checks whether a node can go directly from one Talos version to another.
  *
  * Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning.
+ * With `isOffline`, `from` is only what Git had before, so no note says that a node runs it.
  */
-export function checkVersionPath(from: string, to: string): readonly Note[] {
+export function checkVersionPath(from: string, to: string, { isOffline = false } = {}): readonly Note[] {
   const [running, target] = [from, to].map((version) => parseTalosVersion(releaseOf(version)));
   if (running === undefined || target === undefined) {
     const which = running === undefined ? "The running Talos version" : "The target Talos version";
@@ -106,7 +107,8 @@ export function checkVersionPath(from: string, to: string): readonly Note[] {
   }
 
   if (compareTalosVersions(target, running) >= 0) return [];
-  const message = `${formatTalosVersion(target)} is older than the running ${formatTalosVersion(running)}`;
+  const current = isOffline ? formatTalosVersion(running) : `the running ${formatTalosVersion(running)}`;
+  const message = `${formatTalosVersion(target)} is older than ${current}`;
   const hint =
     "If the repository is behind the node, commit the running version. A downgrade needs `--allow downgrade`, so a merge alone won't install it.";
   return [note("warning", "version_downgrade", message, hint)];

@@ -16,7 +16,7 @@ import { SubtreeCache } from "../tree/subtree-cache.ts";
 import { type FoundReference, findReferences, knownSchemes } from "./find-references.ts";
 
 /** Names the syntax and never quotes the value: the text around a reference may be a secret. */
-interface Problem {
+interface BadReference {
   readonly subject: string;
   readonly hint: string;
 }
@@ -35,20 +35,20 @@ export function checkReferences(config: MachineConfig, schemes: readonly string[
   return [...notes.values()];
 }
 
-interface PlacedProblem extends Problem {
+interface PlacedReference extends BadReference {
   readonly path: ConfigPath;
   readonly origin: Origin | undefined;
 }
 
-const knownProblems = new SubtreeCache<readonly PlacedProblem[]>();
+const knownProblems = new SubtreeCache<readonly PlacedReference[]>();
 
-function findProblems({ id, root }: ConfigDocument, schemes: readonly string[]): readonly PlacedProblem[] {
+function findProblems({ id, root }: ConfigDocument, schemes: readonly string[]): readonly PlacedReference[] {
   const visit = (
     node: ConfigNode,
     path: ConfigPath,
     field: Field | undefined,
     inherited?: Visibility,
-  ): readonly PlacedProblem[] => {
+  ): readonly PlacedReference[] => {
     const shown = field?.shown ?? inherited;
     if (node.kind === "scalar") {
       const problem = checkValue(node, shown, schemes);
@@ -77,14 +77,18 @@ export const sopsValue = "ENC[AES256_GCM,";
 const variable = /\$\{[A-Z_][A-Z0-9_]*[}:-]/;
 const knownScheme = new RegExp(`(ref\\+[a-z0-9]{1,30}|(?<![A-Za-z0-9])(?:${knownSchemes.join("|")}))://`);
 
-function checkKey(text: string, schemes: readonly string[]): Problem | undefined {
+function checkKey(text: string, schemes: readonly string[]): BadReference | undefined {
   const isPlaceholder = variable.test(text) || knownScheme.test(text);
   if (!isPlaceholder && findReferences({ text, quoted: false }, schemes).length === 0) return undefined;
   return { subject: "a reference in a key", hint: "Write the key as plain text. Only values can be secrets." };
 }
 
 /** Returns the first problem in a value's references, or else in the text around them. */
-function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: readonly string[]): Problem | undefined {
+function checkValue(
+  node: ScalarNode,
+  shown: Visibility | undefined,
+  schemes: readonly string[],
+): BadReference | undefined {
   const { value: text, quoted } = node;
   if (typeof text !== "string") return undefined;
 
@@ -100,7 +104,7 @@ function checkValue(node: ScalarNode, shown: Visibility | undefined, schemes: re
   return checkPlainText(rest + text.slice(end), shown, schemes);
 }
 
-function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): Problem | undefined {
+function checkReference(reference: FoundReference, text: string, schemes: readonly string[]): BadReference | undefined {
   const { scheme, path, index, end } = reference;
   if (!schemes.includes(scheme)) return noStore(scheme);
 
@@ -118,7 +122,7 @@ function checkReference(reference: FoundReference, text: string, schemes: readon
  *
  * With `?address=…`, a pull request could make vals send its token to any server.
  */
-function checkValsParameters({ scheme, path }: FoundReference): Problem | undefined {
+function checkValsParameters({ scheme, path }: FoundReference): BadReference | undefined {
   if (/^[^?]*(?:\?(?:(?:format|region|version)=[\w-]+(?:&|(?=#|$)))+(?:#[^?]*)?)?$/.test(path)) return undefined;
   return {
     subject: `the parameters of a ${scheme}:// reference`,
@@ -126,7 +130,11 @@ function checkValsParameters({ scheme, path }: FoundReference): Problem | undefi
   };
 }
 
-function checkPlainText(text: string, shown: Visibility | undefined, schemes: readonly string[]): Problem | undefined {
+function checkPlainText(
+  text: string,
+  shown: Visibility | undefined,
+  schemes: readonly string[],
+): BadReference | undefined {
   if (text.includes(sopsValue)) {
     return {
       subject: "a SOPS-encrypted value",
@@ -163,7 +171,7 @@ function hasVariable(text: string, shown: Visibility | undefined): boolean {
   return !isFreeText || /^(?:\w+=)?\$\{[^}]*\}$/.test(text);
 }
 
-function noStore(scheme: string): Problem {
+function noStore(scheme: string): BadReference {
   const subject = `the ${scheme}:// reference`;
   const isUnsafe = /^ref\+(?:exec|file|envsubst|http)/.test(scheme);
   if (isUnsafe) {
@@ -178,7 +186,7 @@ function noStore(scheme: string): Problem {
   return { subject, hint: `Set ${setting} in the settings.` };
 }
 
-function malformed(scheme: string): Problem {
+function malformed(scheme: string): BadReference {
   const path = /^(?:ref\+)?op$/.test(scheme) ? "vault/item/field" : "path";
   return {
     subject: `a malformed ${scheme}:// reference`,

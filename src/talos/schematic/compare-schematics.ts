@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { UserError } from "../../shared/errors.ts";
 import { equalNodes } from "../tree/config-node.ts";
 import { type Overlay, parseSchematic, type Schematic } from "./parse-schematic.ts";
@@ -15,6 +16,12 @@ export function compareSchematics(live: string | undefined, desired: string): re
   if (from === undefined) return ["replaces a schematic with unknown fields"];
   if (to === undefined) return ["has a schematic that can't be read"];
   return explain(from, to);
+}
+
+/** Checks whether two schematics differ in their kernel arguments, or in the order of them. False if one can't be read. */
+export function haveOtherKernelArguments(live: string, desired: string): boolean {
+  const [from, to] = [read(live), read(desired)];
+  return from !== undefined && to !== undefined && !isDeepStrictEqual(from.extraKernelArgs, to.extraKernelArgs);
 }
 
 function read(text: string): Schematic | undefined {

@@ -29,6 +29,9 @@ export interface ParseOptions {
   readonly numbersDuplicates?: boolean;
 }
 
+/** The syntax is right, but the content isn't YAML: a key is repeated, or an alias has no anchor. */
+export class YamlContentError extends UserError {}
+
 const maxDocuments = 1000;
 /** For all documents together. An aliased value counts each time it is used. */
 const maxNodes = 200_000;
@@ -119,7 +122,7 @@ class Reader {
     this.aliases += 1;
     if (this.aliases > maxAliases) throw this.invalid(`more than ${maxAliases} aliases`, alias.range[0]);
     const target = this.anchors.get(alias.source);
-    if (target === undefined) throw this.invalid("an alias has no anchor before it", alias.range[0]);
+    if (target === undefined) throw this.invalid("an alias has no anchor before it", alias.range[0], YamlContentError);
 
     this.expanding += 1;
     const node = this.convert(target, depth + 1);
@@ -148,7 +151,8 @@ class Reader {
       }
 
       if (entries.has(name) && !merged.delete(name)) {
-        if (!this.options.numbersDuplicates) throw this.invalid("a key occurs twice in one map", key.range[0]);
+        if (!this.options.numbersDuplicates)
+          throw this.invalid("a key occurs twice in one map", key.range[0], YamlContentError);
         counts.set(name, (counts.get(name) ?? 1) + 1);
         name = `${name} (${counts.get(name)})`;
       }
@@ -203,7 +207,7 @@ class Reader {
     return origins === undefined ? { file, line } : origins[line - 1];
   }
 
-  private invalid(reason: string, offset: number): UserError {
+  private invalid(reason: string, offset: number, ErrorClass = UserError): UserError {
     const { line, col } = this.lineCounter.linePos(offset);
     const origin = this.options.origins?.[line - 1];
     const location = origin ?? { file: this.options.file, line, column: col };
@@ -211,7 +215,7 @@ class Reader {
     const where =
       this.options.origins === undefined ? `line ${line}, column ${col}` : `line ${line} of the rendered text`;
 
-    return new UserError(`Cannot read ${this.options.file}: ${reason} (${where})`, {
+    return new ErrorClass(`Cannot read ${this.options.file}: ${reason} (${where})`, {
       code: "config_invalid",
       location,
       hint: /\{\{ *op:\/\//.test(source) ? "Put quotes around the value that contains {{ op://… }}." : undefined,

@@ -1,5 +1,6 @@
 /** Compares a document with the field table: names, versions, types and required fields. */
 
+import type { Suggestion } from "../../shared/nearest-name.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { Field } from "../fields/field.ts";
 import { existsIn, findField, firstUnknownVersion, talosPatches } from "../fields/find-field.ts";
@@ -82,7 +83,7 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
 }
 
 /** Reports an unknown name. It is only a warning if the Talos version may know it. */
-export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Advice): void {
+export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Suggestion): void {
   const { nearest, hint = nearest && `Did you mean ${nearest}?` } = advice;
   const limit = limitOfTable(value, nearest);
 
@@ -102,11 +103,6 @@ export function limitOfTable(value: ConfigValue, nearest: string | undefined): s
   return patch > known && nearest === undefined ? `up to Talos 1.${minor}.${known}` : undefined;
 }
 
-interface Advice {
-  readonly nearest?: string;
-  readonly hint?: string;
-}
-
 /** Reports a value that the Talos version is too old for, and returns whether the version is new enough. */
 export function requireVersion(value: ConfigValue, version: string | undefined, usage = ""): boolean {
   if (version === undefined || !value.before(version)) return true;
@@ -121,7 +117,7 @@ export function requireVersion(value: ConfigValue, version: string | undefined, 
 /** A suggestion searches the whole table, and a pull request can contain any number of unknown keys. */
 export const maxSuggestions = 100;
 
-function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMap<string, Field>): Advice {
+function suggestKey({ key, kind, validation }: ConfigValue, siblings: ReadonlyMap<string, Field>): Suggestion {
   if (validation.notes.length >= maxSuggestions) return {};
 
   const names = [...siblings].filter(([, field]) => existsIn(field, validation.talosVersion)).map(([name]) => name);

@@ -4,6 +4,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import type { Abortable } from "../../../health/probes.ts";
+import type { Problem } from "../../../shared/errors.ts";
 import { type ErrorCode, UserError } from "../../../shared/errors.ts";
 import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
@@ -103,14 +104,12 @@ function failureOf(
 }
 
 /** Explains one gRPC status. Its text may contain secrets, so it is matched but never shown. */
-export interface TalosRefusal {
+export interface TalosRefusal extends Problem {
   readonly code: Code;
   /** Default: any text. */
   readonly text?: RegExp;
   readonly as: Extract<ErrorCode, "config_rejected" | "node_busy" | "operation_refused" | "operation_unsupported">;
   /** Follows the node's name: "is busy with another apply". */
-  readonly message: string;
-  readonly hint?: string;
 }
 
 export const notInstalled: TalosRefusal = {

@@ -1,4 +1,5 @@
 /** What talosctl would build in a recipe that starts from `talosctl gen config`. */
+
 import { posix } from "node:path";
 import type { Role } from "../../../talos/role.ts";
 import { placeholder } from "../../../talos/tree/placeholder.ts";
@@ -8,6 +9,7 @@ import { readData } from "../../recipes/read-data.ts";
 import { followRecipe } from "../../recipes/read-recipes.ts";
 import type { Recipe } from "../../recipes/recipe.ts";
 import type { Layer, Trace } from "../../recipes/trace.ts";
+import { conditional } from "../../recipes/trace.ts";
 
 /** One config that a recipe writes, prints or applies. */
 export interface Build {
@@ -84,7 +86,7 @@ export function followBuilds(
 
 function sourcesIn(value: string, trace: Trace): readonly string[] {
   const sources = trace.marks(value).flatMap((mark) => (mark.kind === "unknown" ? mark.source : []));
-  return sources.filter((source) => source !== "(under a condition)");
+  return sources.filter((source) => source !== conditional);
 }
 
 /** Follows `cp` and `mv`, with which a recipe renames a config between two steps. */

@@ -40,7 +40,8 @@ export function renderActions(source: string, { file, line = 1 }: Origin, node: 
     return { text: rendered.text, origins: rendered.origins.map((origin) => origin && inFile(origin.line)) };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    throw unsupported(error.message.replace(`Cannot render ${file}: `, ""), inFile(error.location?.line));
+    const { message } = error.cause instanceof Error ? error.cause : error;
+    throw unsupported(message, inFile(error.location?.line));
   }
 }
 

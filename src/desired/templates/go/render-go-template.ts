@@ -55,6 +55,7 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
     if (!(error instanceof GoTemplateError)) throw error;
     throw new UserError(`Cannot render ${file}: ${error.message}`, {
       ...error,
+      cause: error,
       location: { file, line: evaluation.line },
     });
   }
