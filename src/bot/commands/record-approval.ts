@@ -151,6 +151,6 @@ async function store(
   repo.log.info("recorded a decision", { request: request.id, decision });
 
   const query = { sha, appId: repo.appId, request: request.id, known: [created] };
-  const [first = created] = await listApprovals(repo.github, query, repo);
-  return first.record;
+  const [first] = await listApprovals(repo.github, query, repo);
+  return (first ?? created).record;
 }

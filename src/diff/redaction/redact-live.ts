@@ -49,10 +49,11 @@ function redactLines(text: string, desired: ScalarNode | undefined, place: Place
   const trusted = desiredLines.filter((line) => sources.hasLine(joinWritten(line), place));
   const unchanged = new Map(trusted.map((line) => [joinPieces(line), line]));
   const hidden = [{ text: placeholder() }];
+  const showIfInGit = (line: string) => (sources.hasLine(line, place) ? [{ text: line }] : hidden);
 
   const lines: (readonly SecretPiece[])[] = [];
   for (const line of text.replace(/\n$/, "").split("\n")) {
-    const pieces = unchanged.get(line) ?? (sources.hasLine(line, place) ? [{ text: line }] : hidden);
+    const pieces = unchanged.get(line) ?? showIfInGit(line);
     const continuesHidden = lines.at(-1) === hidden && (pieces === hidden || line === "");
     if (!continuesHidden) lines.push(pieces);
   }

@@ -67,8 +67,11 @@ function isLifted(budget: DisruptionBudget, pod: KubernetesPod, drain: Drain): b
   return willLift && findHoldingExclusions(pod, drain).length === 0;
 }
 
-/** By node: how many disruptions its drain takes from each budget. */
-export type Evictions = ReadonlyMap<string, ReadonlyMap<DisruptionBudget, number>>;
+/** How many disruptions a node's drain takes from each budget. */
+export type NodeEvictions = ReadonlyMap<DisruptionBudget, number>;
+
+/** By the node's name. */
+export type Evictions = ReadonlyMap<string, NodeEvictions>;
 
 /** Counts the evictions of all nodes whose pods the observation has. */
 export function countEvictions({ nodes, kubernetes }: ClusterObservation, drain: DrainPolicy = {}): Evictions {

@@ -42,7 +42,8 @@ export async function findApprover(merge: Merge, plannedAt: number, branch: Bran
   const isSeconded = ({ id }: Identity) => consenting.some((other) => other.id !== id && permitted.includes(other));
   const isIndependent = async (person: Identity) =>
     !approvers.preventsSelfReview || !(await history.mayHavePushed(person, merge));
-  const [approver = candidates.find(isSeconded)] = await keep(candidates, isIndependent);
+  const independent = await keep(candidates, isIndependent);
+  const approver = independent[0] ?? candidates.find(isSeconded);
   if (approver) return { requester, approver };
   return `${candidates[0]?.login} may have pushed to the branch, so a second person had to approve or merge it too`;
 }

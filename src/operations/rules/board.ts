@@ -59,6 +59,11 @@ export function idleMembers({ members, seen }: Board<Glance>): readonly Member[]
   return [...members.values()].filter(({ name }) => !seen.running.has(name));
 }
 
+/** Checks whether the node's Talos API has answered. */
+export function answers({ observed }: Member): boolean {
+  return observed.reading.kind === "read";
+}
+
 /** Checks for a cordon of talos-chatops. `kubectl uncordon` leaves our annotation behind, so that alone isn't one. */
 export function hasOurCordon(observed: ObservedNode, { kubernetes }: ClusterObservation): boolean {
   const known = findKubernetesNode(observed, kubernetes);

@@ -10,21 +10,36 @@ import { waitOrPause } from "./wait-or-pause.ts";
 /** Finds the verified nodes that are unhealthy now, each with its first symptom. */
 export function findBroken(board: Board): ReadonlyMap<string, Symptom> {
   const broken = new Map<string, Symptom>();
-  for (const [name, symptoms] of findUnwell(board)) {
+  for (const { name, symptoms } of findUnwell(board)) {
     const symptom = symptoms.find((candidate) => !isMissingAnswer(candidate));
     if (symptom !== undefined && !board.seen.failures.has(name)) broken.set(name, symptom);
   }
   return broken;
 }
 
-/** Lists the symptoms of each verified node that has any. An operation without the lock may do without Kubernetes. */
-export function findUnwell(board: Board): readonly (readonly [name: string, symptoms: readonly Symptom[]])[] {
+/** Names the first verified node that is unhealthy now. */
+export function firstBroken(board: Board): string | undefined {
+  const [name] = findBroken(board).keys();
+  return name;
+}
+
+interface UnwellMember extends Member {
+  readonly symptoms: readonly Symptom[];
+}
+
+/** Lists the verified nodes that have symptoms. An operation without the lock may do without Kubernetes. */
+export function findUnwell(board: Board): readonly UnwellMember[] {
   const { kubernetes } = board.seen.cluster;
-  const expected = kubernetes.kind === "read" || !board.plan.intent.consents.withoutLock ? kubernetes : undefined;
-  return idleMembers(board)
-    .filter(({ entry }) => entry.verified && openChangeOf(entry) === undefined)
-    .map(({ name, observed }) => [name, findSymptoms(observed, expected)] as const)
-    .filter(([, symptoms]) => symptoms.length > 0);
+  const doesWithout = kubernetes.kind !== "read" && board.plan.intent.consents.withoutLock;
+  const expected = doesWithout ? undefined : kubernetes;
+  return listVerified(board)
+    .map((member) => ({ ...member, symptoms: findSymptoms(member.observed, expected) }))
+    .filter(({ symptoms }) => symptoms.length > 0);
+}
+
+/** Lists the idle nodes whose latest change was verified. */
+function listVerified(board: Board): readonly Member[] {
+  return idleMembers(board).filter(({ entry }) => entry.verified && openChangeOf(entry) === undefined);
 }
 
 /** Says that a node has failed after it was verified. */
@@ -34,12 +49,12 @@ export function describeLate(name: string, symptom: string | undefined): string 
 
 /** Waits for each verified node that doesn't answer. It may just have been switched off. */
 export function awaitSilent(board: Board): readonly Wait[] {
-  return findUnwell(board).map(([name, [symptom]]) => {
-    const isWorker = board.members.get(name)?.observed.node.role === "worker";
+  return findUnwell(board).map(({ name, observed, symptoms }) => {
+    const isWorker = observed.node.role === "worker";
     const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
     return {
       obstacle: "no_answer",
-      message: `Cannot check ${name}, which was changed: ${symptom?.text}`,
+      message: `Cannot check ${name}, which was changed: ${symptoms[0]?.text}`,
       hint: `Check the node's console. If the change is the cause, revert its commit and run \`sync\`.${leaveOut}`,
       seconds: board.plan.settings.rebootSeconds,
     };
@@ -48,11 +63,12 @@ export function awaitSilent(board: Board): readonly Wait[] {
 
 /** Finds the verified nodes that have rebooted by themselves since. */
 export function findRestarted(board: Board): readonly Member[] {
-  return idleMembers(board).filter(({ name, entry, observed: { reading } }) => {
-    const boot = reading.kind === "read" ? shortBootId(reading.facts) : undefined;
-    const isWatched = entry.verified && openChangeOf(entry) === undefined && !board.plan.mayBeOff?.includes(name);
-    return isWatched && boot !== undefined && boot !== (entry.verifiedBoot ?? boot);
-  });
+  return listVerified(board).filter((member) => !board.plan.mayBeOff?.includes(member.name) && hasNewBoot(member));
+}
+
+function hasNewBoot({ entry, observed: { reading } }: Member): boolean {
+  const boot = reading.kind === "read" ? shortBootId(reading.facts) : undefined;
+  return boot !== undefined && entry.verifiedBoot !== undefined && boot !== entry.verifiedBoot;
 }
 
 /** Nodes that boot this close to each other have lost power together. Two changed nodes would crash further apart. */
@@ -65,10 +81,11 @@ const togetherSeconds = 60;
  */
 export function blameRestart(board: Board, now: number): Decision | undefined {
   const { firstRestartAt } = board.journal;
+  if (firstRestartAt === undefined) return undefined;
+
   const isLater = ({ observed: { reading } }: Member) =>
-    reading.kind === "read" && Math.abs(reading.facts.bootTime - (firstRestartAt ?? 0)) > togetherSeconds;
-  const restarted = firstRestartAt === undefined ? [] : findRestarted(board);
-  const member = restarted.find((candidate) => candidate.entry.restarted || isLater(candidate));
+    reading.kind === "read" && Math.abs(reading.facts.bootTime - firstRestartAt) > togetherSeconds;
+  const member = findRestarted(board).find((candidate) => candidate.entry.restarted || isLater(candidate));
   if (member === undefined) return undefined;
 
   const { name, entry, observed } = member;

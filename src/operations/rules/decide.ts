@@ -6,8 +6,8 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
-import { type Board, idleMembers, type Journaled, type Member, toBoard } from "./board.ts";
-import { awaitSilent, blameRestart, findBroken, findRestarted, findUnwell } from "./changed-nodes.ts";
+import { answers, type Board, idleMembers, type Journaled, type Member, toBoard } from "./board.ts";
+import { awaitSilent, blameRestart, findRestarted, findUnwell, firstBroken } from "./changed-nodes.ts";
 import { awaitChecks, findBrokenChecks, findSuspects, findWorseChecks, hashFailures, toWait } from "./judge-checks.ts";
 import { type Candidate, findNext } from "./order-work.ts";
 import type { Decision, Rollout, Situation } from "./rollout.ts";
@@ -45,7 +45,8 @@ function settle(board: Board): Decision | undefined {
   const { checks } = board.seen;
   if (checks === undefined || findWorseChecks(board).length > 0) return undefined;
 
-  const nodes = idleMembers(board).flatMap(({ name, entry }) => (entry.phase.kind === "stable" ? [name] : []));
+  const stable = idleMembers(board).filter(({ entry }) => entry.phase.kind === "stable");
+  const nodes = stable.map(({ name }) => name);
   const knownFailures = hashFailures(checks);
   const isNews = nodes.length > 0 || !isDeepStrictEqual(knownFailures, board.journal.knownFailures);
   return isNews ? { kind: "settle", nodes, knownFailures } : undefined;
@@ -70,9 +71,11 @@ function judgeSuspects(board: Board, now: number): Decision | undefined {
 }
 
 /** Checks whether an unfinished operation's change has yet to be taken off a node. The checks may fail until then. */
-function isUndoing({ journal: { undone = [], rounds = [] }, members }: Board): boolean {
-  const hasWork = (name: string) => members.get(name)?.work !== undefined && !isFinished(members.get(name)?.entry);
-  return undone.some((name) => hasWork(name) || rounds.slice(1).some(({ nodes }) => nodes.includes(name)));
+function isUndoing({ journal, members }: Board): boolean {
+  const { undone = [], rounds = [] } = journal;
+  const inLaterRounds = new Set(rounds.slice(1).flatMap(({ nodes }) => nodes));
+  const hasWork = (member: Member | undefined) => member?.work !== undefined && !isFinished(member.entry);
+  return undone.some((name) => hasWork(members.get(name)) || inLaterRounds.has(name));
 }
 
 /** A person's stop takes effect when the current nodes are finished. Work that is done can't be cancelled. */
@@ -87,13 +90,24 @@ function cancel(head: Candidate | undefined, board: Board): Decision | undefined
 
 /** Every changed node has to be healthy before the next one changes, because a change can fail late. */
 function watchChanged(board: Board, now: number): Decision | undefined {
-  const unverified = idleMembers(board).find((member) => isParked(member) && isUnverified(member));
-  const [node = findRestarted(board)[0]?.name ?? unverified?.name] = findBroken(board).keys();
-  if (node !== undefined && board.seen.running.size > 0) return waitForActions;
-  if (node !== undefined) return blameRestart(board, now) ?? { kind: "start", actions: [{ kind: "watch", node }] };
+  const node = firstBroken(board) ?? firstRestarted(board) ?? firstUnverified(board);
+  if (node === undefined) {
+    const waits = awaitSilent(board);
+    return waits.length === 0 ? undefined : waitOrPause(waits, board, now);
+  }
 
-  const waits = awaitSilent(board);
-  return waits.length === 0 ? undefined : waitOrPause(waits, board, now);
+  if (board.seen.running.size > 0) return waitForActions;
+  return blameRestart(board, now) ?? { kind: "start", actions: [{ kind: "watch", node }] };
+}
+
+function firstRestarted(board: Board): string | undefined {
+  return findRestarted(board)[0]?.name;
+}
+
+/** Names a node whose change was interrupted, and that no action of this process would verify. */
+function firstUnverified(board: Board): string | undefined {
+  const isUnverified = ({ entry }: Member) => openChangeOf(entry)?.before !== undefined;
+  return idleMembers(board).find((member) => isParked(member) && isUnverified(member))?.name;
 }
 
 /** Checks that no action of this process will change the node: it has no task here, or the runner is on it. */
@@ -101,17 +115,11 @@ function isParked({ work }: Member): boolean {
   return work === undefined || work.takesRunnerDown;
 }
 
-function isUnverified({ entry }: Member): boolean {
-  return openChangeOf(entry)?.before !== undefined;
-}
-
 /** Uncordons the drained nodes that aren't next. They would count against every limit, and keep the checks from running. */
 function returnToService(head: Candidate | undefined, board: Board): Decision | undefined {
+  const isLeftDrained = (member: Member) => member.hasCordon && (isParked(member) || isFinished(member.entry));
   const actions = idleMembers(board)
-    .filter(
-      (member) => member.hasCordon && member.name !== head?.name && (isParked(member) || isFinished(member.entry)),
-    )
-    .filter(({ observed }) => observed.reading.kind === "read")
+    .filter((member) => isLeftDrained(member) && member.name !== head?.name && answers(member))
     .map(({ name }) => ({ kind: "uncordon" as const, node: name }));
   return actions.length === 0 ? undefined : { kind: "start", actions };
 }
@@ -121,7 +129,9 @@ function finish(board: Board, now: number): Decision {
   if (board.seen.running.size > 0) return waitForActions;
 
   const hasChanged = [...board.members.values()].some(({ entry }) => entry.verified);
-  const waits = hasChanged && !isUndoing(board) ? awaitChecks(false, board) : [];
+  if (!hasChanged || isUndoing(board)) return { kind: "finish" };
+
+  const waits = awaitChecks(board, { isDisruptive: false });
   if (waits.length === 0) return { kind: "finish" };
   return board.seen.hold ? pause(board.seen.hold, board) : waitOrPause(waits, board, now);
 }

@@ -3,7 +3,8 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
 import { obstacleOf } from "./obstacles.ts";
-import type { Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
+import type { Action, Decision, FailedCheck, Rollout, Situation, Wait } from "./rollout.ts";
+import type { Work } from "./work.ts";
 
 /** Checks whether the checks can tell anything now. One such as Ceph's health can't pass while a node is drained. */
 export function canRunChecks({ members, seen }: Board<Glance>): boolean {
@@ -16,8 +17,9 @@ export function canRunChecks({ members, seen }: Board<Glance>): boolean {
 export function outdatesChecks(next: Decision, { work }: Rollout, { checks }: Situation): boolean {
   if (checks === undefined || next.kind === "run-before-jobs") return true;
 
-  const hasNoWork = (node: string) => work.some(({ name, unchanged }) => name === node && unchanged);
-  return next.kind === "start" && next.actions.some(({ kind, node }) => kind !== "change" || !hasNoWork(node));
+  const changesNothing = ({ kind, node }: Action) =>
+    kind === "change" && work.some(({ name, unchanged }) => name === node && unchanged);
+  return next.kind === "start" && !next.actions.every(changesNothing);
 }
 
 /** More failing objects than this count as worse each time, so that the journal stays small. */
@@ -58,16 +60,19 @@ export function findBrokenChecks(board: Board): readonly FailedCheck[] {
 
 /** Names the nodes that the checks haven't passed with yet, although they did before the change. */
 export function findSuspects(board: Board): readonly string[] {
-  return idleMembers(board).flatMap(({ name, entry: { phase } }) =>
-    phase.kind === "stable" && phase.before.passedChecks ? [name] : [],
-  );
+  const isSuspect = ({ entry: { phase } }: Member) => phase.kind === "stable" && phase.before.passedChecks;
+  return idleMembers(board)
+    .filter(isSuspect)
+    .map(({ name }) => name);
 }
 
 /** Lists what the next work has to wait for: every failing check if it disrupts, and otherwise those that are worse. */
-export function awaitChecks(isDisruptive: boolean, board: Board): readonly Wait[] {
+export function awaitChecks(board: Board, { isDisruptive }: Pick<Work, "isDisruptive">): readonly Wait[] {
   const { checks } = board.seen;
   if (checks === undefined) return [cannotRun(board)];
-  return (isDisruptive ? checks : findWorseChecks(board)).map(toWait);
+
+  const inTheWay = isDisruptive ? checks : findWorseChecks(board);
+  return inTheWay.map(toWait);
 }
 
 function cannotRun({ plan, members }: Board): Wait {

@@ -2,6 +2,7 @@
 
 import { quorumOf } from "../../health/etcd-members.ts";
 import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
 import {
   type Baseline,
   baselineOf,
@@ -35,8 +36,9 @@ export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeReco
   const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
   if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
   if (caused.some(({ kind }) => obstaclesByKind[kind] === undefined)) return "node_broken";
-  const [named] = caused.flatMap(({ kind }) => obstaclesByKind[kind] ?? []);
-  if (named !== undefined) return named;
+
+  const [first] = caused;
+  if (first !== undefined) return obstaclesByKind[first.kind] ?? "node_broken";
   if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
 
   // A node that was verified may just have been switched off.
@@ -60,23 +62,25 @@ export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
 /** As `isOnlyLate`. Also, no control plane node can be healthy while the other members have taken etcd's quorum away. */
 export function isExcused(name: string, failure: Failure, { members, seen }: Board): boolean {
   const entry = members.get(name)?.entry;
-  const controlPlane = seen.cluster.nodes.filter(({ node }) => node.role === "controlplane");
-  const silent = controlPlane.filter(({ node, reading }) => node.name !== name && reading.kind === "problem");
-  const lacksQuorum = controlPlane.length - silent.length < quorumOf(controlPlane.length);
+  if (isOnlyLate(failure, entry)) return true;
+  if (failure.symptoms === undefined || failure.action === "revert") return false;
+  return obstacleOfSymptoms(failure.symptoms, entry) === "node_broken" && othersTookQuorum(name, seen.cluster);
+}
 
-  const isBlind = lacksQuorum && failure.action !== "revert" && failure.symptoms !== undefined;
-  return isOnlyLate(failure, entry) || (isBlind && obstacleOfSymptoms(failure.symptoms ?? [], entry) === "node_broken");
+function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean {
+  const controlPlane = nodes.filter(({ node }) => node.role === "controlplane");
+  const silent = controlPlane.filter(({ node, reading }) => node.name !== name && reading.kind === "problem");
+  return controlPlane.length - silent.length < quorumOf(controlPlane.length);
 }
 
 /** Checks whether a failure is harm, and the settings and the plan allow a revert that can work. */
-export function canRevert({ name, entry, work }: Member, failure: Failure, board: Board): boolean {
+export function canRevert(member: Member, failure: Failure, board: Board): boolean {
+  const { name, entry } = member;
   const { plan, seen } = board;
   if (failure.symptoms === undefined || failure.action === "revert" || isExcused(name, failure, board)) return false;
   if (failure.action === "watch") return plan.settings.autoRevert && seen.reversible.has(name);
 
-  // Without a step, the change came from another operation, and this one's plan doesn't cover the node.
-  const isPlanned = work?.revertible === true && !work.takesRunnerDown && (entry.step !== undefined || !work.unchanged);
-  if (!isPlanned || baselineOf(entry)?.config === undefined) return false;
+  if (!plansRevert(member) || baselineOf(entry)?.config === undefined) return false;
 
   const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   // Talos ends a try in any case, also on a node that is cut off.
@@ -84,4 +88,12 @@ export function canRevert({ name, entry, work }: Member, failure: Failure, board
   // Talos has gone back by itself. Only a config that came with the upgrade is left.
   if (obstacle === "rolled_back") return plan.settings.autoRevert && hasStarted(entry, "apply");
   return plan.settings.autoRevert && obstacle !== "node_lost";
+}
+
+/** Checks whether the approved plan covers a revert of the node in this run. */
+function plansRevert({ entry, work }: Member): boolean {
+  if (work === undefined || !work.revertible || work.takesRunnerDown) return false;
+
+  const isFromAnotherOperation = work.unchanged && entry.step === undefined;
+  return !isFromAnotherOperation;
 }

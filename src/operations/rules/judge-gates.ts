@@ -38,14 +38,15 @@ export function judgeGates(node: Node, { cluster, intent, settings, underWay, en
 export function judgeErrors(errors: readonly GateFinding[], { rebootSeconds }: OperationSettings): Verdict {
   if (errors.length === 0) return { kind: "go" };
 
-  const waits = errors.flatMap((error): Wait[] => {
-    const obstacle = obstacleOf(error);
-    const { message, hint, evidence } = error;
-    return obstacle
-      ? [{ obstacle, message, hint, evidence: evidence.length === 1 ? evidence[0] : undefined, seconds: rebootSeconds }]
-      : [];
-  });
-  return waits.length === errors.length ? { kind: "wait", waits } : { kind: "refuse", reason: refusalOf(errors) };
+  const waits: Wait[] = [];
+  for (const { code, message, hint, evidence } of errors) {
+    const obstacle = obstacleOf({ code });
+    if (obstacle === undefined) return { kind: "refuse", reason: refusalOf(errors) };
+
+    const onlyFact = evidence.length === 1 ? evidence[0] : undefined;
+    waits.push({ obstacle, message, hint, evidence: onlyFact, seconds: rebootSeconds });
+  }
+  return { kind: "wait", waits };
 }
 
 function refusalOf(errors: readonly GateFinding[]): Reason {

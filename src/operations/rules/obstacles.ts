@@ -1,5 +1,5 @@
 /**
- * What everything that an operation can observe means. No other file decides that.
+ * What can stand in the way of an operation, and what each of these obstacles means.
  *
  * To add an obstacle, add a row, and run `npm run generate:docs`. An error that has no row refuses or stops the operation.
  */
@@ -149,12 +149,11 @@ const table = {
 export type ObstacleName = keyof typeof table;
 export const obstacles: Readonly<Record<ObstacleName, Obstacle>> = table;
 
-const byCode = new Map<string, ObstacleName>(
-  // `Object.keys` doesn't keep the type of the keys.
-  (Object.keys(obstacles) as ObstacleName[]).flatMap(
-    (name) => obstacles[name].codes?.map((code) => [code, name]) ?? [],
-  ),
-);
+const byCode = new Map<string, ObstacleName>();
+// `Object.keys` doesn't keep the type of the keys.
+for (const name of Object.keys(obstacles) as ObstacleName[]) {
+  for (const code of obstacles[name].codes ?? []) byCode.set(code, name);
+}
 
 /** Finds the obstacle that a finding or an error reports, if it reports one. */
 export function obstacleOf({ code }: { readonly code: string }): ObstacleName | undefined {
@@ -172,11 +171,13 @@ export function judgePlan(
   findings: readonly GateFinding[],
   { hasStarted }: { readonly hasStarted: boolean },
 ): readonly GateFinding[] {
-  return findings.map((finding) => {
-    const name = finding.severity === "error" ? obstacleOf(finding) : undefined;
-    const isWaitedFor = name !== undefined && (hasStarted || !obstacles[name].refusesStart);
-    return isWaitedFor
-      ? { ...asWarning(finding), hint: `The operation waits for this. ${finding.hint ?? ""}`.trim() }
-      : finding;
-  });
+  const isWaitedFor = (finding: GateFinding) => {
+    const name = obstacleOf(finding);
+    return finding.severity === "error" && name !== undefined && (hasStarted || !obstacles[name].refusesStart);
+  };
+  return findings.map((finding) => (isWaitedFor(finding) ? asWait(finding) : finding));
+}
+
+function asWait(finding: GateFinding): GateFinding {
+  return { ...asWarning(finding), hint: `The operation waits for this. ${finding.hint ?? ""}`.trim() };
 }

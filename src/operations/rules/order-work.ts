@@ -2,7 +2,7 @@
 
 import type { WorkerLimit } from "../../desired/cluster/cluster.ts";
 import { isLeader } from "../../health/etcd-members.ts";
-import { countEvictions, type Evictions } from "../../health/gates/gate-budgets.ts";
+import { countEvictions, type Evictions, type NodeEvictions } from "../../health/gates/gate-budgets.ts";
 import { isRepair } from "../../health/repair.ts";
 import { sharesZone, surveyWorkers, type WorkerSurvey } from "../../health/survey-workers.ts";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
@@ -37,8 +37,15 @@ export function isOneByOne({ maxUnavailable = 1, topologyKey }: WorkerLimit): bo
   return maxUnavailable === 1 && topologyKey === undefined;
 }
 
-/** Lists the nodes that may go next. The first one goes in any case, as soon as nothing else is running. */
-export function findNext(board: Board<Glance>) {
+export interface Queue {
+  /** The nodes that may go next. The first one goes in any case, as soon as nothing else is running. */
+  readonly next: readonly Candidate[];
+  readonly running: readonly Candidate[];
+  readonly capacity: Capacity;
+}
+
+/** Lists the nodes that may go next, and those that are changing. */
+export function findNext(board: Board<Glance>): Queue {
   const unfinished = listUnfinished(board);
   const running = unfinished.filter(({ name }) => board.seen.running.has(name));
   const pending = unfinished.filter(({ name }) => !board.seen.running.has(name));
@@ -99,18 +106,23 @@ export function shortlist(pending: readonly Candidate[], running: number, capaci
   if (canary !== undefined && !hasLeftovers) return [canary];
 
   const places = Math.max(1, capacity.survey.allowed - running);
-  const admittedFirst = inZone.toSorted((a, b) => Number(b.isAdmitted) - Number(a.isAdmitted));
-  return admittedFirst.slice(0, capacity.evictions ? lookAhead * capacity.survey.allowed : places);
+  const length = capacity.evictions ? lookAhead * capacity.survey.allowed : places;
+  const admitted = inZone.filter(({ isAdmitted }) => isAdmitted);
+  const others = inZone.filter(({ isAdmitted }) => !isAdmitted);
+  return [...admitted, ...others].slice(0, length);
 }
 
 /** Keeps the nodes of the first zone by name. That order needs no memory, so a resumed operation finishes its zone. */
 function firstZone(candidates: readonly Candidate[], survey: WorkerSurvey): readonly Candidate[] {
-  const orderOf = ({ name }: Candidate) => {
-    const zone = survey.zones.get(name);
-    return zone?.isOwn === false ? `0 ${zone.name}` : "1";
-  };
-  const first = candidates.reduce((best, candidate) => (orderOf(candidate) < orderOf(best) ? candidate : best));
+  const first = candidates.reduce((best, candidate) => (isInEarlierZone(candidate, best, survey) ? candidate : best));
   return candidates.filter(({ name }) => sharesZone(survey, name, first.name));
+}
+
+/** Zones go by name. A node that is a zone of its own goes after all named zones. */
+function isInEarlierZone(one: Candidate, other: Candidate, { zones }: WorkerSurvey): boolean {
+  const [zone, otherZone] = [zones.get(one.name), zones.get(other.name)];
+  if (zone === undefined || zone.isOwn) return false;
+  return otherZone === undefined || otherZone.isOwn || zone.name < otherZone.name;
 }
 
 function isCanary({ isAdmitted, change }: Candidate, { verified }: Capacity): boolean {
@@ -124,7 +136,11 @@ export function fitsBeside(candidate: Candidate, others: readonly Candidate[], c
   const together = [...others, candidate];
   if (capacity.isOneByOne || together.some(({ goesAlone }) => goesAlone) || !hasRoom(together, capacity)) return false;
   if (candidate.isAdmitted) return true;
-  return isTrusted(candidate, others, capacity) && fitsBudgets(together, capacity) && !canDeadlock(together, capacity);
+  return (
+    isTrusted(candidate, others, capacity) &&
+    fitsBudgets(candidate, others, capacity) &&
+    !canDeadlock(together, capacity)
+  );
 }
 
 /** Checks the limit and the zone. The workers that are down count too. */
@@ -139,20 +155,22 @@ function isTrusted({ change }: Candidate, others: readonly Candidate[], { verifi
   const changing = others.filter(({ unchanged, entry }) => !unchanged || openChangeOf(entry) !== undefined);
   if (changing.length === 0) return true;
 
-  const hasCanary = !verified[change] || changing.some((other) => !verified[other.change]);
-  return !hasCanary && changing.filter((other) => other.change === change).length <= (verified[change] ?? 0);
+  const timesVerified = verified[change] ?? 0;
+  const hasCanary = timesVerified === 0 || changing.some((other) => !verified[other.change]);
+  const alike = changing.filter((other) => other.change === change);
+  return !hasCanary && alike.length <= timesVerified;
 }
 
 /**
- * Checks the last node's budgets. A node that has a budget to itself may exceed it: its drain waits, as it would alone.
+ * Checks a node's budgets. A node that has a budget to itself may exceed it: its drain waits, as it would alone.
  *
  * A budget that lacks pods isn't its own, because the other nodes may have evicted them.
  */
-function fitsBudgets(together: readonly Candidate[], { evictions }: Capacity): boolean {
-  const counts = together.map(({ name, intent }) => (intent.drains ? evictions?.get(name) : undefined));
-  return [...(counts.at(-1) ?? [])].every(([budget, own]) => {
-    const total = counts.reduce((sum, count) => sum + (count?.get(budget) ?? 0), 0);
-    return (total === own && !budget.lacksPods) || total <= budget.disruptionsAllowed;
+function fitsBudgets(candidate: Candidate, others: readonly Candidate[], capacity: Capacity): boolean {
+  return [...evictionsOf(candidate, capacity)].every(([budget, own]) => {
+    const byOthers = others.reduce((sum, other) => sum + (evictionsOf(other, capacity).get(budget) ?? 0), 0);
+    const hasItToItself = byOthers === 0 && !budget.lacksPods;
+    return hasItToItself || own + byOthers <= budget.disruptionsAllowed;
   });
 }
 
@@ -161,9 +179,14 @@ function fitsBudgets(together: readonly Candidate[], { evictions }: Capacity): b
  *
  * That place may be the other node, which stays cordoned until its own drain ends.
  */
-function canDeadlock(together: readonly Candidate[], { evictions }: Capacity): boolean {
-  const needsRoom = ({ name, intent }: Candidate) =>
-    intent.drains &&
-    [...(evictions?.get(name) ?? [])].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
+function canDeadlock(together: readonly Candidate[], capacity: Capacity): boolean {
+  const needsRoom = (candidate: Candidate) =>
+    [...evictionsOf(candidate, capacity)].some(([budget, own]) => own > Math.max(budget.disruptionsAllowed, 1));
   return together.filter(needsRoom).length > 1;
+}
+
+/** Counts the pods of each budget that the node's drain evicts. */
+function evictionsOf({ name, intent }: Candidate, { evictions }: Capacity): NodeEvictions {
+  const counts = intent.drains ? evictions?.get(name) : undefined;
+  return counts ?? new Map();
 }

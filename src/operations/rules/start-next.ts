@@ -4,13 +4,19 @@ import { isApiDown } from "../../health/api-outage.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { isSettled } from "../../health/node-state.ts";
 import type { Reason } from "../state/operation.ts";
-import { baselineOf, bootSecondsLeft, openChangeOf, resumeSeconds } from "../state/operation-record.ts";
+import {
+  baselineOf,
+  bootSecondsLeft,
+  type NodeRecord,
+  openChangeOf,
+  resumeSeconds,
+} from "../state/operation-record.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import type { Board } from "./board.ts";
 import { awaitChecks, findWorseChecks } from "./judge-checks.ts";
 import { judgeGates, type Verdict } from "./judge-gates.ts";
 import { obstacleOf } from "./obstacles.ts";
-import { type Candidate, type findNext, fitsBeside } from "./order-work.ts";
+import { type Candidate, fitsBeside, type Queue } from "./order-work.ts";
 import type { ChangeAction, Decision } from "./rollout.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
@@ -22,11 +28,7 @@ type Readiness =
   | { readonly kind: "run-before-jobs" };
 
 /** Decides for the next nodes. If one of them is refused, none starts. */
-export function startNext(
-  { next, running, capacity }: ReturnType<typeof findNext>,
-  board: Board,
-  now: number,
-): Decision {
+export function startNext({ next, running, capacity }: Queue, board: Board, now: number): Decision {
   // A node that is only watched or uncordoned has no place among the others.
   if (board.seen.running.size > running.length) return waitForActions;
 
@@ -62,18 +64,19 @@ function holdBack(
 
 /** Work that has begun is finished without a gate. New work waits for everything that could stand in its way. */
 function judgeCandidate(candidate: Candidate, beside: readonly Candidate[], board: Board, now: number): Readiness {
-  const { hold: reason } = board.seen;
-  const status = readStatus(candidate, board, now);
-  const hasBegun = status.kind === "go" && status.status !== "pending";
+  const progress = readStatus(candidate, board, now);
+  const hasBegun = progress.kind === "go" && progress.status !== "pending";
+  if (hasBegun) return candidate.takesRunnerDown ? { kind: "hand-over" } : progress;
 
   // A drained node is finished first, because a pause would only throw its drain away.
-  if (reason && !candidate.unchanged && !hasBegun && !candidate.isDrained) return { kind: "hold", reason };
-  if (status.kind !== "go") return status;
+  const { hold } = board.seen;
+  if (hold && !candidate.unchanged && !candidate.isDrained) return { kind: "hold", reason: hold };
+  if (progress.kind !== "go") return progress;
 
-  const verdict = hasBegun ? status : judgeStart(candidate, beside, board);
+  const verdict = judgeStart(candidate, beside, board);
   if (verdict.kind !== "go") return verdict;
   if (candidate.takesRunnerDown) return { kind: "hand-over" };
-  return !hasBegun && needsBeforeJobs(candidate, board) ? { kind: "run-before-jobs" } : status;
+  return needsBeforeJobs(candidate, board) ? { kind: "run-before-jobs" } : progress;
 }
 
 function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: Board): Verdict {
@@ -89,7 +92,8 @@ function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: B
   // The checks need a moment with no node drained.
   if (seen.checks === undefined && seen.running.size > 0) return { kind: "wait", waits: [] };
 
-  const waits = [...(gates.kind === "wait" ? gates.waits : []), ...awaitChecks(candidate.isDisruptive, board)];
+  const forGates = gates.kind === "wait" ? gates.waits : [];
+  const waits = [...forGates, ...awaitChecks(board, candidate)];
   return waits.length === 0 ? gates : { kind: "wait", waits };
 }
 
@@ -153,15 +157,17 @@ function awaitBoot(
 }
 
 function toAction({ name, entry, change }: Candidate, status: TaskStatus, board: Board): ChangeAction {
-  // While a node is drained, the last result of the checks stands.
-  const passedChecks = board.seen.checks
-    ? findWorseChecks(board).length === 0
-    : baselineOf(entry)?.passedChecks === true;
   return {
     kind: "change",
     node: name,
     status,
     change: status === "pending" ? change : openChangeOf(entry)?.change,
-    passedChecks,
+    passedChecks: havePassed(entry, board),
   };
+}
+
+/** While a node is drained, the checks can't run, and their last result stands. */
+function havePassed(entry: NodeRecord, board: Board): boolean {
+  if (board.seen.checks === undefined) return baselineOf(entry)?.passedChecks === true;
+  return findWorseChecks(board).length === 0;
 }

@@ -1,8 +1,9 @@
 /** Waiting too long is a pause, and a pause leaves no node cordoned. */
 
+import type { ErrorCode } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import { mayBeCordoned, waitingCode, wasCordoned } from "../state/operation-record.ts";
-import type { Board, Member } from "./board.ts";
+import { answers, type Board, type Member } from "./board.ts";
 import type { Decision, Wait } from "./rollout.ts";
 
 /** Only the end of a running action can change the decision. */
@@ -46,23 +47,32 @@ function formatLimit(seconds: number): string {
 }
 
 /** Returns the drained nodes to service, and then pauses. If one of them has to stay cordoned, it needs a person. */
-export function pause(reason: Reason, { members, seen }: Board): Decision {
-  if (seen.running.size > 0) return waitForActions;
+export function pause(reason: Reason, board: Board): Decision {
+  if (board.seen.running.size > 0) return waitForActions;
 
-  const hasKubernetes = seen.cluster.kubernetes.kind === "read";
-  const lostUncordon = ({ name, entry }: Member) =>
-    wasCordoned(entry) && seen.failures.get(name)?.code === "kubernetes_unreachable";
-  const drained = [...members.values()].filter((member) =>
-    hasKubernetes ? member.hasCordon : mayBeCordoned(member.entry) || lostUncordon(member),
-  );
-  if (drained.length === 0) return { kind: "pause", reason };
+  const members = [...board.members.values()];
+  if (board.seen.cluster.kubernetes.kind !== "read") {
+    const unknown = members.filter((member) => mayHaveCordon(member, board));
+    return pauseOrStop(reason, unknown, "kubernetes_unreachable");
+  }
 
-  const answering = drained.filter(({ observed }) => hasKubernetes && observed.reading.kind === "read");
-  if (answering.length > 0)
-    return { kind: "start", actions: answering.map(({ name }) => ({ kind: "uncordon", node: name })) };
+  const cordoned = members.filter(({ hasCordon }) => hasCordon);
+  const actions = cordoned.filter(answers).map(({ name }) => ({ kind: "uncordon" as const, node: name }));
+  return actions.length > 0 ? { kind: "start", actions } : pauseOrStop(reason, cordoned, "unreachable");
+}
 
-  const failure = { ...reason, code: hasKubernetes ? "unreachable" : "kubernetes_unreachable" };
-  return { kind: "stop", reason: failure, failed: new Map(drained.map(({ name }) => [name, failure])) };
+/** Without Kubernetes, only the journal and a failed uncordon can tell. */
+function mayHaveCordon({ name, entry }: Member, { seen }: Board): boolean {
+  const hasLostUncordon = wasCordoned(entry) && seen.failures.get(name)?.code === "kubernetes_unreachable";
+  return mayBeCordoned(entry) || hasLostUncordon;
+}
+
+/** Pauses if no node stays cordoned. Otherwise those nodes fail with `code`. */
+function pauseOrStop(reason: Reason, cordoned: readonly Member[], code: ErrorCode): Decision {
+  if (cordoned.length === 0) return { kind: "pause", reason };
+
+  const failure = { ...reason, code };
+  return { kind: "stop", reason: failure, failed: new Map(cordoned.map(({ name }) => [name, failure])) };
 }
 
 /** Describes a wait in one line: `The check "Ceph" is false (store: status.ceph.health is HEALTH_WARN)`. */

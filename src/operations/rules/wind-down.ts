@@ -2,7 +2,7 @@
 
 import { isFinal, type Reason } from "../state/operation.ts";
 import { type Board, idleMembers, type Member } from "./board.ts";
-import { describeLate, findBroken } from "./changed-nodes.ts";
+import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
 import { findBrokenChecks, toWait } from "./judge-checks.ts";
 import { canRevert, isExcused } from "./judge-failure.ts";
 import type { Decision, Failure } from "./rollout.ts";
@@ -49,36 +49,39 @@ function startReverts(members: readonly Member[], { seen }: Board): Decision {
 /** As long as reverts help, the change is the cause. So the earlier nodes that have broken since get their turn too. */
 function watchBroken(failures: ReadonlyMap<string, Failure>, board: Board): Decision | undefined {
   const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
-  const [broken] = haveHelped ? findBroken(board).keys() : [];
+  const broken = haveHelped ? firstBroken(board) : undefined;
   return broken === undefined ? undefined : { kind: "start", actions: [{ kind: "watch", node: broken }] };
 }
 
 /** Ends the rollout as failed. After a revert for a check, it first waits to tell whether the revert has helped. */
 function stop(failures: ReadonlyMap<string, Failure>, board: Board, now: number): Decision {
+  const failed = listFailed(failures, board);
   const isForCheck = ({ code, symptoms }: Failure) => code === "canary_failed" && symptoms?.[0]?.kind === "check";
-  const wasForCheck = [...failures.values()].some(isForCheck);
-  const waits = wasForCheck ? findBrokenChecks(board).map(toWait) : [];
-  const [stillFailing] = waits;
-  if (stillFailing !== undefined && findOverdue(waits, board, now) === undefined) return { kind: "wait", waits };
+  if (![...failures.values()].some(isForCheck)) return { kind: "stop", reason: sumUp(failures), failed };
 
-  const failed = new Map(
-    [...failures].map(([name, { code, message, hint }]): [string, Reason] => [name, { code, message, hint }]),
-  );
+  const waits = findBrokenChecks(board).map(toWait);
+  if (waits.length > 0 && findOverdue(waits, board, now) === undefined) return { kind: "wait", waits };
+  return { kind: "stop", reason: afterCheck(sumUp(failures), waits[0]?.message), failed };
+}
+
+/** Gives a reason for each node whose action has failed, or that has broken since it was verified. */
+function listFailed(failures: ReadonlyMap<string, Failure>, board: Board): ReadonlyMap<string, Reason> {
+  const failed = new Map<string, Reason>();
+  for (const [name, { code, message, hint }] of failures) failed.set(name, { code, message, hint });
   for (const [name, { text }] of findBroken(board)) {
     failed.set(name, { code: "node_failed", message: describeLate(name, text) });
   }
-
-  const reason = sumUp(failures);
-  return { kind: "stop", reason: wasForCheck ? afterCheck(reason, stillFailing?.message) : reason, failed };
+  return failed;
 }
 
 /** A failure that has left work behind decides, because the journal has to stay for it. */
 function sumUp(failures: ReadonlyMap<string, Failure>): Reason {
-  const main = [...failures].find(([, failure]) => !isFinal(failure)) ?? [...failures][0];
+  const all = [...failures.values()];
+  const main = all.find((failure) => !isFinal(failure)) ?? all[0];
   if (main === undefined) throw new Error("the rollout stops without a failure");
 
-  const [, { code, message, hint, log }] = main;
-  const others = [...failures].flatMap(([name, failure]) => (failure === main[1] ? [] : [name]));
+  const { code, message, hint, log } = main;
+  const others = [...failures.keys()].filter((name) => failures.get(name) !== main);
   return { code, message: others.length === 0 ? message : `${message}. ${others.join(", ")} failed too`, hint, log };
 }
 

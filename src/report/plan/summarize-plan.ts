@@ -199,8 +199,9 @@ function describeFiles({ files = [] }: SafePlan, { invalidFiles, changed }: Coun
 
   const [program, ...others] = new Set(unevaluated.map((file) => file.program));
   const noun = program && others.length === 0 ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;
+  const comparedNoun = changed > 0 ? "more file" : "file";
   return [
-    compared.length > 0 ? count(compared, changed > 0 ? "more file" : "file") : [],
+    compared.length > 0 ? count(compared, comparedNoun) : [],
     invalidFiles > 0 ? `${invalidFiles} invalid` : [],
     unevaluated.length > 0 ? `${plural(unevaluated.length, noun)} not evaluated` : [],
   ].flat();
