@@ -20,7 +20,7 @@ jobs:
   # The only job that runs our dependencies. It can't publish anything.
   verify:
     runs-on: ubuntu-24.04
-    # About twice what .ci/run needs, so that a slow runner doesn't fail.
+    # About three times what .ci/run needs, so that a slow runner doesn't fail.
     timeout-minutes: 90
     permissions:
       contents: read

@@ -1,7 +1,7 @@
 /** The documented commands that commands.test.ts doesn't execute, and why. */
 export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [
-    /^npm (ci|test|run test:(journeys|real)|run docs:build|run check(:\w+)?)$/,
+    /^npm (ci|test|run test:(journeys|real|sample)|run docs:build|run quick|run check(:\w+)?)$|^\.ci\/run\b/,
     ".ci/run runs them, and they can't run inside the tests",
   ],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],

@@ -18,12 +18,13 @@ const { values: options, positionals: patterns } = parseArgs({
     "upgrade-to": { type: "string" },
     operations: { type: "string", default: "{}" },
     cli: { type: "string", default: resolve(import.meta.dirname, "../../dist/cli/index.mjs") },
+    shard: { type: "string", default: "1/1" },
     list: { type: "boolean" },
   },
 });
 
 try {
-  const scenarios = chooseScenarios([...configScenarios, ...operationScenarios]);
+  const scenarios = takeShard(chooseScenarios([...configScenarios, ...operationScenarios]), options.shard);
   if (options.list) console.log(scenarios.map(({ name }) => name).join("\n"));
   else process.exitCode = await runSuite(scenarios);
 } catch (error) {
@@ -38,6 +39,15 @@ function chooseScenarios(all: readonly Scenario[]): readonly Scenario[] {
     throw new UserError(`No scenario matches ${unknown}`, { code: "input_invalid", hint: "See them with --list." });
   }
   return all.filter(({ name }) => patterns.length === 0 || patterns.some((pattern) => matchesGlob(name, pattern)));
+}
+
+/** Takes every fourth scenario for `2/4`, from the second on. Neighbours are of one kind, and take about as long. */
+function takeShard(scenarios: readonly Scenario[], shard: string): readonly Scenario[] {
+  const [position = 0, count = 0] = /^\d+\/\d+$/.test(shard) ? shard.split("/").map(Number) : [];
+  if (position < 1 || position > count) {
+    throw new UserError(`Unknown shard ${shard}`, { code: "input_invalid", hint: "Write it as 2/4." });
+  }
+  return scenarios.filter((_, index) => index % count === position - 1);
 }
 
 /** @returns the exit code */

@@ -1,4 +1,4 @@
-name: Real Talos
+name: Nightly
 
 on:
   schedule:
@@ -9,25 +9,43 @@ permissions:
   contents: read
 
 concurrency:
-  group: real-talos
+  group: nightly
 
 jobs:
-  suite:
-    name: Talos ${{ matrix.talos }}
+  benchmarks:
     # A fork doesn't spend its minutes every night.
     if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
     runs-on: ubuntu-24.04
-    timeout-minutes: 350
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: npm run bench
+
+  real-talos:
+    name: Talos ${{ matrix.talos }}, shard ${{ matrix.shard }}
+    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    # The whole suite takes hours, and GitHub ends a job after six. So each shard gets a cluster of its own.
+    timeout-minutes: 150
     strategy:
       fail-fast: false
       matrix:
         # The oldest and the newest Talos that we support. Before 1.13, an upgrade uses another API.
+        talos: [v1.11.6, v1.14.0]
+        shard: [1/4, 2/4, 3/4, 4/4]
         include:
           - { talos: v1.11.6, upgrade: v1.12.11 }
           - { talos: v1.14.0, upgrade: v1.14.1 }
     env:
       TALOS: ${{ matrix.talos }}
       UPGRADE: ${{ matrix.upgrade }}
+      SHARD: ${{ matrix.shard }}
       # One talosctl creates both clusters, because that of Talos 1.11 lacks `cluster create qemu`.
       TALOSCTL: v1.14.0
       # Every Talos in the matrix must support it.
@@ -66,7 +84,7 @@ jobs:
           sudo chown "$USER" talosconfig
 
       - name: Run the suite
-        run: npm run test:talos -- --talosconfig "$RUNNER_TEMP/talosconfig" --upgrade-to "$UPGRADE"
+        run: npm run test:talos -- --talosconfig "$RUNNER_TEMP/talosconfig" --upgrade-to "$UPGRADE" --shard "$SHARD"
 
       - name: Show the end of each console
         if: failure()

@@ -1,0 +1,42 @@
+/** The arguments of `.ci/run` come in. The stages to run go out, the cheap ones first. */
+
+/** One npm script, with its arguments. */
+export interface Stage {
+  readonly name: string;
+  /** For Vitest, such as files or `--shard=1/4`. */
+  readonly args: readonly string[];
+}
+
+/** These run Vitest, which uses all cores. From the quickest to the slowest. */
+const testStages = ["test", "test:sample", "test:real", "test:journeys"];
+
+/** Checks whether the stage runs Vitest. */
+export function isTest({ name }: Stage): boolean {
+  return testStages.includes(name);
+}
+
+/**
+ * Reads a list of stages and groups. Any other word is an argument of the stage before it. No word means `all`.
+ *
+ * @param scripts the names of the scripts in package.json. Each `check:*` is a stage.
+ * @throws Error if a word is neither a stage, nor follows a stage that runs Vitest
+ */
+export function chooseStages(words: readonly string[], scripts: readonly string[]): readonly Stage[] {
+  const checks = scripts.filter((name) => name.startsWith("check:"));
+  const known = [...checks, "docs:build", ...testStages];
+  const groups = new Map([
+    ["check", checks],
+    ["quick", [...checks, "test", "test:sample"]],
+    ["all", known.filter((name) => name !== "test:sample")],
+  ]);
+
+  const stages: { name: string; args: string[] }[] = [];
+  for (const word of words.length === 0 ? ["all"] : words) {
+    const last = stages.at(-1);
+    const names = groups.get(word) ?? known.filter((name) => name === word);
+    if (names.length > 0) stages.push(...names.map((name) => ({ name, args: [] })));
+    else if (last !== undefined && isTest(last)) last.args.push(word);
+    else throw new Error(`Unknown stage ${word}. Use one of: ${[...groups.keys(), ...known].join(", ")}`);
+  }
+  return stages.toSorted((a, b) => known.indexOf(a.name) - known.indexOf(b.name));
+}

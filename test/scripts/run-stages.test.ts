@@ -1,0 +1,77 @@
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { chooseStages } from "../../scripts/stages/choose-stages.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
+
+const scripts = Object.keys(JSON.parse(readFileSync("package.json", "utf8")).scripts);
+const namesOf = (line: string) => chooseStages(line.match(/\S+/g) ?? [], scripts).map(({ name }) => name);
+
+describe("chooseStages()", () => {
+  test("chooses every check and every test by default, the cheap ones first", () => {
+    expect(namesOf("")).toEqual([...namesOf("check"), "docs:build", "test", "test:real", "test:journeys"]);
+    expect(namesOf("check")).toEqual(expect.arrayContaining(["check:types", "check:imports", "check:dist"]));
+  });
+
+  test("gives other words to the tests before them", () => {
+    expect(chooseStages(["test:journeys", "--shard=1/4", "check:types"], scripts)).toEqual([
+      { name: "check:types", args: [] },
+      { name: "test:journeys", args: ["--shard=1/4"] },
+    ]);
+  });
+
+  test.for(["chek", "check:types test/a.test.ts"])("refuses %s", (line) => {
+    expect(() => namesOf(line)).toThrow("Unknown stage");
+  });
+});
+
+test("the workflow CI has every stage of .ci/run, and every shard", () => {
+  const lines: string[] = parse(readFileSync(".github/workflows/ci.yaml", "utf8")).jobs.stages.strategy.matrix.stages;
+  expect(new Set(lines.flatMap(namesOf))).toEqual(new Set(namesOf("all")));
+
+  const shards = lines.flatMap((line) => /--shard=(.*)/.exec(line)?.[1] ?? []);
+  expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
+});
+
+describe("scripts/run-stages.ts", () => {
+  const vitest = `node ${resolve("node_modules/vitest/vitest.mjs")} run --globals`;
+  const project = {
+    "package.json": JSON.stringify({ scripts: { "check:bad": "exit 1", "check:good": "exit 0", test: vitest } }),
+    "good.test.js": 'test("holds", () => {});',
+    "bad.test.js": 'test("holds too", () => {}); test("breaks", () => expect(1).toBe(2));',
+    "broken.test.js": 'import "./missing.js";',
+  };
+
+  const run = async (...words: string[]) => {
+    const cwd = await temporaryFolder(project);
+    return new Promise<{ code: unknown; summary: string }>((done) =>
+      execFile(process.execPath, [resolve("scripts/run-stages.ts"), ...words], { cwd }, (error, stdout) =>
+        done({ code: error?.code ?? 0, summary: stdout.slice(stdout.lastIndexOf("Tests: ")) }),
+      ),
+    );
+  };
+
+  test("goes on after a failure, and ends with all failures and the command that repeats them", async () => {
+    const { code, summary } = await run("test", "check");
+
+    expect(code).toBe(1);
+    expect(summary.split("\n")).toEqual(
+      expect.arrayContaining([
+        "Tests: 2 passed, 2 failed",
+        "  check:bad: see its output above",
+        "  test: bad.test.js > breaks",
+        "  test: broken.test.js",
+        "  .ci/run check:bad test bad.test.js broken.test.js",
+      ]),
+    );
+  });
+
+  test("passes if all the named stages pass", async () => {
+    expect(await run("check:good", "test", "good.test.js")).toEqual({
+      code: 0,
+      summary: "Tests: 1 passed, 0 failed\n",
+    });
+  });
+});
