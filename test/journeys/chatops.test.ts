@@ -25,7 +25,6 @@ describe.concurrent("a command in a comment", () => {
     expect(live).toContain("approved by **bob**");
     expect(live).toMatch(/The etcd snapshot .* was temporary, and is deleted/);
     expect(live).not.toContain("kept");
-    expect(live).toContain("```mermaid\ngantt");
     const deployment = [...scene.repository.deployments.values()].find(({ task }) => task === "talos");
     const ended = { state: "success", environmentUrl: expect.stringContaining("#issuecomment-") };
     expect(deployment).toMatchObject({

@@ -29,7 +29,6 @@ import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import { commentLimits, isCutOff, type Piece, paginate } from "../text/pack-pieces.ts";
 import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle } from "./command-status.ts";
-import { composeTimeline } from "./compose-timeline.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { canResume, completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
@@ -146,7 +145,7 @@ function composeCounts(progress: Progress, { now }: ProgressContext): readonly P
 
 function composeClusterSteps({ steps }: Progress, { now }: ProgressContext): readonly Piece[] {
   if (steps.length === 0) return [];
-  // A check can hold up each of many nodes. The timeline has all waits.
+  // A check can hold up each of many nodes. The log has all waits.
   const earlierWaits = steps.filter(({ name }) => name === "wait").slice(0, -maxCurrentSteps);
   const texts = steps
     .filter((step) => !earlierWaits.includes(step))
@@ -275,13 +274,9 @@ function composeNextCommands(progress: Progress): readonly Piece[] {
 /** Shown once the operation has ended. */
 function composeEnd(progress: Progress, context: ProgressContext): readonly Piece[] {
   if (progress.state === "running") return [];
-  const timeline = composeTimeline(progress);
   return [
     ...(context.snapshot === undefined ? [] : [paragraph(`📦 ${escapeMarkdown(context.snapshot)}`, "the snapshot")]),
     ...(context.suggestion ? [paragraph(suggestionText(context.suggestion), "the suggested change")] : []),
-    ...(timeline === ""
-      ? []
-      : [paragraph(`<details><summary>Timeline</summary>\n\n${timeline}\n</details>`, "the timeline")]),
     ...(context.outlook ? [] : composeNextCommands(progress)),
   ];
 }
