@@ -1,11 +1,11 @@
 /** Says how long a plan is expected to take. */
 
-import type { TimeEstimate } from "../operations/state/durations.ts";
+import type { TimeEstimate } from "../operations/state/estimate-time.ts";
 import { durationText } from "../shared/plain-text.ts";
 
-/** Writes `about 14 min`, and marks a time that is only assumed. */
-export function estimateText({ minutes, isAssumed }: TimeEstimate): string {
-  return `about ${durationText(minutes * 60_000)}${isAssumed ? " (not measured yet)" : ""}`;
+/** Writes `about 14 min`. */
+export function estimateText({ minutes }: TimeEstimate): string {
+  return `about ${durationText(minutes * 60_000)}`;
 }
 
 /** Writes the sentences on the time and the jobs. Undefined if the plan has neither. */

@@ -39,7 +39,6 @@ test("talos-chatops reboots workers in batches, by the zones of their Nodes", as
   // A cordon and an uncordon each.
   expect(nodeWrites.slice(0, 4).sort()).toEqual(["gpu-1", "gpu-1", "gpu-2", "gpu-3"]);
 
-  // The first run has measured the time.
   const { stdout } = await run("--dry-run");
   expect(stdout).toContain("4 nodes, up to 3 workers at a time");
   expect(stdout).toMatch(/3 batches\. Zone rack-1: 1, 2\. Zone rack-2: 1\..*It takes about \d+ min\./s);

@@ -1,7 +1,9 @@
 /** The time that a plan expects, and the time left that its progress shows. */
 import { describe, expect, it } from "vitest";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import { recordedCommand } from "../../src/operations/continue-operation.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { definitionOf } from "../../src/operations/table.ts";
 import { describePreparation } from "../../src/report/operation/operation-plan.ts";
 import { renderOperationPlan } from "../../src/report/operation/render-operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
@@ -35,22 +37,18 @@ async function watch(scene: Scene, line: string) {
 }
 
 describe("a plan", () => {
-  it("assumes the time until an operation has measured it", async () => {
-    const scene = await operateScene();
-    const first = await planTexts(scene, "reboot all");
-    expect(first.terminal).toContain("It takes about 16 min (not measured yet).");
-    expect(first.comment).toContain("It takes about 16 min");
-
-    scene.world.durations = { reboot: 1200 };
-    expect((await planTexts(scene, "reboot all")).terminal).toContain("It takes about 1 h 20 min.");
+  it("estimates its time from typical times", async () => {
+    const { terminal, comment } = await planTexts(await operateScene(), "reboot all");
+    expect(terminal).toContain("It takes about 16 min.");
+    expect(comment).toContain("It takes about 16 min.");
   });
 
   it("assumes that a control plane node takes longer for Kubernetes than a worker", async () => {
     const scene = await operateScene(syncing({}, { kubernetes: "v1.34.2" }));
-    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1, isAssumed: true });
+    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 });
   });
 
-  it("has no time for work that is never measured", async () => {
+  it("has no estimate for work without a typical time", async () => {
     const scene = await operateScene();
     expect((await scene.prepare("shutdown w1")).estimate).toBeUndefined();
   });
@@ -63,6 +61,17 @@ describe("a plan", () => {
       "10 batches in 2 passes over the nodes. Pass 1 · Workers: 1, 2. Control plane: 3 × 1. Pass 2 · Workers: 1, 2.",
     );
   });
+});
+
+it.each([
+  ["sync", true],
+  ["apply all", true],
+  ["apply all --mode try", false],
+  ["apply all --mode staged", false],
+  ["rollback m1", false],
+])("the plan of `%s` has an estimate: %s", (line, expected) => {
+  const command = recordedCommand({ command: line });
+  expect(definitionOf(command).isTimed?.(command) ?? false).toBe(expected);
 });
 
 describe("the time left", () => {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { measureDurations } from "../../src/operations/state/durations.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { jobOf, operateOverJobs } from "../support/world/over-jobs.ts";
@@ -57,13 +56,19 @@ describe("operate() with a time limit", () => {
     expect(ends(await operateOverJobs(scene, "reboot all"))).toEqual(["succeeded"]);
   });
 
-  it("is planned with the number of jobs that it then needs", async () => {
-    const scene = await operateScene({ ...cluster(9), settings: "    operations: { stabilization: 20m }\n" });
-    const earlier = await scene.operate("reboot worker-1");
-    scene.world.durations = measureDurations(earlier?.progress ?? { nodes: [] });
+  it("is planned with the number of jobs that the typical times need", async () => {
+    const scene = await operateScene(cluster(9));
+    expect((await scene.prepare("reboot all", { job: jobOf(scene.world, 1) })).jobs).toBe(12);
+  });
 
-    const { jobs } = await scene.prepare("reboot all", { job: jobOf(scene.world, 240) });
-    expect(await operateOverJobs(scene, "reboot all", { minutes: 240 })).toHaveLength(jobs ?? 1);
+  it("pauses in time if the nodes take longer than the plan expects", async () => {
+    const scene = await operateScene({ ...cluster(9), settings: "    operations: { stabilization: 20m }\n" });
+    expect((await scene.prepare("reboot all", { job: jobOf(scene.world, 240) })).jobs).toBeUndefined();
+
+    const jobs = await operateOverJobs(scene, "reboot all", { minutes: 240 });
+    expect(jobs.length).toBeGreaterThan(1);
+    expect(ends(jobs).at(-1)).toBe("succeeded");
+    expect(Math.max(...jobs.map(({ tookMs }) => tookMs))).toBeLessThan(240 * 60_000);
   });
 
   it("pauses between batches, which go on growing in the next job", async () => {

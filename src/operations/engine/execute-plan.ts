@@ -13,11 +13,9 @@ import { type Journal, openJournal, releaseUnused } from "../execution/journal.t
 import { type ProgressRecorder, recordProgress } from "../execution/record-progress.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/board.ts";
-import { measureDurations } from "../state/durations.ts";
 import { isFinal, type OperationProgress, type Reason } from "../state/operation.ts";
 import {
   hasStarted,
-  isFinished,
   type NodeRecord,
   noNextRunCode,
   type OperationRecord,
@@ -332,11 +330,7 @@ function withCordons(reason: Reason, { journal, progress }: Execution): Reason {
 async function close(result: ExecutionResult, journal: Journal, context: OperationContext): Promise<ExecutionResult> {
   const { ports, id } = context;
   try {
-    // A resumed operation may have seen only the end of a node's work.
-    const resumedMidNode = context.previous?.nodes.some((node) => node.step && !isFinished(node));
-    const isWhole = result.state === "succeeded" && !resumedMidNode;
-    const durations = isWhole && context.plan.isTimed ? measureDurations(context.progress.current()) : undefined;
-    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code, durations);
+    await journal.close(result.state, await isUnfinished(result, context), result.reason?.code);
     if (result.reason?.code === timeLimitCode) await ports.job?.startNextRun(id);
     if (result.state !== "handed-over") return result;
 

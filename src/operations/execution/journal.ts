@@ -5,7 +5,6 @@ import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock, HeldLock, LockHolder } from "../ports/cluster-lock.ts";
-import type { Durations } from "../state/durations.ts";
 import type { NodeRecord, OperationRecord, Round } from "../state/operation-record.ts";
 import { retry, retryKubernetes } from "./poll.ts";
 
@@ -48,12 +47,7 @@ export interface Journal {
   check(): void;
   abortedBy(): string | undefined;
   /** Releases the lock, after acquiring it again if it was lost. A record that is kept can be resumed. */
-  close(
-    state: OperationRecord["state"],
-    keepsRecord: boolean,
-    reasonCode?: string,
-    durations?: Durations,
-  ): Promise<void>;
+  close(state: OperationRecord["state"], keepsRecord: boolean, reasonCode?: string): Promise<void>;
 }
 
 export interface JournalOptions {
@@ -250,12 +244,12 @@ export function openJournal(
     },
     check,
     abortedBy: () => abortedBy ?? whoAborted(held),
-    close: async (state, keepsRecord, reasonCode, durations) => {
+    close: async (state, keepsRecord, reasonCode) => {
       record = { ...record, state };
       if (state === "paused") record = { ...record, pausedFor: reasonCode };
       if (state === "paused" || state === "handed-over") record = { ...record, pausedAt: clock.now() };
 
-      const last = keepsRecord || record.owesAfterJobs ? { keep: record } : { durations };
+      const last = keepsRecord || record.owesAfterJobs ? { keep: record } : {};
       await releaseWith(last);
       // A release gives up silently if the lock expires while it waits for the API.
       if (held?.lost.aborted) await releaseWith(last);

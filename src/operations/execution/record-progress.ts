@@ -1,7 +1,7 @@
 /** Tracks the steps and nodes of a running operation. */
 
 import type { Clock } from "../ports/clock.ts";
-import type { ExpectedWork } from "../state/durations.ts";
+import type { ExpectedBatch } from "../state/estimate-time.ts";
 import type {
   NodeProgress,
   NodeState,
@@ -39,7 +39,7 @@ interface RecorderOptions {
   /** Called at the start and after every change. */
   readonly onChange: (progress: OperationProgress) => void;
   /** Without it, the progress has no time left. */
-  readonly expected?: ExpectedWork;
+  readonly expected?: readonly ExpectedBatch[];
 }
 
 /** Creates the recorder for an operation's steps and states. Each change makes a new progress object. */

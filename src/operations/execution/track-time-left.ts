@@ -1,6 +1,6 @@
 /** Follows the plan's batches while an operation runs, to estimate the time left. */
 
-import { type ExpectedBatch, type ExpectedWork, secondsOf, type TaskKind } from "../state/durations.ts";
+import { type ExpectedBatch, secondsOf, type TaskKind } from "../state/estimate-time.ts";
 import type { TimeLeft } from "../state/operation.ts";
 
 export interface TimeTracker {
@@ -21,7 +21,7 @@ interface Share {
  *
  * Nodes that run at the same time share that time. So if fewer of them run than planned, the estimate gets longer.
  */
-export function trackTimeLeft({ batches, durations }: ExpectedWork): TimeTracker {
+export function trackTimeLeft(batches: readonly ExpectedBatch[]): TimeTracker {
   const all = batches.flatMap((batch) => batch.nodes.map((name) => ({ name, batch, size: 1 / batch.nodes.length })));
   const pending = Map.groupBy(all, ({ name }) => name);
   const measured = new Map<TaskKind, { readonly ms: number; readonly size: number }>();
@@ -31,7 +31,7 @@ export function trackTimeLeft({ batches, durations }: ExpectedWork): TimeTracker
 
   const expectedMs = ({ batch, size }: Share) => {
     const own = measured.get(batch.work);
-    return size * (own ? own.ms / own.size : secondsOf(batch, durations) * 1000);
+    return size * (own ? own.ms / own.size : secondsOf(batch) * 1000);
   };
   const totalMs = (shares: readonly Share[]) => shares.reduce((sum, share) => sum + expectedMs(share), 0);
   const shareTime = (now: number) => {

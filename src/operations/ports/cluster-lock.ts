@@ -1,7 +1,6 @@
 /** The port to the lock. It is a Lease in the cluster, so that bots, laptops and workflows exclude each other. */
 
 import type { Abortable } from "../../health/probes.ts";
-import type { Durations } from "../state/durations.ts";
 import type { MergeState, MergeStateChange } from "../state/merge-state.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 
@@ -50,14 +49,12 @@ export interface HeldLock {
   /** Checks the clock: a suspended process can lose the lock before any timer fires. @throws UserError `lock_held` */
   check(): void;
   /** Pass `keep` to leave a journal for `continue`. Does nothing if another process holds the lock now. */
-  release(options: { readonly keep?: OperationRecord; readonly durations?: Durations }): Promise<void>;
+  release(options: { readonly keep?: OperationRecord }): Promise<void>;
 }
 
 export interface ClusterLock {
   /** @throws UserError `kubernetes_unreachable` */
   read(abortable: Abortable): Promise<LockState>;
-  /** What earlier operations passed to `release`. @throws UserError `kubernetes_unreachable` */
-  readDurations(abortable: Abortable): Promise<Durations>;
   /** It is authentic, or else empty. @throws UserError `kubernetes_unreachable` */
   readMerges(abortable: Abortable): Promise<MergeState>;
   /** It needs no lock. @throws UserError `kubernetes_unreachable` */

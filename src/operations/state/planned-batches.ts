@@ -1,6 +1,6 @@
 /** The batches of a plan. They are part of the result JSON, so don't rename a field. */
 import type { Role } from "../../talos/role.ts";
-import type { TaskKind } from "./durations.ts";
+import type { TaskKind } from "./estimate-time.ts";
 
 export interface PlannedBatches {
   /** The setting, as a number of workers. */

@@ -37,7 +37,7 @@ import type { OperationSpec, PreparePorts } from "../engine/planning/operation-s
 import { orderNodes } from "../engine/planning/order-nodes.ts";
 import { batchParts } from "../engine/planning/plan-batches.ts";
 import { withRepairs } from "../engine/planning/plan-repair.ts";
-import type { TaskKind } from "../state/durations.ts";
+import type { TaskKind } from "../state/estimate-time.ts";
 import type { Round } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";

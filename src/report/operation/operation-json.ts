@@ -2,7 +2,7 @@ import type { Risk } from "../../chatops/command.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
-import type { TimeEstimate } from "../../operations/state/durations.ts";
+import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { OperationProgress, OperationState, Reason, StepProgress } from "../../operations/state/operation.ts";
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";

@@ -6,7 +6,7 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { TimeEstimate } from "../../operations/state/durations.ts";
+import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import { isFinished, type OperationRecord } from "../../operations/state/operation-record.ts";
 import type { PlannedBatches } from "../../operations/state/planned-batches.ts";

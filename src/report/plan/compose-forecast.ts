@@ -3,7 +3,7 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { GateFinding } from "../../health/gate.ts";
-import type { TimeEstimate } from "../../operations/state/durations.ts";
+import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import { estimateText } from "../describe-time.ts";

@@ -114,8 +114,7 @@ describe("maxUnavailable", () => {
 
   it("estimates the time by batches", async () => {
     const scene = await fleet("-------", "maxUnavailable: 4");
-    scene.world.durations = { reboot: 240 };
-    expect((await scene.prepare("reboot workers")).estimate).toEqual({ minutes: 12, isAssumed: false });
+    expect((await scene.prepare("reboot workers")).estimate).toEqual({ minutes: 12 });
   });
 
   it("doesn't announce more workers at a time than there are", async () => {

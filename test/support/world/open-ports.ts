@@ -653,7 +653,6 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
           world.merges = { handled: handled ?? world.merges.handled, soak: kept };
         }),
       ),
-    readDurations: async () => world.durations,
     acquire: () =>
       write("acquire", () =>
         ask(() => {

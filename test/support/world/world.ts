@@ -17,7 +17,6 @@ import type {
 } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { JobState } from "../../../src/operations/ports/job-control.ts";
-import type { Durations } from "../../../src/operations/state/durations.ts";
 import type { MergeState } from "../../../src/operations/state/merge-state.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
@@ -224,8 +223,6 @@ export class World {
   budgets: readonly DisruptionBudget[] = [];
   /** By pod. Its replacement starts when its node is uncordoned. */
   readonly disruptions = new Map<string, Pick<WorldNode, "cordon"> & { budget: DisruptionBudget; from: WorldNode }>();
-  /** What earlier operations have measured. */
-  durations: Durations = {};
   /** How long a node takes to pull an image that it doesn't have yet. */
   pullMs = 0;
   /** The images that nodes have, as the node's name and the image. */

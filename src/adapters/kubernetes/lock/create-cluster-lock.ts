@@ -4,7 +4,6 @@ import { randomUUID } from "node:crypto";
 import type { Abortable } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
-import type { Durations } from "../../../operations/state/durations.ts";
 import type { MergeState, MergeStateChange } from "../../../operations/state/merge-state.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
@@ -32,7 +31,6 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
   const lock = new LeaseLock(call, options);
   return {
     read: (abortable) => attempt("read the cluster lock", () => lock.read(abortable)),
-    readDurations: (abortable) => attempt("read the cluster lock", () => lock.readDurations(abortable)),
     readMerges: (abortable) => attempt("read which merges are handled", () => lock.readMerges(abortable)),
     saveMerges: (change, abortable) => attempt("record the merge", () => lock.saveMerges(change, abortable)),
     acquire: (holder, abortable) => attempt("acquire the cluster lock", () => lock.acquire(holder, abortable)),
@@ -73,10 +71,6 @@ class LeaseLock {
     const shouldReadAgain = state.kind !== "person" && state.hasInvalidJournal;
     if (shouldReadAgain) return this.#readState(abortable);
     return state;
-  }
-
-  async readDurations(abortable: Abortable): Promise<Durations> {
-    return (await this.#readLease(abortable))?.durations ?? {};
   }
 
   async readMerges(abortable: Abortable): Promise<MergeState> {

@@ -3,7 +3,6 @@
 import { randomUUID } from "node:crypto";
 import type { HeldLock } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
-import type { Durations } from "../../../operations/state/durations.ts";
 import type { OperationRecord } from "../../../operations/state/operation-record.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { attempt } from "../connection/api-failure.ts";
@@ -55,7 +54,7 @@ export function holdLock(options: HeldLockOptions): HeldLock {
     previous: options.previous,
     save: (page, { signal }) => held.save(page, signal),
     check: () => held.check(),
-    release: ({ keep, durations }) => held.release(keep, durations),
+    release: ({ keep }) => held.release(keep),
   };
 }
 
@@ -110,7 +109,7 @@ class Heartbeat {
     this.#requireHeld();
   }
 
-  async release(keep: OperationRecord | undefined, durations: Durations | undefined): Promise<void> {
+  async release(keep: OperationRecord | undefined): Promise<void> {
     if (this.#isOver) return;
     this.#cancelHeartbeat();
 
@@ -118,7 +117,7 @@ class Heartbeat {
     const saveAndRelease = async () => {
       await this.#save(keep, options);
       if (hasEnded(keep)) await this.#options.permits.revoke(this.#permit, options);
-      await this.#write(() => released(durations && { ...this.#lease.durations, ...durations }), options, true);
+      await this.#write(() => released(), options, true);
     };
 
     try {

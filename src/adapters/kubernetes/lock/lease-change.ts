@@ -2,7 +2,6 @@
 
 import type { V1LeaseSpec } from "@kubernetes/client-node";
 import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
-import type { Durations } from "../../../operations/state/durations.ts";
 import { annotations, type Lease, leaseSeconds, type SignedJournal } from "./lease.ts";
 
 export interface LeaseChange {
@@ -72,14 +71,13 @@ export function heldByPerson(
 }
 
 /** Returns the change that frees the lock. Keeps the journal. */
-export function released(durations?: Durations): LeaseChange {
+export function released(): LeaseChange {
   const notes: Record<string, string | null> = {
     [annotations.holder]: null,
     [annotations.acquisition]: null,
     [annotations.person]: null,
     [annotations.abort]: null,
   };
-  if (durations) notes[annotations.durations] = JSON.stringify(durations);
 
   return { notes, spec: { holderIdentity: null, leaseDurationSeconds: null, acquireTime: null, renewTime: null } };
 }

@@ -3,7 +3,6 @@
 import type { V1Lease } from "@kubernetes/client-node";
 import * as z from "zod/mini";
 import type { LockHolder } from "../../../operations/ports/cluster-lock.ts";
-import type { Durations } from "../../../operations/state/durations.ts";
 import { expectPresent } from "../connection/api-failure.ts";
 
 export const leaseName = "talos-chatops";
@@ -21,8 +20,6 @@ export const annotations = {
   person: "talos-chatops/person",
   /** Set by `abort`. */
   abort: "talos-chatops/abort",
-  /** Seconds per node in earlier operations, for estimates. */
-  durations: "talos-chatops/durations",
 } as const;
 
 export interface SignedJournal {
@@ -45,7 +42,6 @@ export interface Lease {
   /** Not verified yet. */
   readonly journal: SignedJournal | undefined;
   readonly abortedBy?: string;
-  readonly durations?: Durations;
 }
 
 /** A Lease written by another program may have a different duration. */
@@ -55,7 +51,6 @@ const maxLeaseSeconds = 600;
 
 const holderSchema = z.object({ name: z.string(), identity: z.string(), url: z.optional(z.string()) });
 const personSchema = z.object({ reason: z.optional(z.string()) });
-const durationsSchema = z.record(z.string(), z.int().check(z.gte(0)));
 const abortSchema = z.object({ by: z.string() });
 
 /** Reads the lock's state from a Kubernetes Lease. Invalid annotations are ignored, and the journal isn't verified. */
@@ -75,7 +70,6 @@ export function readLease({ metadata = {}, spec }: V1Lease): Lease {
     since: readTime(spec?.acquireTime)?.toISOString() ?? "",
     renewedAt: renewedAt?.getTime(),
     durationSeconds: Math.min(spec?.leaseDurationSeconds ?? leaseSeconds, maxLeaseSeconds),
-    durations: readAnnotation(notes[annotations.durations], durationsSchema),
     transitions: spec?.leaseTransitions ?? 0,
     person: person && withoutUndefined(person),
     journal: record === undefined ? undefined : { record, signature: notes[annotations.signature] ?? "" },

@@ -10,7 +10,7 @@ import type { DrainPolicy, OperationIntent, OperationTraits } from "../../../hea
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Execution, ExecutionResult } from "../../execution/execution.ts";
-import type { ExpectedWork } from "../../state/durations.ts";
+import type { ExpectedBatch } from "../../state/estimate-time.ts";
 import type { Reason, SuggestedChange } from "../../state/operation.ts";
 import type { Round } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
@@ -34,10 +34,8 @@ export interface ExecutablePlan {
   /** An earlier run has left the Jobs with `when: after` to this one. */
   readonly owesAfterJobs?: boolean;
   readonly takesSnapshot: boolean;
-  /** Its durations are stored for later estimates. */
-  readonly isTimed?: boolean;
   /** What its time is estimated from. */
-  readonly expected?: ExpectedWork;
+  readonly expected?: readonly ExpectedBatch[];
   readonly suggestedChange?: SuggestedChange;
   /** The work of its rollouts. Undefined for an operation with a loop of its own, such as `restore`. */
   readonly passes?: readonly Pass[];

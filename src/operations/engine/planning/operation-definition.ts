@@ -19,7 +19,7 @@ export interface OperationDefinition<Command extends OperationCommand = Operatio
   ): Promise<ExecutablePlan>;
   /** Checks whether the plan needs the diff between the repository and the nodes. The approval is then bound to it. */
   usesDiff?(command: Command): boolean;
-  /** Checks whether the time that it takes predicts that of a sync, and so is stored for estimates. */
+  /** Checks whether its nodes take the typical times, so that the plan can show an estimate. */
   isTimed?(command: Command): boolean;
   /** Limits a node's diff to what the operation does. */
   limitDiff?(node: ComparedNode, redactor: Redactor): SafeNodeDiff;

@@ -24,7 +24,7 @@ import type { KubernetesControl } from "../../ports/kubernetes-control.ts";
 import type { Kustomize } from "../../ports/kustomize.ts";
 import type { NodeControl } from "../../ports/node-control.ts";
 import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from "../../ports/snapshot-store.ts";
-import type { TaskKind, TimeEstimate } from "../../state/durations.ts";
+import type { TaskKind, TimeEstimate } from "../../state/estimate-time.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
 import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
@@ -61,7 +61,7 @@ export interface ReadAccess {
   readonly nodes: NodeProbe & ComponentProbe;
   readonly machines: MachineProbe;
   readonly kubernetes: KubernetesProbe & ObjectProbe;
-  readonly lock: Pick<ClusterLock, "read" | "readDurations">;
+  readonly lock: Pick<ClusterLock, "read">;
   readonly registry: ImageRegistry;
   readonly helmVersions: HelmVersions;
   readonly kustomize: Kustomize;

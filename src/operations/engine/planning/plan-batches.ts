@@ -14,7 +14,7 @@ import {
   shortlist,
 } from "../../rules/order-work.ts";
 import { toWork } from "../../rules/work.ts";
-import type { TaskKind } from "../../state/durations.ts";
+import type { TaskKind } from "../../state/estimate-time.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedBatch } from "../../state/planned-batches.ts";
 import { type ExecutablePlan, type Pass, replaceFindings } from "./executable-plan.ts";

@@ -1,0 +1,33 @@
+/** Estimates how long an operation takes, from typical times. The estimate is only shown, and decides nothing. */
+import type { Role } from "../../talos/role.ts";
+
+/** What one node goes through. `kubernetes` is one version step. */
+export type TaskKind = "config" | "reboot" | "upgrade" | "kubernetes";
+
+/** A node that goes alone is a batch too. */
+export interface ExpectedBatch {
+  readonly nodes: readonly string[];
+  readonly role: Role;
+  readonly work: TaskKind;
+}
+
+/** It is part of the result JSON, so don't rename a field. */
+export interface TimeEstimate {
+  readonly minutes: number;
+}
+
+const typicalSeconds: Readonly<Record<TaskKind, number>> = { config: 45, reboot: 240, upgrade: 240, kubernetes: 60 };
+/** A control plane node restarts three static pods as well as its kubelet. */
+const controlPlaneRestarts = 4;
+
+/** Estimates how long the batches take. */
+export function estimateTime(batches: readonly ExpectedBatch[]): TimeEstimate {
+  const seconds = batches.reduce((sum, batch) => sum + secondsOf(batch), 0);
+  return { minutes: Math.max(1, Math.round(seconds / 60)) };
+}
+
+/** Returns the typical time for one batch. */
+export function secondsOf({ work, role }: ExpectedBatch): number {
+  const times = work === "kubernetes" && role === "controlplane" ? controlPlaneRestarts : 1;
+  return times * typicalSeconds[work];
+}
