@@ -28,7 +28,7 @@ export async function benchStartup(): Promise<boolean> {
     for (let run = 0; run < runs; run++) {
       times.node.push(await timeToEnd(["-e", "0"], {}));
       times.ignored.push(await timeToEnd([action], setup.ignored));
-      times.template.push(await timeToEnd([cli, "template", setup.template], {}));
+      times.template.push(await timeToEnd([cli, "render", "node-0000", "--keep-references", "--root", setup.root], {}));
       times.rendered.push(await timeToRendered(setup.planned));
       times.dialled.push(await timeToDial(setup.planned, setup.node));
     }
@@ -51,8 +51,8 @@ export async function benchStartup(): Promise<boolean> {
 interface Setup {
   readonly ignored: NodeJS.ProcessEnv;
   readonly planned: NodeJS.ProcessEnv;
-  /** Its only template. */
-  readonly template: string;
+  /** The repository. Its only node has one template. */
+  readonly root: string;
   /** A fake node that accepts connections and never responds. */
   readonly node: Server;
   close(): void;
@@ -97,7 +97,7 @@ async function prepare(): Promise<Setup> {
   return {
     ignored: event("issue_comment", comment),
     planned,
-    template: join(root, "talos", "machineconfig.yaml.j2"),
+    root,
     node,
     close,
   };

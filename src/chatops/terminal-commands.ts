@@ -2,7 +2,7 @@
 
 const names: readonly string[] = [
   ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
-  ...["validate", "template", "patch", "redact", "completion"],
+  ...["validate", "redact", "completion"],
 ];
 
 /** Says where such a command runs. Undefined for any other word. */

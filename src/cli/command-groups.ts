@@ -1,7 +1,7 @@
 /** The headings of `--help`, each with its commands in the order shown. */
 export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   "Set up": ["setup", "init", "migrate", "doctor", "uninstall"],
-  "Work with configs": ["render", "validate", "schematic", "template", "patch", "redact"],
+  "Work with configs": ["render", "validate", "schematic", "redact"],
   "Inspect a cluster": ["diff", "status", "health", "history", "etcd status"],
   "Change a cluster": ["sync", "apply", "reboot", "upgrade", "upgrade-k8s", "rollback", "reset", "shutdown"],
   "Control operations": ["continue", "abort", "lock", "unlock"],

@@ -18,9 +18,9 @@ export const globalOptions: readonly OptionSpec[] = [
   { flags: "--verbose", description: "print progress lines and stack traces" },
 ];
 
-const outputOption = { flags: "-o, --output <file>", description: "write to a file instead of stdout" };
+export const outputOption = { flags: "-o, --output <file>", description: "write to a file instead of stdout" };
 const nodesDescription = "names, globs, all, controlplane, workers, <cluster>/<node> (default: all)";
-const templateOptions: readonly OptionSpec[] = [
+export const templateOptions: readonly OptionSpec[] = [
   { flags: "-D, --define <name=value>", description: "set a variable; name:=value for JSON or YAML", repeatable: true },
   { flags: "-e, --env <name=value>", description: "set ENV.name; omit =value to use your shell's", repeatable: true },
 ];
@@ -199,37 +199,6 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
       { line: "schematic talos/schematic.yaml.j2 -e IS_NVIDIA=true", does: "a template's id" },
     ],
     load: () => import("./commands/schematic.ts"),
-  },
-  {
-    name: "template",
-    summary: "render one template, as minijinja-cli does",
-    description: "Uses .minijinja.toml in the repository root. ENV contains only what you pass with --env.",
-    args: [
-      { name: "<file>", description: "the template; - for stdin" },
-      { name: "[data...]", description: "YAML, JSON, TOML or dotenv files with template variables" },
-    ],
-    options: [...templateOptions, { flags: "--strict", description: "fail on undefined variables" }, outputOption],
-    examples: [
-      { line: "template talos/machineconfig.yaml.j2 -e IS_CONTROLLER=true", does: "with ENV.IS_CONTROLLER" },
-      { line: "template talos/cluster.yaml.j2 -D schematic=376567988ad3", does: "with a definition" },
-    ],
-    load: () => import("./commands/template.ts"),
-  },
-  {
-    name: "patch",
-    summary: "apply patches to a machine config, as talosctl machineconfig patch does",
-    description: "Strategic merge patches and JSON patches, in order. Prints the patched config.",
-    args: [{ name: "<base>", description: "the machine config; - for stdin" }],
-    options: [
-      { flags: "-p, --patch <patch>", description: "a patch, or @file to read it from a file", repeatable: true },
-      { flags: "--talos-version <version>", description: "use this version's rules (default: from the install image)" },
-      outputOption,
-    ],
-    examples: [
-      { line: "patch base.yaml -p @node.yaml", does: "one patch from a file" },
-      { line: `patch base.yaml -p '{"machine": {"type": "worker"}}' -p @labels.yaml`, does: "two patches, one inline" },
-    ],
-    load: () => import("./commands/patch.ts"),
   },
   {
     name: "redact",

@@ -9,8 +9,10 @@ import { showError } from "./terminal/show-error.ts";
 /** The exit code for SIGPIPE. A closed pipe needs no error message. */
 const brokenPipe = 141;
 
-/** Runs the command line, then exits the process. */
-export async function main(): Promise<void> {
+type ReadInvocation = typeof readCommandLine;
+
+/** Runs the command that `read` finds in the command line, then exits the process. */
+export async function main(read: ReadInvocation = readCommandLine): Promise<void> {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on("error", (error: NodeJS.ErrnoException) => {
       if (error.code === "EPIPE") process.exit(brokenPipe);
@@ -19,16 +21,16 @@ export async function main(): Promise<void> {
   }
 
   const interrupts = listenForInterrupts(process, process.exit);
-  const code = await run(process.argv.slice(2), interrupts);
+  const code = await run(process.argv.slice(2), read, interrupts);
 
   await new Promise<void>((resolve) => process.stdout.write("", () => resolve()));
   process.exit(interrupts.code ?? code);
 }
 
-async function run(argv: readonly string[], interrupts: Interrupts): Promise<ExitCode> {
+async function run(argv: readonly string[], read: ReadInvocation, interrupts: Interrupts): Promise<ExitCode> {
   let output = outputFor(earlyOptions(argv));
   try {
-    const invocation = readCommandLine(argv, process.stdout.columns || 100);
+    const invocation = read(argv, process.stdout.columns || 100);
     if (invocation.kind === "help") {
       output.write(invocation.text);
       return 0;

@@ -168,7 +168,8 @@ function buildCommand(spec: CliCommandSpec, onCall: (invocation: Invocation) => 
   return command;
 }
 
-function toOption({ flags, description, repeatable = false }: OptionSpec): Option {
+/** Converts an option for commander. */
+export function toOption({ flags, description, repeatable = false }: OptionSpec): Option {
   const option = new Option(flags, description);
   if (repeatable) option.argParser((value: string, previous: readonly string[] = []) => [...previous, value]);
   return option;

@@ -34,7 +34,7 @@ describe("talos-chatops", () => {
   );
 
   test("help <command> is the same as <command> --help", async () => {
-    expect(await runCli(["help", "patch"])).toEqual(await runCli(["patch", "--help"]));
+    expect(await runCli(["help", "redact"])).toEqual(await runCli(["redact", "--help"]));
   });
 
   test.each([
@@ -44,7 +44,7 @@ describe("talos-chatops", () => {
     { args: ["help", "dif"], hint: /Did you mean diff\?/ },
     { args: ["render"], hint: /talos-chatops render --help/ },
     { args: ["render", "a", "b"], hint: /talos-chatops render --help/ },
-    { args: ["patch", "a", "-p"], hint: /talos-chatops patch --help/ },
+    { args: ["render", "a", "-o"], hint: /talos-chatops render --help/ },
   ])("refuses $args and says what to do", async ({ args, hint }) => {
     const { code, stdout, stderr } = await runCli(args);
     expect({ code, stdout }).toEqual({ code: 1, stdout: "" });
@@ -56,7 +56,7 @@ describe("talos-chatops", () => {
     for (const args of [
       ["--json", "dif"],
       ["dif", "--json"],
-      ["patch", "nowhere.yaml", "--json"],
+      ["redact", "nowhere.yaml", "--json"],
     ]) {
       const { code, stdout } = await runCli(args);
       expect(code).toBe(1);
@@ -70,9 +70,9 @@ describe("talos-chatops", () => {
 
   test("colors errors only if color is enabled", async () => {
     const plain = await runCli(["dif"]);
-    const forced = await runCli(["patch", "nowhere"], { environment: { FORCE_COLOR: "1" } });
-    const refused = await runCli(["patch", "nowhere", "--no-color"], { environment: { FORCE_COLOR: "1" } });
-    const noColor = await runCli(["patch", "nowhere"], { environment: { FORCE_COLOR: "1", NO_COLOR: "1" } });
+    const forced = await runCli(["redact", "nowhere"], { environment: { FORCE_COLOR: "1" } });
+    const refused = await runCli(["redact", "nowhere", "--no-color"], { environment: { FORCE_COLOR: "1" } });
+    const noColor = await runCli(["redact", "nowhere"], { environment: { FORCE_COLOR: "1", NO_COLOR: "1" } });
     expect(plain.stderr).not.toContain("\u001b");
     expect(forced.stderr).toContain("\u001b[31merror:");
     expect(refused.stderr).not.toContain("\u001b");
@@ -80,12 +80,12 @@ describe("talos-chatops", () => {
   });
 
   test("shows a stack only with --verbose", async () => {
-    expect((await runCli(["patch", "nowhere"])).stderr).not.toMatch(/\n {4}at /);
-    expect((await runCli(["patch", "nowhere", "--verbose"])).stderr).toMatch(/\n {4}at /);
+    expect((await runCli(["redact", "nowhere"])).stderr).not.toMatch(/\n {4}at /);
+    expect((await runCli(["redact", "nowhere", "--verbose"])).stderr).toMatch(/\n {4}at /);
   });
 
   test("escapes control characters in untrusted names", async () => {
-    const { stderr } = await runCli(["patch", "a\u001b[31m\u202eb.yaml"]);
+    const { stderr } = await runCli(["redact", "a\u001b[31m\u202eb.yaml"]);
     expect(stderr).not.toContain("\u001b");
     expect(stderr).not.toContain("\u202e");
     expect(stderr).toContain("a\\u{1b}[31m\\u{202e}b.yaml");

@@ -1,9 +1,10 @@
 /** A temporary repository that describes the nodes as they are, and the CLI that runs in it. */
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { stringify } from "yaml";
 import * as z from "zod";
 import type { SuiteNode } from "./open-throwaway.ts";
@@ -19,6 +20,8 @@ export interface RepositoryOptions {
 export interface Repository {
   /** Gives these nodes a patch each, as a list of documents, and removes the patches of the others. */
   patch(nodes: readonly SuiteNode[], patchOf?: (node: SuiteNode) => readonly object[]): Promise<void>;
+  /** Returns the node's config with its patch, and with its secrets. */
+  readPatched(node: SuiteNode): Promise<Buffer>;
   /** @param killAt kills the CLI as soon as its progress matches */
   run(command: string, killAt?: RegExp): Promise<CliResult>;
   /** Returns what the CLI has printed since the last call. */
@@ -34,7 +37,7 @@ const problem = z.object({
 });
 const finding = problem.extend({ severity: z.string(), node: z.string().optional(), evidence: z.unknown() });
 
-/** The part of `--json` that the suite reads and shows. It leaves out the config that `patch` prints. */
+/** The part of `--json` that the suite reads and shows. */
 const resultSchema = z.object({
   state: z.string().optional(),
   reason: problem.optional(),
@@ -46,8 +49,9 @@ const resultSchema = z.object({
 export interface CliResult extends z.infer<typeof resultSchema> {
   /** Null if the CLI was killed. */
   readonly exitCode: number | null;
-  readonly stdout: string;
 }
+
+const patchScript = join(import.meta.dirname, "../../scripts/patch.ts");
 
 /** Only ends a command that hangs. */
 const commandLimitMs = 3_600_000;
@@ -70,6 +74,11 @@ export async function createRepository(nodes: readonly SuiteNode[], options: Rep
         else await writeFile(file, documents.map((document) => stringify(document)).join("---\n"));
       }
     },
+    async readPatched({ name }) {
+      const args = [patchScript, `live/${name}.yaml`, "-p", `@patches/${name}.yaml`];
+      const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, encoding: "buffer" });
+      return stdout;
+    },
     async run(command, killAt) {
       const args = [options.cli, ...command.split(" "), "--json", "--talosconfig", options.talosconfig];
       // Snapshots go to the temporary folder, so they are removed with the repository.
@@ -88,7 +97,7 @@ export async function createRepository(nodes: readonly SuiteNode[], options: Rep
 
       const result = { exitCode: child.exitCode, ...resultSchema.parse(JSON.parse(stdout || "{}")) };
       transcript.push(`$ talos-chatops ${command}\n${stderr}${stringify(result, { lineWidth: 0 })}`);
-      return { ...result, stdout };
+      return result;
     },
     takeTranscript: () => transcript.splice(0).join("\n"),
     remove: () => rm(folder, { recursive: true, force: true }),

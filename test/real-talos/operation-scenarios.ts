@@ -18,9 +18,9 @@ export const operationScenarios: readonly Scenario[] = [
 /** Applies a config with a typo behind the CLI's back. */
 async function nameRefusedConfig({ cluster, repository, node }: Scene): Promise<void> {
   await repository.patch([node], kubeletConfig({ maxPod: 200 }));
-  const { stdout } = await repository.run(`patch live/${node.name}.yaml -p @patches/${node.name}.yaml`);
+  const config = await repository.readPatched(node);
   await repository.patch([]);
-  await cluster.apply(node, Buffer.from(String(valueAt(JSON.parse(stdout), "config"))));
+  await cluster.apply(node, config);
   await waitUntil("a controller refuses the config", async () => {
     return (await cluster.failingControllers(node)).length > 0;
   });

@@ -21,6 +21,7 @@ export const journeyFiles = [
   "cli/!(interrupts)",
   "desired/layouts/topf/read-topf-layers",
   "contract/app-yml",
+  "scripts/{patch,template}",
   "operations/on-merge/on-merge",
   "cli/{doctor/doctor,init/init,setup/*,uninstall/uninstall}",
   "operations/bootstrap/{helmfile,objects}",

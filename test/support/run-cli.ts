@@ -1,4 +1,5 @@
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
+import { resolve } from "node:path";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { cliBundle } from "./bundles.ts";
 
@@ -9,6 +10,8 @@ export interface CliRun {
 }
 
 export interface CliOptions {
+  /** A file in scripts/ to run instead of the CLI. */
+  readonly script?: string;
   readonly directory?: string;
   readonly stdin?: string;
   readonly environment?: Readonly<Record<string, string>>;
@@ -16,7 +19,8 @@ export interface CliOptions {
 
 /** Starts the CLI in a separate process, without this machine's credentials or settings. */
 export function startCli(args: readonly string[], options: CliOptions = {}): ChildProcessWithoutNullStreams {
-  const child = spawnNode([cliBundle, ...args], {
+  const program = options.script === undefined ? cliBundle : resolve("scripts", options.script);
+  const child = spawnNode([program, ...args], {
     directory: options.directory,
     environment: { HOME: "/nonexistent", ...options.environment },
   });

@@ -7,9 +7,9 @@ import { compareSchematics } from "../../talos/schematic/compare-schematics.ts";
 import { resolveSchematicId } from "../../talos/schematic/schematic-id.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { readInput } from "../terminal/files.ts";
+import { openTemplate, renderFile } from "../terminal/render-file.ts";
 import { renderOneNode, requireBuilt } from "../terminal/render-one-node.ts";
 import { showNotes } from "../terminal/show-error.ts";
-import { renderFile } from "./template.ts";
 
 interface NamedSchematic {
   readonly name: string;
@@ -56,7 +56,9 @@ async function readSchematic(call: CommandCall, name: string): Promise<NamedSche
 async function readFromFile(call: CommandCall, file: string): Promise<NamedSchematic> {
   const { directory, signal } = call;
   const isTemplate = file.endsWith(".j2");
-  const text = isTemplate ? await renderFile(call, file) : await readInput(file, directory, signal);
+  const text = isTemplate
+    ? await renderFile(call, await openTemplate(call, file))
+    : await readInput(file, directory, signal);
   return { name: file, id: await resolveSchematicId(text, { file, signal }), text, file };
 }
 

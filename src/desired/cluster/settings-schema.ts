@@ -66,7 +66,9 @@ const generate = z.strictObject({
   secretsBundle: path.check(described("The file from talosctl gen secrets, with SOPS or secret references.")),
   clusterName: nonEmpty.check(described("Name of the cluster in the configs.")),
   endpoint: nonEmpty.check(described("URL of the Kubernetes API.")),
-  talosVersion: nonEmpty.check(described("The Talos version that the config is generated for, like --talos-version.")),
+  talosVersion: nonEmpty.check(
+    described("The Talos version that the config is generated for, as in talosctl gen config."),
+  ),
   kubernetesVersion: nonEmpty.check(described("Version of the Kubernetes images.")),
   installImage: nonEmpty.check(described("Installer image, with its tag.")),
   installDisk: optional(z.string(), "Disk to install Talos on (default: /dev/sda)."),

@@ -2,35 +2,35 @@ import { stat } from "node:fs/promises";
 import { basename, dirname, relative, resolve, sep } from "node:path";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { parseDataFile, parseDefinitions } from "../../desired/config/parse-data-file.ts";
+import { parseDataFile } from "../../desired/config/parse-data-file.ts";
 import { type InlineNames, readTemplateSettings, renderTemplate } from "../../desired/templates/jinja/index.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandCall, ExitCode } from "../terminal/command.ts";
-import { inputError, readInput, writeResult } from "../terminal/files.ts";
-import { findRoot, openRepository } from "../terminal/open-repository.ts";
-import { showNotes } from "../terminal/show-error.ts";
+import type { CommandCall } from "./command.ts";
+import { inputError } from "./files.ts";
+import { findRoot, openRepository } from "./open-repository.ts";
+import { showNotes } from "./show-error.ts";
 
-/** Renders one template, and writes the result to `--output` or stdout. */
-export async function run(call: CommandCall): Promise<ExitCode> {
-  const [file = "-", ...dataFiles] = call.args;
-  const text = await renderFile(call, file, dataFiles);
-  await writeResult(call, { text, data: { text }, secret: false });
-  return 0;
+export interface TemplateFile {
+  readonly files: RepositoryFiles;
+  /** Relative to the root of `files`. */
+  readonly path: string;
 }
 
-/** Renders a template file, or stdin for `-`, with the values of `--env` and `--define`. */
-export async function renderFile(call: CommandCall, file: string, dataFiles: readonly string[] = []): Promise<string> {
-  const { files, path } = await openTemplate(call, file);
+/** Renders a template with the values of `--env` and `--define`. `--define` wins over `data`. */
+export async function renderFile(
+  call: CommandCall,
+  { files, path }: TemplateFile,
+  { data, strict }: { readonly data?: InlineNames; readonly strict?: boolean } = {},
+): Promise<string> {
   const settings = await readTemplateSettings(files, { signal: call.signal });
   showNotes(settings.notes, call.output);
 
   const { text } = await renderTemplate(path, {
     files,
     environment: readEnvironment(call),
-    definitions: await readDefinitions(call, dataFiles),
+    definitions: { ...data, ...readDefinitions(call) },
     settings,
-    // Without --strict, .minijinja.toml decides.
-    strict: call.options.flag("strict") || undefined,
+    strict,
     signal: call.signal,
   });
   return text;
@@ -41,10 +41,8 @@ export async function renderFile(call: CommandCall, file: string, dataFiles: rea
  *
  * A template outside the current repository uses its own repository root.
  */
-async function openTemplate(call: CommandCall, file: string): Promise<{ files: RepositoryFiles; path: string }> {
+export async function openTemplate(call: CommandCall, file: string): Promise<TemplateFile> {
   const repository = await openRepository(call);
-  if (file === "-") return { files: await withStdin(call, repository.files), path: stdinName };
-
   const absolute = resolve(call.directory, file);
   await requireFile(absolute, file);
   const path = pathBelow(repository.root, absolute);
@@ -67,13 +65,6 @@ function pathBelow(root: string, file: string): string | undefined {
   return path.startsWith("../") ? undefined : path;
 }
 
-const stdinName = "stdin";
-
-async function withStdin({ directory, signal }: CommandCall, files: RepositoryFiles): Promise<RepositoryFiles> {
-  const text = await readInput("-", directory, signal);
-  return { ...files, read: async (path, options) => (path === stdinName ? text : files.read(path, options)) };
-}
-
 /** Reads `--env NAME=value`, or `--env NAME` for the value in the environment of this process. */
 function readEnvironment({ options, environment }: CommandCall): Readonly<Record<string, string>> {
   const pairs = options.list("env").map((given): readonly [string, string] => {
@@ -83,24 +74,14 @@ function readEnvironment({ options, environment }: CommandCall): Readonly<Record
   return Object.fromEntries(pairs);
 }
 
-/**
- * Reads the template's variables.
- *
- * As in minijinja-cli: later data files win, and `--define name=text`, `name:=yaml` or `name` wins over them.
- */
-async function readDefinitions(
-  { options, directory, signal }: CommandCall,
-  dataFiles: readonly string[],
-): Promise<InlineNames> {
-  const data = await Promise.all(
-    dataFiles.map(async (file) => parseDefinitions(await readInput(file, directory, signal), file)),
-  );
+/** Reads `--define name=text`, `name:=yaml` or `name`, as minijinja-cli does. */
+function readDefinitions({ options }: CommandCall): InlineNames {
   const pairs = options.list("define").map((given) => {
     const [name, value] = splitAssignment(given, "--define", "name=value");
     if (value === undefined || !name.endsWith(":")) return [name, value ?? true] as const;
     return [name.slice(0, -1), parseDataFile(value, `--define ${name}=`)] as const;
   });
-  return Object.fromEntries([...data.flatMap((names) => Object.entries(names)), ...pairs]);
+  return Object.fromEntries(pairs);
 }
 
 function splitAssignment(given: string, option: string, form: string): readonly [string, string | undefined] {

@@ -1,20 +1,33 @@
-import { UserError } from "../../shared/errors.ts";
-import { readInstallImage } from "../../talos/images/image-reference.ts";
-import { parseTalosVersion } from "../../talos/images/talos-version.ts";
-import { applyPatches } from "../../talos/merge/apply-patches.ts";
-import type { ConfigPatch } from "../../talos/merge/config-patch.ts";
-import { parsePatch } from "../../talos/merge/parse-patch.ts";
-import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
-import type { CommandCall, ExitCode } from "../terminal/command.ts";
-import { readInput, writeResult } from "../terminal/files.ts";
-import { showNotes } from "../terminal/show-error.ts";
+/** Applies patches to a machine config, for comparisons with `talosctl machineconfig patch`. */
 
-/**
- * Applies patches to a machine config, and writes the result.
- *
- * Like talosctl, this doesn't redact the secrets of its input.
- */
-export async function run(call: CommandCall): Promise<ExitCode> {
+import { outputOption } from "../src/cli/command-table.ts";
+import type { CommandCall, ExitCode } from "../src/cli/terminal/command.ts";
+import { readInput, writeResult } from "../src/cli/terminal/files.ts";
+import { showNotes } from "../src/cli/terminal/show-error.ts";
+import { UserError } from "../src/shared/errors.ts";
+import { readInstallImage } from "../src/talos/images/image-reference.ts";
+import { parseTalosVersion } from "../src/talos/images/talos-version.ts";
+import { applyPatches } from "../src/talos/merge/apply-patches.ts";
+import type { ConfigPatch } from "../src/talos/merge/config-patch.ts";
+import { parsePatch } from "../src/talos/merge/parse-patch.ts";
+import { encodeMachineConfig, type MachineConfig, parseMachineConfig } from "../src/talos/tree/machine-config.ts";
+import { runAsCommand } from "./run-as-command.ts";
+
+const newestTalos = "v1.14.0";
+
+await runAsCommand({
+  summary: "Applies strategic merge patches and JSON patches in order, and prints the patched config.",
+  args: [{ name: "<base>", description: "the machine config; - for stdin" }],
+  options: [
+    { flags: "-p, --patch <patch>", description: "a patch, or @file to read it from a file", repeatable: true },
+    { flags: "--talos-version <version>", description: "use this version's rules (default: from the install image)" },
+    outputOption,
+  ],
+  run,
+});
+
+/** Like talosctl, this doesn't redact the secrets of its input. */
+async function run(call: CommandCall): Promise<ExitCode> {
   const { args, options, output, directory, signal } = call;
   const [path = "-"] = args;
   const base = parseMachineConfig(await readInput(path, directory, signal), { file: fileName(path) });
@@ -44,8 +57,6 @@ function talosVersion({ options }: CommandCall, base: MachineConfig): string {
     hint: "Use a version such as v1.13.8.",
   });
 }
-
-const newestTalos = "v1.14.0";
 
 /** Reads the install image's version. The base can be a partial config without a valid image. */
 function installedVersion(base: MachineConfig): string | undefined {

@@ -1,17 +1,20 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { runCli } from "../support/run-cli.ts";
+import { type CliOptions, runCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const toml = 'autoescape = "none"\ntrim-blocks = true\nlstrip-blocks = true\nnewline = true\n';
 
-describe("talos-chatops template", () => {
+const runTemplate = (args: readonly string[], options: CliOptions) =>
+  runCli(args, { ...options, script: "template.ts" });
+
+describe("scripts/template.ts", () => {
   test("uses --env, --define and .minijinja.toml", async () => {
     const template = "{% if ENV.ON %}\na: {{ ENV.VALUE }}\n{% endif %}\nb: {{ name }}\nc: ak://talos/KEY\n";
     const directory = await temporaryFolder({ ".minijinja.toml": toml, "talos/a.yaml.j2": template });
     const options = ["-e", "ON=true", "--env", "VALUE", "-D", "name=x=y"];
-    const { code, stdout, stderr } = await runCli(["template", "talos/a.yaml.j2", ...options], {
+    const { code, stdout, stderr } = await runTemplate(["talos/a.yaml.j2", ...options], {
       directory,
       environment: { VALUE: "from outside" },
     });
@@ -21,14 +24,14 @@ describe("talos-chatops template", () => {
 
   test("hides the rest of the environment from the template", async () => {
     const directory = await temporaryFolder({ ".minijinja.toml": toml, "a.txt": "[{{ ENV.HIDDEN }}]\n" });
-    const { stdout } = await runCli(["template", "a.txt"], { directory, environment: { HIDDEN: "token" } });
+    const { stdout } = await runTemplate(["a.txt"], { directory, environment: { HIDDEN: "token" } });
     expect(stdout).toBe("[]\n");
   });
 
   test("renders a template in another folder with its includes", async () => {
     const other = await temporaryFolder({ ".minijinja.toml": toml, "a.txt": "{% include 'b.txt' %}\n", "b.txt": "b" });
     const directory = await temporaryFolder();
-    const { code, stdout } = await runCli(["template", join(other, "a.txt")], { directory });
+    const { code, stdout } = await runTemplate([join(other, "a.txt")], { directory });
     expect({ code, stdout }).toEqual({ code: 0, stdout: "b\n" });
   });
 
@@ -38,7 +41,7 @@ describe("talos-chatops template", () => {
       ".git/HEAD": "",
       "talos/a.yaml.j2": "{{ 'plain' }}\n",
     });
-    const { stdout } = await runCli(["template", join(other, "talos/a.yaml.j2")], {
+    const { stdout } = await runTemplate([join(other, "talos/a.yaml.j2")], {
       directory: await temporaryFolder(),
     });
     expect(stdout).toBe("plain\n");
@@ -46,20 +49,20 @@ describe("talos-chatops template", () => {
 
   test("renders stdin", async () => {
     const directory = await temporaryFolder({ ".minijinja.toml": toml });
-    const { stdout } = await runCli(["template", "-", "-D", "a=1"], { directory, stdin: "{{ a }}\n" });
+    const { stdout } = await runTemplate(["-", "-D", "a=1"], { directory, stdin: "{{ a }}\n" });
     expect(stdout).toBe("1\n");
   });
 
   test("reads data files and typed definitions", async () => {
     const directory = await temporaryFolder({ "a.yaml": "a: 1.0\nb: first\n", "b.json": '{"b": "last", "c": 1}' });
-    const args = ["template", "-", "a.yaml", "b.json", "-D", "c:=[1, 2]", "-D", "d"];
-    const { stdout } = await runCli(args, { directory, stdin: "{{ a }} {{ b }} {{ c | sum }} {{ 'on' if d }}" });
+    const args = ["-", "a.yaml", "b.json", "-D", "c:=[1, 2]", "-D", "d"];
+    const { stdout } = await runTemplate(args, { directory, stdin: "{{ a }} {{ b }} {{ c | sum }} {{ 'on' if d }}" });
     expect(stdout).toBe("1.0 last 3 on\n");
   });
 
   test("writes a file", async () => {
     const directory = await temporaryFolder({ ".minijinja.toml": toml, "a.txt": "text\n" });
-    expect(await runCli(["template", "a.txt", "-o", "b.txt"], { directory })).toMatchObject({ code: 0, stdout: "" });
+    expect(await runTemplate(["a.txt", "-o", "b.txt"], { directory })).toMatchObject({ code: 0, stdout: "" });
     expect(await readFile(join(directory, "b.txt"), "utf8")).toBe("text\n");
   });
 
@@ -88,7 +91,7 @@ describe("talos-chatops template", () => {
       "open.j2": "{{ open }}",
       "loop.j2": loops,
     });
-    const { code, stdout } = await runCli(["template", ...args, "--json"], { directory });
+    const { code, stdout } = await runTemplate([...args, "--json"], { directory });
     expect(code).toBe(1);
     expect(JSON.parse(stdout).error).toMatchObject(error);
   });
