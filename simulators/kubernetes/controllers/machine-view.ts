@@ -1,6 +1,6 @@
 import type { BrokenParts } from "../../defects.ts";
 import type { JsonObject } from "../objects/json.ts";
-import type { StaticComponent } from "./read-components.ts";
+import type { StaticComponent } from "./static-components.ts";
 
 /** What Talos has accepted for a static pod. It is older than the config while a controller refuses that. */
 export interface PodManifest {

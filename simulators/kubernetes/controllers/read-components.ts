@@ -3,9 +3,7 @@ import { z } from "zod";
 import { viewConfig } from "../../config-view.ts";
 import { asObject, type Json } from "../objects/json.ts";
 import type { MachineView } from "./machine-view.ts";
-
-export const staticComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
-export type StaticComponent = (typeof staticComponents)[number];
+import type { StaticComponent } from "./static-components.ts";
 
 export interface KubernetesComponents {
   readonly images: Readonly<Record<StaticComponent | "kubelet" | "kube-proxy", string>>;

@@ -1,4 +1,4 @@
-import type { StaticComponent } from "./read-components.ts";
+import type { StaticComponent } from "./static-components.ts";
 
 export interface ManifestVersions {
   /** Of the resource that the manifest is built from. */

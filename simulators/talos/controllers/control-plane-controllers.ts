@@ -1,15 +1,11 @@
 /** From the config to the manifests of the control plane's static pods. */
 import type { ConfigView } from "../../config-view.ts";
-import {
-  argumentsOf,
-  readComponents,
-  type StaticComponent,
-  staticComponents,
-} from "../../kubernetes/controllers/read-components.ts";
+import { argumentsOf, readComponents } from "../../kubernetes/controllers/read-components.ts";
+import { type StaticComponent, staticComponents } from "../../kubernetes/controllers/static-components.ts";
 import { staticPodMetadata } from "../../kubernetes/controllers/static-pod-metadata.ts";
 import { asObject, asText, type Json, type JsonObject, without } from "../../kubernetes/objects/json.ts";
-import type { Machine } from "../state/machine.ts";
 import { isAtLeast } from "../version-profile.ts";
+import type { ControlledMachine } from "./controlled-machine.ts";
 import { anyOutput, type Controller, type ControllerContext, isControlPlane, joinErrors } from "./controller.ts";
 import { decodeStrictly } from "./decode-strictly.ts";
 import { auditPolicyShape } from "./kubernetes-shapes.ts";
@@ -67,7 +63,7 @@ function configController(id: StaticComponent): Controller {
   };
 }
 
-function describeConfig(machine: Machine, pod: StaticComponent): JsonObject {
+function describeConfig(machine: ControlledMachine, pod: StaticComponent): JsonObject {
   const { images, schedulerDisabled } = readComponents(machine);
   const image = images[pod];
   if (pod === "kube-apiserver") return { image, etcdServers: ["https://localhost:2379"], localPort: 6443 };

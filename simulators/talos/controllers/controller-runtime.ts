@@ -1,7 +1,7 @@
 /** Runs a machine's controllers for one boot, and restarts the failed ones as COSI's runtime does. */
 import { canonicalSpelling } from "../../../src/talos/fields/canonical-spelling.ts";
 import { viewConfig } from "../../config-view.ts";
-import type { Machine } from "../state/machine.ts";
+import type { ControlledMachine } from "./controlled-machine.ts";
 import type { Controller } from "./controller.ts";
 import { Outputs } from "./outputs.ts";
 
@@ -15,7 +15,7 @@ export class ControllerRuntime {
   readonly outputs: Outputs;
   /** The service log `controller-runtime`. */
   readonly log: string[] = [];
-  readonly #machine: Machine;
+  readonly #machine: ControlledMachine;
   readonly #controllers: readonly Controller[];
   /** What each controller saw when it last ran. */
   readonly #inputs = new Map<Controller, unknown>();
@@ -24,7 +24,7 @@ export class ControllerRuntime {
   readonly #failed = new Set<Controller>();
 
   /** `controllers` run in order, so each comes after those whose resources it reads. */
-  constructor(machine: Machine, controllers: readonly Controller[]) {
+  constructor(machine: ControlledMachine, controllers: readonly Controller[]) {
     this.#machine = machine;
     this.#controllers = controllers.filter((controller) => controller.runsOn?.(machine) ?? true);
     this.outputs = new Outputs(() => machine.stamp());

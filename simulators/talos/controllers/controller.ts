@@ -1,5 +1,5 @@
 import type { ConfigView } from "../../config-view.ts";
-import type { Machine } from "../state/machine.ts";
+import type { ControlledMachine } from "./controlled-machine.ts";
 import type { Output, Outputs } from "./outputs.ts";
 
 /** Turns the config, or the resources of other controllers, into resources and running programs. */
@@ -7,9 +7,9 @@ export interface Controller {
   /** `k8s.KubeletSpecController` */
   readonly name: string;
   /** Default: it runs on every machine. */
-  runsOn?(machine: Machine): boolean;
+  runsOn?(machine: ControlledMachine): boolean;
   /** The controller runs when this value changes. Default: the active config. */
-  input?(machine: Machine): unknown;
+  input?(machine: ControlledMachine): unknown;
   /** Returns an error if it fails. What it wrote before stays. */
   run(context: ControllerContext): string | SlowFailure | undefined;
 }
@@ -21,7 +21,7 @@ export interface SlowFailure {
 }
 
 export interface ControllerContext {
-  readonly machine: Machine;
+  readonly machine: ControlledMachine;
   readonly config: ConfigView;
   readonly outputs: Pick<Outputs, "get" | "list">;
   /** Creates or updates one resource. */
@@ -30,10 +30,10 @@ export interface ControllerContext {
   replace(type: string, outputs: readonly Output[]): void;
 }
 
-export const isControlPlane = ({ role }: Machine): boolean => role === "controlplane";
+export const isControlPlane = ({ role }: ControlledMachine): boolean => role === "controlplane";
 
 /** The input of a controller that reads what other controllers write. */
-export const anyOutput = ({ controllers }: Machine): number => controllers.outputs.revision;
+export const anyOutput = ({ controllers }: ControlledMachine): number => controllers.outputs.revision;
 
 /** Joins errors as Go's multierror does. Returns undefined if there are none. */
 export function joinErrors(errors: readonly string[]): string | undefined {

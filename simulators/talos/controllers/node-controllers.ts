@@ -1,7 +1,7 @@
 /** The labels, annotations and taints of the machine's Node. */
 import { readNodeSettings } from "../../kubernetes/controllers/node-settings.ts";
 import type { JsonObject } from "../../kubernetes/objects/json.ts";
-import type { Machine } from "../state/machine.ts";
+import type { ControlledMachine } from "./controlled-machine.ts";
 import type { Controller, ControllerContext, SlowFailure } from "./controller.ts";
 
 /** Talos takes a refusal for a passing one at first. */
@@ -14,7 +14,7 @@ export const nodeControllers: readonly Controller[] = [
   { name: "k8s.NodeApplyController", input: describeInput, run: applyNode },
 ];
 
-function specController(noun: string, read: (machine: Machine) => readonly JsonObject[]): Controller {
+function specController(noun: string, read: (machine: ControlledMachine) => readonly JsonObject[]): Controller {
   return {
     name: `k8s.Node${noun}SpecController`,
     run: ({ machine, replace }) => {
@@ -29,14 +29,14 @@ function pairsOf(map: Readonly<Record<string, string>>): readonly JsonObject[] {
 }
 
 /** It doesn't watch the Node. But it runs after a boot, and whenever the machine's own API server goes away. */
-function describeInput(machine: Machine): string {
+function describeInput(machine: ControlledMachine): string {
   return JSON.stringify([readNodeSettings(machine), machine.stage === "running", machine.servesApi]);
 }
 
 function applyNode({ machine }: ControllerContext): string | SlowFailure | undefined {
   if (machine.stage !== "running") return undefined;
 
-  const failure = machine.cluster.applyNode?.(machine);
+  const failure = machine.applyNode();
   if (failure === undefined) return undefined;
   if (failure.kind === "forbidden") {
     return { error: `2 error(s) occurred:\n\t${failure.message}\n\ttimeout`, afterMs: forbiddenRetryMs };

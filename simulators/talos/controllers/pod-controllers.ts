@@ -1,8 +1,8 @@
 /** The static pods that the user adds with `machine.pods` or KubeStaticPodConfig. */
 import { isMissing, objectsIn, valueAt } from "../../config-view.ts";
 import { asObject, asText, type JsonObject } from "../../kubernetes/objects/json.ts";
-import type { Machine } from "../state/machine.ts";
 import { staticPods } from "./control-plane-controllers.ts";
+import type { ControlledMachine } from "./controlled-machine.ts";
 import { anyOutput, type Controller, type ControllerContext, isControlPlane } from "./controller.ts";
 import type { WrittenOutput } from "./outputs.ts";
 
@@ -31,7 +31,7 @@ export const podControllers: readonly Controller[] = [
 ];
 
 /** Lists the user's static pods as the kubelet does. Talos copies their statuses only on control plane nodes. */
-export function listUserPods({ controllers, nodeName }: Machine): readonly UserPod[] {
+export function listUserPods({ controllers, nodeName }: ControlledMachine): readonly UserPod[] {
   const manifests = controllers.outputs.list(staticPods).filter(({ owner }) => owner === configController);
   return manifests.flatMap((manifest) => describePod(manifest, nodeName));
 }

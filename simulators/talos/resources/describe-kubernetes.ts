@@ -1,6 +1,7 @@
 /** The resources for KubePrism, the status of static pods, and bootstrap manifests. */
 import { bootstrapManifests } from "../../kubernetes/bootstrap-manifests.ts";
-import { readComponents, staticComponents } from "../../kubernetes/controllers/read-components.ts";
+import { readComponents } from "../../kubernetes/controllers/read-components.ts";
+import { staticComponents } from "../../kubernetes/controllers/static-components.ts";
 import { inlineManifests } from "../../kubernetes/inline-manifests.ts";
 import type { Machine } from "../state/machine.ts";
 import { describeResource, describeValue } from "./describe-resource.ts";

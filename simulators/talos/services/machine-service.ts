@@ -17,7 +17,7 @@ import {
 } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
 import type { Authority } from "../../certificates/authority.ts";
 import { crashLog } from "../../defects.ts";
-import { staticComponents } from "../../kubernetes/controllers/read-components.ts";
+import { staticComponents } from "../../kubernetes/controllers/static-components.ts";
 import { reboot } from "../lifecycle/power.ts";
 import { applyConfiguration } from "../state/apply-configuration.ts";
 import type { ApplyMode } from "../state/apply-request.ts";

@@ -319,6 +319,11 @@ export class Machine {
     return { image, labels: asObject(labels), annotations: asObject(annotations) };
   }
 
+  /** Writes the labels, annotations and taints of its Node, if the cluster has Kubernetes. */
+  applyNode(): NodeFailure | undefined {
+    return this.cluster.applyNode?.(this);
+  }
+
   /**
    * Returns the time for a resource or a log line. Each is later than the last, so that an effect always follows its
    * cause, even if the clock stands still or a timer runs late.

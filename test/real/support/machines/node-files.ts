@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import type { Authority } from "../../../../simulators/certificates/authority.ts";
 import { describeNode } from "../../../../simulators/kubernetes/controllers/describe-node.ts";
-import { readComponents, type StaticComponent } from "../../../../simulators/kubernetes/controllers/read-components.ts";
+import { readComponents } from "../../../../simulators/kubernetes/controllers/read-components.ts";
+import type { StaticComponent } from "../../../../simulators/kubernetes/controllers/static-components.ts";
 import { asObject } from "../../../../simulators/kubernetes/objects/json.ts";
 import type { Machine } from "../../../../simulators/talos/state/machine.ts";
 import { writeKubeconfig } from "../start-control-plane.ts";

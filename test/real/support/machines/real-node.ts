@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { staticComponents } from "../../../../simulators/kubernetes/controllers/read-components.ts";
+import { staticComponents } from "../../../../simulators/kubernetes/controllers/static-components.ts";
 import type { Machine } from "../../../../simulators/talos/state/machine.ts";
 import { describeBootFiles, describeStaticPod, kubeletStatusPort, type Surroundings } from "./node-files.ts";
 

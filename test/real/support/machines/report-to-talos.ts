@@ -5,7 +5,7 @@ import { setTimeout } from "node:timers/promises";
 import { z } from "zod";
 import type { Authority } from "../../../../simulators/certificates/authority.ts";
 import { describeNode } from "../../../../simulators/kubernetes/controllers/describe-node.ts";
-import { staticComponents } from "../../../../simulators/kubernetes/controllers/read-components.ts";
+import { staticComponents } from "../../../../simulators/kubernetes/controllers/static-components.ts";
 import { asObject } from "../../../../simulators/kubernetes/objects/json.ts";
 import { kubePrism } from "./node-files.ts";
 import type { RealNode } from "./real-node.ts";

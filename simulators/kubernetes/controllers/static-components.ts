@@ -1,0 +1,3 @@
+/** The parts of Kubernetes that run as static pods on a control plane node. */
+export const staticComponents = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+export type StaticComponent = (typeof staticComponents)[number];
