@@ -15,7 +15,9 @@ function anchorsOf(page: string): readonly string[] {
   );
 }
 
-const links = docPages.flatMap((page) =>
+const folderPages = globSync("src/*/README.md");
+
+const links = [...docPages, ...folderPages].flatMap((page) =>
   [...readFileSync(page, "utf8").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(
     ([link, path = "", anchor]) => ({ page, link, target: path === "" ? page : join(dirname(page), path), anchor }),
   ),
@@ -26,11 +28,11 @@ describe("documentation", () => {
     expect(readFileSync("README.md", "utf8").trimEnd().split("\n").length).toBeLessThanOrEqual(110);
   });
 
-  test("the architecture names only files and folders that exist", () => {
-    const paths = globSync(["*", "{deploy,examples,scripts,simulators,playground,src,test}/**"]).map(
+  test.for(["docs/architecture.md", ...folderPages])("%s names only files and folders that exist", (page) => {
+    const paths = globSync(["*", "{deploy,docs,examples,scripts,simulators,playground,src,test}/**"]).map(
       (path) => `/${path}`,
     );
-    const named = readFileSync("docs/architecture.md", "utf8").match(/(?<=`)[\w/.-]+(\.ts(?=`)|(?=\/`))/g) ?? [];
+    const named = readFileSync(page, "utf8").match(/(?<=`)[\w/.-]+(\.ts(?=`)|(?=\/`))/g) ?? [];
     expect(named.filter((name) => !paths.some((path) => path.endsWith(`/${name}`)))).toEqual([]);
   });
 
