@@ -3,7 +3,7 @@ import { isInPrefix } from "../talos/fields/parse-scalar.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { type FoundValue, hasValue, textBelow, valuesAt, valuesBelow } from "./dangers/watched-value.ts";
 
-export interface Connection {
+export interface IncomingConnection {
   /** An IP address. */
   readonly source: string;
   readonly protocol: "tcp" | "udp";
@@ -11,7 +11,7 @@ export interface Connection {
 }
 
 /** Reads a config's firewall, and returns a test for whether it admits a new connection from another node. */
-export function readFirewall(config: MachineConfig): (connection: Connection) => boolean {
+export function readFirewall(config: MachineConfig): (connection: IncomingConnection) => boolean {
   // The firewall trusts KubeSpan's link, which carries all traffic between the nodes.
   if (hasValue(config, "true", "machine.network.kubespan.enabled", "KubeSpanConfig:enabled")) return () => true;
 

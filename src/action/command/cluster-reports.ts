@@ -3,7 +3,7 @@
  * Only the run's own workflow can set those, and that comes from the default branch.
  */
 import { type Cluster, clustersAfter, type Settings } from "../../desired/cluster/cluster.ts";
-import type { ClusterReport, OnMergeContext, ReadReport } from "../../operations/on-merge/merge-ports.ts";
+import type { FleetReport, OnMergeContext, ReadReport } from "../../operations/on-merge/merge-ports.ts";
 import { seemsOpen } from "../../operations/on-merge/on-merge.ts";
 import { reportOnCluster } from "../../operations/on-merge/report-on-cluster.ts";
 import { findLatestMerge } from "../../operations/on-merge/verify-merge.ts";
@@ -12,7 +12,7 @@ import type { Job } from "../job/open-job.ts";
 import { openMergeHistory, withMergeContext } from "./merge-history.ts";
 
 /** The head of the default branch. */
-export interface Head {
+export interface BranchHead {
   readonly sha: string;
   readonly settings: Settings;
 }
@@ -20,7 +20,7 @@ export interface Head {
 type Access = Pick<Job, "connector" | "publisher" | "repository">;
 
 /** Answers from the reports of another job. */
-export function givenReports(reports: readonly ClusterReport[] = []): ReadReport {
+export function givenReports(reports: readonly FleetReport[] = []): ReadReport {
   return async (name) => reports.find(({ cluster }) => cluster === name);
 }
 
@@ -30,7 +30,7 @@ export function givenReports(reports: readonly ClusterReport[] = []): ReadReport
  * @param others answers for the clusters that aren't in `own`
  */
 export function openReports(own: readonly Cluster[], sha: string, job: Access, others = givenReports()): ReadReport {
-  const known = new Map<string, ClusterReport>();
+  const known = new Map<string, FleetReport>();
   const readReport: ReadReport = async (name, soakMs) => {
     const cluster = own.find((one) => one.name === name);
     if (cluster === undefined) return others(name, soakMs);
@@ -47,7 +47,7 @@ async function makeReport(
   subject: Pick<OnMergeContext, "cluster" | "sha" | "readReport">,
   soakMs: number,
   { connector, publisher, repository }: Access,
-): Promise<ClusterReport> {
+): Promise<FleetReport> {
   const { cluster, sha } = subject;
   try {
     const history = openMergeHistory(cluster, repository, publisher);
@@ -61,7 +61,7 @@ async function makeReport(
 }
 
 /** Reports on the cluster for the jobs of the clusters after it, if one of them has a merge that waits. */
-export async function reportForOthers(cluster: Cluster, head: Head, readReport: ReadReport, job: Access) {
+export async function reportForOthers(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Access) {
   const soaks: number[] = [];
   for (const later of clustersAfter(cluster, head.settings.clusters)) {
     if (await mayWait(later, head, job)) soaks.push((later.soakSeconds ?? 0) * 1000);
@@ -70,7 +70,7 @@ export async function reportForOthers(cluster: Cluster, head: Head, readReport: 
 }
 
 /** This job can't read the other cluster's state. A forged check run only keeps a report from that cluster. */
-async function mayWait(cluster: Cluster, head: Head, job: Access): Promise<boolean> {
+async function mayWait(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
   const history = openMergeHistory(cluster, job.repository, job.publisher);
   const merge = await findLatestMerge({ cluster, history, sha: head.sha });
   if (merge && (await seemsOpen(merge, history))) return true;

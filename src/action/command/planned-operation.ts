@@ -1,6 +1,6 @@
 /** What the plan phase passes to the operate phase: an element of the output `operations`. */
 import * as z from "zod/mini";
-import type { ClusterReport } from "../../operations/on-merge/merge-ports.ts";
+import type { FleetReport } from "../../operations/on-merge/merge-ports.ts";
 import { UserError } from "../../shared/errors.ts";
 
 const subject = { cluster: z.string(), sha: z.string(), at: z.number() };
@@ -53,7 +53,7 @@ export function encodeOperations(operations: readonly PlannedOperation[]): strin
 }
 
 /** Encodes the output `report` in the same way. */
-export function encodeReport(report: ClusterReport): string {
+export function encodeReport(report: FleetReport): string {
   return escapeAll(JSON.stringify(report));
 }
 
@@ -66,7 +66,7 @@ function escapeAll(json: string): string {
  *
  * @throws UserError `input_invalid`
  */
-export function parseReports(text: string): readonly ClusterReport[] {
+export function parseReports(text: string): readonly FleetReport[] {
   try {
     return (text.match(/\S+/g) ?? []).map((word) => reportSchema.parse(JSON.parse(JSON.parse(`"${word}"`))));
   } catch {

@@ -37,7 +37,7 @@ export interface Connector {
 }
 
 export type ClusterPorts = Omit<OperatePorts, "holder" | "onOperation"> &
-  Pick<ClusterAccess, "audit" | "notifier"> & { readonly jobSeconds: number };
+  Pick<ClusterAccess, "audit" | "notifier"> & { readonly timeLimitSeconds: number };
 
 /** `scope` removes the resolved secrets from an error that the work reports itself. */
 type ClusterWork<T> = (ports: ClusterPorts, scope: SecretScope) => Promise<T>;
@@ -83,7 +83,7 @@ export function createConnector(
     try {
       const runner = findRunnerPlace(environment);
       const { onVisible } = scope;
-      const job = { runner, clock: realClock, isPublished, jobSeconds: inputs.jobSeconds };
+      const job = { runner, clock: realClock, isPublished, timeLimitSeconds: inputs.timeLimitSeconds };
       return await work({ ...job, ...opened, access: read, onVisible }, scope);
     } finally {
       openNotifiers.delete(cluster.name);

@@ -54,7 +54,7 @@ export function readInputs() {
     check: flag("check"),
     failOnChanges: flag("fail-on-changes"),
     failOnUnreachable: flag("fail-on-unreachable"),
-    jobSeconds: readJobMinutes(text("timeout-minutes")) * 60,
+    timeLimitSeconds: readJobMinutes(text("timeout-minutes")) * 60,
   };
 }
 

@@ -34,11 +34,11 @@ export async function writeSummary(text: string): Promise<void> {
   if (text !== "" && process.env["GITHUB_STEP_SUMMARY"]) await summary.addRaw(text, true).write();
 }
 
-export type NoteSubject = Pick<RunNote, "request" | "phase">;
-export type PhaseOutcome = Omit<RunNote, "version" | keyof NoteSubject>;
+export type RunNoteKey = Pick<RunNote, "request" | "phase">;
+export type PhaseOutcome = Omit<RunNote, "version" | keyof RunNoteKey>;
 
 /** Saves that the bot expects a note. If the main step is killed from here on, the post step writes the note. */
-export function expectRunNote(subject: NoteSubject): void {
+export function expectRunNote(subject: RunNoteKey): void {
   saveState("note", subject);
 }
 
@@ -47,7 +47,7 @@ export function expectRunNote(subject: NoteSubject): void {
  *
  * The runner turns the notice into a job annotation, which the bot reads. The limit is 4,096 characters.
  */
-export function writeRunNote(subject: NoteSubject, outcome: PhaseOutcome): void {
+export function writeRunNote(subject: RunNoteKey, outcome: PhaseOutcome): void {
   // Clear the state first: a kill in between may lose the note, but never leaves two different ones.
   saveState("note", "");
   notice(formatRunNote({ version: 1, ...subject, ...outcome }), { title: runNoteTitle });

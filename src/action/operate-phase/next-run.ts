@@ -8,7 +8,7 @@ import type { JobRepository } from "../job/repository.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
 interface NextRunOptions {
-  readonly jobSeconds: number;
+  readonly timeLimitSeconds: number;
   /** An earlier run has handed its own node over to this one. */
   readonly tookOverNode: boolean;
   /** Older servers don't name the run. */
@@ -18,18 +18,18 @@ interface NextRunOptions {
 /** Builds the ports that start the next run. There are none outside a workflow. */
 export async function nextRunPorts(
   verified: VerifiedOperation,
-  { jobSeconds, tookOverNode, onStarted }: NextRunOptions,
-): Promise<Pick<OperatePorts, "handOver" | "job">> {
+  { timeLimitSeconds, tookOverNode, onStarted }: NextRunOptions,
+): Promise<Pick<OperatePorts, "handOver" | "timeLimit">> {
   const { context, runAgain } = verified;
   const { workflow } = context.repository.run;
   if (workflow === undefined) return {};
 
-  const endsAt = (await findJobStart(context.repository)) + jobSeconds * 1000;
+  const endsAt = (await findJobStart(context.repository)) + timeLimitSeconds * 1000;
   const startNextRun = (operation: string) =>
     (runAgain?.() ?? dispatchContinue(workflow, operation, verified)).then(onStarted);
   // If a command's second runner is on the same node, a third would be too.
   const mayHandOver = runAgain !== undefined || !tookOverNode;
-  return { job: { endsAt, startNextRun }, handOver: mayHandOver ? startNextRun : undefined };
+  return { timeLimit: { endsAt, startNextRun }, handOver: mayHandOver ? startNextRun : undefined };
 }
 
 /**

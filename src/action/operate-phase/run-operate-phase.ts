@@ -166,7 +166,11 @@ async function executeOperation(
     holder,
     onOperation: display.update,
     onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
-    ...(await nextRunPorts(approved, { jobSeconds: opened.jobSeconds, tookOverNode, onStarted: display.showNextRun })),
+    ...(await nextRunPorts(approved, {
+      timeLimitSeconds: opened.timeLimitSeconds,
+      tookOverNode,
+      onStarted: display.showNextRun,
+    })),
     ...queuePorts(verified, publisher),
     ...(verified.ports ?? (await commandPorts(approved, record, publisher))),
   };

@@ -6,7 +6,7 @@ import { getState, saveState } from "@actions/core";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import { temporaryFolder } from "../job/connector.ts";
-import type { NoteSubject } from "../job/outputs.ts";
+import type { RunNoteKey } from "../job/outputs.ts";
 import type { Audience } from "../job/tell.ts";
 
 export type SafeProgress = Safe<OperationProgress>;
@@ -31,7 +31,7 @@ export function saveHeld(held: Held | undefined): void {
 }
 
 /** Reads what the main step saved. Only this action's main step can write the state, so it isn't validated. */
-export function readSavedState(): { readonly held?: Held; readonly note?: NoteSubject } {
+export function readSavedState(): { readonly held?: Held; readonly note?: RunNoteKey } {
   const read = (name: string) => (getState(name) === "" ? undefined : JSON.parse(getState(name)));
   return { held: read("held"), note: read("note") };
 }

@@ -4,11 +4,11 @@ import { realClock } from "../../adapters/clock/real-clock.ts";
 import { awaitMergeLink } from "../../adapters/github/merges.ts";
 import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
-import type { ClusterReport, ReadReport } from "../../operations/on-merge/merge-ports.ts";
+import type { FleetReport, ReadReport } from "../../operations/on-merge/merge-ports.ts";
 import { followMerges } from "../../operations/on-merge/on-merge.ts";
 import { UserError } from "../../shared/errors.ts";
 import { audienceOfApproval } from "../command/audience.ts";
-import { givenReports, type Head, openReports, reportForOthers } from "../command/cluster-reports.ts";
+import { type BranchHead, givenReports, openReports, reportForOthers } from "../command/cluster-reports.ts";
 import { openMergeHistory, readBranch, withMergeContext } from "../command/merge-history.ts";
 import { encodeOperations, encodeReport, type PlannedOperation, parseReports } from "../command/planned-operation.ts";
 import { findReviewers } from "../command/post-merge-notice.ts";
@@ -63,7 +63,7 @@ function inOrder(clusters: readonly Cluster[]): readonly Cluster[] {
 }
 
 /** Outputs the cluster's report if other jobs need it. Otherwise, it only starts the soak for their next merge. */
-async function serveLaterClusters(cluster: Cluster, head: Head, readReport: ReadReport, job: Job): Promise<void> {
+async function serveLaterClusters(cluster: Cluster, head: BranchHead, readReport: ReadReport, job: Job): Promise<void> {
   const hasOwnJob = job.inputs.cluster !== undefined;
   const report = hasOwnJob ? await reportForOthers(cluster, head, readReport, job) : undefined;
   if (report) return writeOutputs({ report: encodeReport(report) });
@@ -74,7 +74,7 @@ async function serveLaterClusters(cluster: Cluster, head: Head, readReport: Read
 
 /** Returns the sync to schedule for a cluster: an approved one, or one that waits for a review. */
 async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { connector, publisher, repository }: Job) {
-  const reports: ClusterReport[] = [];
+  const reports: FleetReport[] = [];
   const readReport: ReadReport = async (name, soakMs) => {
     const report = await read(name, soakMs);
     if (report) reports.push(report);

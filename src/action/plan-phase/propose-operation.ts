@@ -76,7 +76,7 @@ function noteDefaultBranch({ ignoredSha }: CommandTarget): readonly GateFinding[
   ];
 }
 
-export interface Proposal {
+export interface ProposedOperation {
   readonly operation: Pick<PlannedOperation, "number" | "command" | "cluster" | "runner" | "sha" | "keepsApproval">;
   readonly policy: ApprovalPolicy;
   /** As `OperationPlanView.approvalNote`. */
@@ -86,7 +86,7 @@ export interface Proposal {
 /** Posts the plan, and schedules the operation unless something has to happen first. */
 export async function proposePlan(
   plan: OperationPlan,
-  { operation, policy, approvalNote }: Proposal,
+  { operation, policy, approvalNote }: ProposedOperation,
   context: CommandContext,
   publisher: Publisher,
 ): Promise<CommandResult> {

@@ -14,7 +14,7 @@ import { findCommentApproval } from "../command/require-approval.ts";
 import type { ClusterPorts } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
 import { type CommandResult, scheduled } from "./command-result.ts";
-import { type Proposal, proposePlan } from "./propose-operation.ts";
+import { type ProposedOperation, proposePlan } from "./propose-operation.ts";
 
 export interface LockSubject {
   readonly line: Pick<PlannedOperation, "number" | "command" | "cluster">;
@@ -38,7 +38,7 @@ export async function proposeResume(
   const record = requireResumable(state, event);
   const resumed = await authorizeResume(record, cluster, context);
   const operation = { ...line, sha: record.revision };
-  const propose = async (proposal: Proposal) => {
+  const propose = async (proposal: ProposedOperation) => {
     const plan = await prepareResume(record, await resumeRequest(cluster, context), ports, repository);
     return proposePlan(plan, proposal, context, publisher);
   };

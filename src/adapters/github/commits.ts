@@ -46,7 +46,7 @@ interface Commits {
   readonly head: string;
 }
 
-export interface Comparison {
+export interface CommitComparison {
   readonly mergeBase: string;
   /** The changed files that the merge base has, and those that the head has. Undefined if GitHub didn't list all. */
   readonly changed?: { readonly before: readonly string[]; readonly after: readonly string[] };
@@ -55,15 +55,15 @@ export interface Comparison {
 // GitHub's limit: https://docs.github.com/en/rest/commits/commits#compare-two-commits
 const maxComparedFiles = 300;
 
-const comparisons = new WeakMap<GitHub, Map<string, Comparison>>();
+const comparisons = new WeakMap<GitHub, Map<string, CommitComparison>>();
 
 /** Compares the commit `head` with its merge base. Commits never change, so it asks once for each pair. */
 export async function compareCommits(
   github: GitHub,
   commits: Commits,
   options: GitHubCallOptions,
-): Promise<Comparison> {
-  const known = comparisons.get(github) ?? new Map<string, Comparison>();
+): Promise<CommitComparison> {
+  const known = comparisons.get(github) ?? new Map<string, CommitComparison>();
   comparisons.set(github, known);
 
   const key = `${commits.base} ${commits.head}`;

@@ -2,7 +2,7 @@
 
 import type { Cluster, NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
-import type { CallService, Delivery, Notice, Notifier, ReachService } from "../../operations/ports/notifier.ts";
+import type { CallService, Notice, NoticeDelivery, Notifier, ReachService } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";
 import { alertmanagerPort, endSilences, holdSilences, postAlerts } from "./alertmanager.ts";
 import { formatMessage } from "./format-message.ts";
@@ -71,9 +71,9 @@ async function reach({ address }: NotificationTarget, options: NotifierOptions, 
 function deliver(
   targets: readonly NotificationTarget[],
   work: (target: NotificationTarget, abortable: Abortable) => Promise<void>,
-): Promise<readonly Delivery[]> {
+): Promise<readonly NoticeDelivery[]> {
   const signal = AbortSignal.timeout(deliveryMs);
-  const deliverTo = async (target: NotificationTarget): Promise<Delivery> => {
+  const deliverTo = async (target: NotificationTarget): Promise<NoticeDelivery> => {
     try {
       await work(target, { signal });
       return { target };

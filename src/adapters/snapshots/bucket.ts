@@ -7,7 +7,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
 import { describeFailure, type Fetch, fetchRetrying, transferTimeoutMs, untilAborted } from "../../shared/network.ts";
-import type { Environment } from "./decrypt-age.ts";
+import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 
 interface Bucket extends BucketSettings {
   readonly environment: Environment;

@@ -2,7 +2,8 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SnapshotChecks, SnapshotProblem, SnapshotSource } from "../../operations/ports/snapshot-store.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type Environment, readIdentities } from "./decrypt-age.ts";
+import type { Environment } from "../../shared/proxy/choose-proxy.ts";
+import { readIdentities } from "./decrypt-age.ts";
 
 export interface SnapshotCheckOptions {
   readonly environment: Environment;

@@ -1,7 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { UserError } from "../../shared/errors.ts";
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 
 const keyVariable = "TALOS_SNAPSHOT_KEY";
 const fileVariable = "TALOS_SNAPSHOT_KEY_FILE";

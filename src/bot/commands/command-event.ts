@@ -12,7 +12,7 @@ import type { RequestOrigin } from "../../chatops/request-record.ts";
 import type { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";
 import { eventKey } from "../requests/find-requests.ts";
-import type { NewComment, NewLabel } from "./read-payload.ts";
+import type { CommentPayload, NewLabel } from "./read-payload.ts";
 
 export interface BotCommandEvent {
   /** See `eventKey`. */
@@ -43,7 +43,7 @@ export function fromComment({
   requestedAt,
   body,
   commands,
-}: NewComment): BotCommandEvent {
+}: CommentPayload): BotCommandEvent {
   const originAt = (number: number) => ({ kind: "comment", commentId, number }) as const;
   return {
     key: eventKey(originAt(1)),

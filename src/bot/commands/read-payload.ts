@@ -4,7 +4,7 @@ import * as z from "zod/mini";
 import { type CommandLine, findCommandLines } from "../../chatops/find-command-lines.ts";
 import type { Identity } from "../../chatops/permission.ts";
 
-export interface NewComment {
+export interface CommentPayload {
   readonly kind: "comment";
   readonly number: number;
   readonly commentId: number;
@@ -60,7 +60,7 @@ const commentEvent = z.object({
 const botCommentMarker = "<!-- talos-chatops ";
 
 /** Classifies an `issue_comment` payload: new commands, an edit or deletion, or something to ignore. */
-export function readCommentPayload(payload: unknown): NewComment | ChangedComment | Ignored {
+export function readCommentPayload(payload: unknown): CommentPayload | ChangedComment | Ignored {
   if (!mentionsUs(payload)) return ignored("no_command");
 
   const result = z.safeParse(commentEvent, payload);

@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { openCluster, openNotifier } from "../../open-cluster.ts";
-import type { Delivery, Notice } from "../../operations/ports/notifier.ts";
+import type { Notice, NoticeDelivery } from "../../operations/ports/notifier.ts";
 import { nameTarget } from "../../report/notice/describe-deliveries.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions, type Repository } from "../terminal/open-repository.ts";
@@ -28,7 +28,11 @@ export async function examineNotifications(
   return [unknown("notification_untested", `The notifications of ${name} were not tested`, hint)];
 }
 
-async function sendTest(call: CommandCall, cluster: Cluster, repository: Repository): Promise<readonly Delivery[]> {
+async function sendTest(
+  call: CommandCall,
+  cluster: Cluster,
+  repository: Repository,
+): Promise<readonly NoticeDelivery[]> {
   const text = "You get a message like this one when an operation needs a person.";
   const notice: Notice = {
     event: "test",
@@ -46,13 +50,13 @@ async function sendTest(call: CommandCall, cluster: Cluster, repository: Reposit
   return notifier.send(notice).finally(opened?.close);
 }
 
-function toFinding({ target, problem }: Delivery, call: CommandCall): Finding {
+function toFinding({ target, problem }: NoticeDelivery, call: CommandCall): Finding {
   if (problem === undefined) return ok("notification_sent", `Sent a test message to ${nameTarget(target)}`);
 
   return error("notification_failed", `Cannot notify ${nameTarget(target)}: ${problem}`, advise(target, call));
 }
 
-function advise({ address }: Delivery["target"], { environment }: CommandCall): string {
+function advise({ address }: NoticeDelivery["target"], { environment }: CommandCall): string {
   if ("service" in address) return "Check the namespace and the name under service, and that Alertmanager runs.";
   if (environment[address.secret]?.trim()) return `Check the URL in $${address.secret}, and that the service works.`;
   return `Set $${address.secret} in this shell to the URL that the GitHub secret has.`;

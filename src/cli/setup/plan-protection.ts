@@ -14,7 +14,7 @@ import type { CommandCall } from "../terminal/command.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
-export interface Protection {
+export interface ProtectionPlan {
   readonly steps: readonly SetupStep[];
   readonly files: readonly (readonly [path: string, text: string])[];
 }
@@ -29,7 +29,7 @@ export async function planProtection(
   call: CommandCall,
   state: SetupState,
   subject: Omit<OwnersSubject, "files">,
-): Promise<Protection> {
+): Promise<ProtectionPlan> {
   const { remote, defaultBranch, files } = state;
   const isProtected = remote?.rules.kind === "reviewed";
   if (!hasEnvironments(state)) return { steps: [], files: [] };

@@ -6,7 +6,7 @@ import type { Settings } from "../../desired/cluster/cluster.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { planEnvironments } from "./plan-environments.ts";
-import { type Protection, planProtection } from "./plan-protection.ts";
+import { type ProtectionPlan, planProtection } from "./plan-protection.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
@@ -18,7 +18,7 @@ export async function planRepository(
   state: SetupState,
   settings: Settings,
   runner: string,
-): Promise<Protection> {
+): Promise<ProtectionPlan> {
   const forks = await planForks(call, state);
   const { steps, reviewers } = await planEnvironments(call, state, settings);
   const protection = await planProtection(call, state, { settings, reviewers });

@@ -38,7 +38,7 @@ export type Mark =
   | { readonly kind: "lookup"; readonly expression: string; readonly value: string };
 
 /** A file that may belong to a node. */
-export interface Candidate {
+export interface NodeFile {
   readonly name: string;
   readonly file: string;
   readonly role: Role | undefined;
@@ -52,7 +52,7 @@ const markPattern = /\uE000(\d+)\uE001/g;
 /** Records what a recipe would write and apply for one node, and what the marks in its values stand for. */
 export class Trace {
   readonly texts: Texts;
-  readonly node: Candidate;
+  readonly node: NodeFile;
   /** Files that the recipe writes. They exist only here. */
   readonly written = new Map<string, string>();
   /** Paths that the recipe tests for. */
@@ -70,7 +70,7 @@ export class Trace {
   commandsLeft = 400;
   readonly #marks: Mark[] = [];
 
-  constructor(texts: Texts, node: Candidate) {
+  constructor(texts: Texts, node: NodeFile) {
     this.texts = texts;
     this.node = node;
   }

@@ -37,7 +37,7 @@ export async function acquireLock(
   if (traits.lock === "none") return { kind: "without" };
 
   const lock = await tryLock(ports, options.signal);
-  if (lock.kind === "held" && ports.job && awaitsNextRun(lock.held.previous, ports.clock.now())) {
+  if (lock.kind === "held" && ports.timeLimit && awaitsNextRun(lock.held.previous, ports.clock.now())) {
     await releaseUnused(lock.held);
     return (await queueForLock(spec, ports, options)) ?? { kind: "refused", error: betweenJobs() };
   }
@@ -136,7 +136,7 @@ async function queueForLock(
     return lock.kind === "held" ? { ...lock, hasQueued: true } : lock;
   };
 
-  const seconds = Math.min(maxQueueSeconds, (ports.jobSeconds ?? Infinity) / 2);
+  const seconds = Math.min(maxQueueSeconds, (ports.timeLimitSeconds ?? Infinity) / 2);
   return poll(attempt, { clock, signal }, seconds).catch((cause: unknown) => {
     if (!signal.aborted) throw cause;
     throw new UserError("Cancelled while waiting for the cluster lock", { code: "cancelled", cause });

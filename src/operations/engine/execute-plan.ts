@@ -38,7 +38,7 @@ import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-tex
 import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
 import { inheritNodes, resumeNodes } from "./start-journal.ts";
-import { reasonToChangeJobs } from "./time-limit.ts";
+import { reasonToChangeRuns } from "./time-limit.ts";
 
 export interface OperationContext {
   readonly id: string;
@@ -182,7 +182,7 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     observer: createObserver(plan.nodes, probes, { clock, signal: context.options.signal }),
     underWay: new Set(),
     waysBack: new Map(),
-    maxWaitSeconds: (ports.jobSeconds ?? Number.POSITIVE_INFINITY) / 2,
+    maxWaitSeconds: (ports.timeLimitSeconds ?? Number.POSITIVE_INFINITY) / 2,
     pulled: new Set(),
     jobs: plan.jobs ?? [],
     passedJobs: new Set(),
@@ -194,8 +194,8 @@ function createExecution(context: OperationContext, held: HeldLock | undefined):
     reasonToPause: async (next) => {
       const reason = await reasonToWait(next, context);
       // Without the lock, there is no journal that another run could resume.
-      if (reason !== undefined || ports.job === undefined || held === undefined) return reason;
-      return reasonToChangeJobs(next, execution, { job: ports.job, hasQueued: context.hasQueued });
+      if (reason !== undefined || ports.timeLimit === undefined || held === undefined) return reason;
+      return reasonToChangeRuns(next, execution, { timeLimit: ports.timeLimit, hasQueued: context.hasQueued });
     },
   };
   return execution;
@@ -331,7 +331,7 @@ async function close(result: ExecutionResult, journal: Journal, context: Operati
   const { ports, id } = context;
   try {
     await journal.close(result.state, await isUnfinished(result, context), result.reason?.code);
-    if (result.reason?.code === timeLimitCode) await ports.job?.startNextRun(id);
+    if (result.reason?.code === timeLimitCode) await ports.timeLimit?.startNextRun(id);
     if (result.state !== "handed-over") return result;
 
     await ports.handOver?.(id);

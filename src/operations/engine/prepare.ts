@@ -45,7 +45,10 @@ export async function prepare(
   const ports = { ...given, access: { ...given.access, kubernetes } };
 
   const draft = withBatches(await definition.plan(spec, inputs, ports, abortable), spec);
-  const plan = withTime(draft, spec, { jobSeconds: ports.jobSeconds, isTimed: definition.isTimed?.(spec.command) });
+  const plan = withTime(draft, spec, {
+    timeLimitSeconds: ports.timeLimitSeconds,
+    isTimed: definition.isTimed?.(spec.command),
+  });
   const gated = await withCommonGates(await withNewSchematics(plan, inputs, ports), spec, inputs, ports);
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
   // Only a rollout can wait for what isn't ready at its start.

@@ -8,7 +8,7 @@ import { timeLimitCode } from "../state/operation-record.ts";
 import { restartStages } from "../steps/verify-node.ts";
 import type { TimeLimit } from "./planning/operation-spec.ts";
 
-const timeLimit: Reason = {
+const timeIsUp: Reason = {
   code: timeLimitCode,
   message: "Paused before the job's time limit",
   hint: "A new run continues under the same approval. To stop the operation, run `abort`. If no new run starts, run `continue`.",
@@ -20,19 +20,19 @@ const timeLimit: Reason = {
  * A job pauses only after it has made progress, so no limit can lead to runs without end.
  * @param hasQueued the job has spent time in the lock's queue, which the next one won't
  */
-export function reasonToChangeJobs(
+export function reasonToChangeRuns(
   next: NextWork,
   execution: Execution,
-  { job, hasQueued }: { readonly job: TimeLimit; readonly hasQueued?: boolean },
+  { timeLimit, hasQueued }: { readonly timeLimit: TimeLimit; readonly hasQueued?: boolean },
 ): Reason | undefined {
   const { cluster, clock, intent, progress } = execution;
   // A repair needs no maintenance window, but can reboot a node.
   const mayDisrupt = next.disrupts || Boolean(intent.repairs?.length);
-  const hasTime = clock.now() + reserveSeconds(cluster, mayDisrupt) * 1000 <= job.endsAt;
+  const hasTime = clock.now() + reserveSeconds(cluster, mayDisrupt) * 1000 <= timeLimit.endsAt;
   if (hasTime) return undefined;
 
   const mayPause = hasQueued || next.isMidStep || progress.current().nodes.some(hasAdvanced);
-  return mayPause ? timeLimit : undefined;
+  return mayPause ? timeIsUp : undefined;
 }
 
 /** For the waits that have no setting, the last look at the cluster, and the report. */

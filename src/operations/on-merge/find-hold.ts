@@ -1,5 +1,5 @@
 /** Decides whether the clusters under `after` let a merge through. It reads only their reports, and needs no credentials. */
-import type { ClusterReport, OnMergeContext } from "./merge-ports.ts";
+import type { FleetReport, OnMergeContext } from "./merge-ports.ts";
 
 /** A job can wait for its runner for hours. */
 const maxReportAgeMs = 3_600_000;
@@ -24,11 +24,11 @@ type Timed = Pick<OnMergeContext["ports"], "clock">;
 const noReport = "hasn't reported on this commit to this job";
 
 /** Checks that a report is about this commit, and recent. */
-export function isCurrent(report: ClusterReport, sha: string, now: number): boolean {
+export function isCurrent(report: FleetReport, sha: string, now: number): boolean {
   return report.sha === sha && now - report.at <= maxReportAgeMs;
 }
 
-function judge(report: ClusterReport, soakMs: number): string | undefined {
+function judge(report: FleetReport, soakMs: number): string | undefined {
   if (report.kind === "held") return report.reason;
 
   const end = report.since + soakMs;

@@ -41,10 +41,10 @@ export type Standing =
   | { readonly kind: "soaking" | "confirmed"; readonly since: number };
 
 /** What a cluster tells those that come after it, about one commit at one time. */
-export type ClusterReport = Standing & { readonly cluster: string; readonly sha: string; readonly at: number };
+export type FleetReport = Standing & { readonly cluster: string; readonly sha: string; readonly at: number };
 
 /** Gets the report of another cluster, for one that needs this much soak. Undefined if there is none. */
-export type ReadReport = (cluster: string, soakMs: number) => Promise<ClusterReport | undefined>;
+export type ReadReport = (cluster: string, soakMs: number) => Promise<FleetReport | undefined>;
 
 /** The required reviewers of the cluster's environment. */
 export interface Reviewers {

@@ -15,7 +15,7 @@ import { type HandledMerges, isAfter, type Soak } from "../state/merge-state.ts"
 import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
 import { keepUnreachable } from "./decide-sync.ts";
 import { findHold } from "./find-hold.ts";
-import type { ClusterReport, Merge, OnMergeContext, Standing } from "./merge-ports.ts";
+import type { FleetReport, Merge, OnMergeContext, Standing } from "./merge-ports.ts";
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
 import { findLatestMerge } from "./verify-merge.ts";
@@ -25,7 +25,7 @@ import { findLatestMerge } from "./verify-merge.ts";
  *
  * @param soakMs Until a soak is this old, no node is asked and no secret is read.
  */
-export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<ClusterReport> {
+export async function reportOnCluster(context: OnMergeContext, soakMs: number): Promise<FleetReport> {
   const { cluster, sha, ports } = context;
   const standing = await findStanding(context, soakMs);
   return { ...standing, cluster: cluster.name, sha, at: ports.clock.now() };

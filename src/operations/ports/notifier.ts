@@ -28,7 +28,7 @@ export interface Notice {
   readonly isRepeat?: boolean;
 }
 
-export interface Delivery {
+export interface NoticeDelivery {
   readonly target: NotificationTarget;
   /** Why it failed. It never has the URL. */
   readonly problem?: string;
@@ -37,11 +37,11 @@ export interface Delivery {
 /** Every method ends within seconds, and returns its failures. */
 export interface Notifier {
   /** Sends the notice to each target that wants its event. */
-  send(notice: Notice): Promise<readonly Delivery[]>;
+  send(notice: Notice): Promise<readonly NoticeDelivery[]>;
   /** Creates or extends the silences in the settings. They end by themselves after `seconds`. */
-  holdSilences(seconds: number): Promise<readonly Delivery[]>;
+  holdSilences(seconds: number): Promise<readonly NoticeDelivery[]>;
   /** Ends the cluster's silences, also those of another process. */
-  endSilences(): Promise<readonly Delivery[]>;
+  endSilences(): Promise<readonly NoticeDelivery[]>;
 }
 
 export interface ServiceRequest {

@@ -101,9 +101,9 @@ export type Decision =
   // The checks have passed with the change of these nodes.
   | { readonly kind: "settle"; readonly nodes: readonly string[]; readonly knownFailures: readonly string[] }
   | { readonly kind: "blame"; readonly nodes: readonly string[]; readonly failure: Failure }
-  | Ending;
+  | RolloutEnd;
 
-export type Ending =
+export type RolloutEnd =
   | { readonly kind: "finish" }
   | { readonly kind: "hand-over"; readonly node: string }
   | { readonly kind: "pause" | "cancel"; readonly reason: Reason }

@@ -18,11 +18,11 @@ export interface HistoryEntry {
   /** It stays `running` if the process dies. */
   readonly state: OperationState;
   readonly reason?: string;
-  readonly changes: readonly NodeChange[];
+  readonly changes: readonly HistoryChange[];
 }
 
 /** The nodes with the same planned change and the same outcome. */
-export interface NodeChange {
+export interface HistoryChange {
   readonly nodes: readonly string[];
   /** Usually as in the plan: `v1.13.8 → v1.13.9, reboots`. */
   readonly summary: string;

@@ -6,7 +6,7 @@
 import type { OperatePorts, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import { describeDeliveries } from "../notice/describe-deliveries.ts";
 import { describeEnding, type Ending } from "../notice/describe-ending.ts";
-import type { Announcer, Follower, Progress } from "./announcer.ts";
+import type { Announcer, Progress, ProgressListener } from "./announcer.ts";
 import { holdSilences } from "./hold-silences.ts";
 import { keepHistory } from "./keep-history.ts";
 import { postNodeEvents } from "./post-node-events.ts";
@@ -22,7 +22,7 @@ export async function announceOperation<Result>(
   execute: (ports: OperatePorts) => Promise<Result>,
 ): Promise<Result> {
   let latest: Progress | undefined;
-  let followers: readonly Follower[] = [];
+  let followers: readonly ProgressListener[] = [];
 
   const onOperation = (progress: Progress) => {
     ports.onOperation(progress);

@@ -19,7 +19,7 @@ export interface Announcer extends NoticeOrigin {
   readonly warn: (message: string) => void;
 }
 
-export interface Follower {
+export interface ProgressListener {
   /** It returns at once. */
   update(before: Progress, after: Progress): void;
   /** It returns within seconds, and never throws. */

@@ -2,9 +2,9 @@
 
 import type { OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
-import type { Delivery } from "../../operations/ports/notifier.ts";
+import type { NoticeDelivery } from "../../operations/ports/notifier.ts";
 import { describeDeliveries } from "../notice/describe-deliveries.ts";
-import type { Announcer, Follower, Progress } from "./announcer.ts";
+import type { Announcer, Progress, ProgressListener } from "./announcer.ts";
 
 /** If this process dies, the alerts return after this time. After a success, it lets the last node's alerts clear. */
 export const silenceSeconds = 600;
@@ -18,13 +18,13 @@ const renewEveryMs = 60_000;
 export function holdSilences(
   { plan }: OperationStart,
   { notifier, clock, warn }: Announcer & { readonly clock: Clock },
-): Follower {
+): ProgressListener {
   const ended = new AbortController();
   const warned = new Set<string>();
   let holding: Promise<void> | undefined;
   let ending: Promise<void> | undefined;
 
-  const report = (deliveries: readonly Delivery[]) => {
+  const report = (deliveries: readonly NoticeDelivery[]) => {
     for (const line of describeDeliveries(deliveries)) if (!warned.has(line) && warned.add(line)) warn(line);
   };
   const hold = async () => {

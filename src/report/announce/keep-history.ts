@@ -2,17 +2,17 @@
 
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
-import type { HistoryEntry, NodeChange } from "../../operations/state/history.ts";
+import type { HistoryChange, HistoryEntry } from "../../operations/state/history.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { isLarge } from "../text/node-tables.ts";
-import { type Announcer, createWriteQueue, type Follower, type Progress } from "./announcer.ts";
+import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
 
 /** Adds the entry for an operation that starts, and returns the follower that keeps it up to date. */
 export async function keepHistory(
   { plan, isResumed, hasLock }: OperationStart,
   first: Progress,
   { audit, clock, requester, approvedBy, url, warn }: Announcer & { readonly clock: Clock },
-): Promise<Follower> {
+): Promise<ProgressListener> {
   const queue = createWriteQueue();
   const { id, command, revision } = first;
   const header = { id, command, revision, isResumed, requester, approvedBy, url, startedAt: clock.now() };
@@ -47,7 +47,7 @@ export async function keepHistory(
 }
 
 /** Groups the nodes by their change and their state. It leaves out those with nothing to do. */
-function listChanges({ nodes }: Progress, { nodes: planned, redactor }: OperationPlan): readonly NodeChange[] {
+function listChanges({ nodes }: Progress, { nodes: planned, redactor }: OperationPlan): readonly HistoryChange[] {
   const changes = nodes.flatMap(({ name, state, steps }, index) => {
     const { summary = "", unchanged } = planned[index] ?? {};
     const isIdle = state === "unchanged" || (unchanged && steps.length === 0);

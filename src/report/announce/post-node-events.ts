@@ -5,7 +5,7 @@ import type { OperationPlan, OperationStart } from "../../operations/engine/plan
 import type { NodeEvent } from "../../operations/ports/audit-trail.ts";
 import type { StepName } from "../../operations/state/operation.ts";
 import { shorten } from "../../shared/plain-text.ts";
-import { type Announcer, createWriteQueue, type Follower, type Progress } from "./announcer.ts";
+import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
 
 type NodeProgress = Progress["nodes"][number];
 type News = Pick<NodeEvent, "type" | "reason" | "message">;
@@ -14,7 +14,7 @@ type News = Pick<NodeEvent, "type" | "reason" | "message">;
 const readOnlySteps: readonly StepName[] = ["check", "diff", "verify", "wait"];
 
 /** Returns the follower that posts an Event when a step starts on a node, and when the node is done or has failed. */
-export function postNodeEvents({ plan }: OperationStart, { audit, requester }: Announcer): Follower {
+export function postNodeEvents({ plan }: OperationStart, { audit, requester }: Announcer): ProgressListener {
   const queue = createWriteQueue();
   const names = findNodeNames(plan);
 

@@ -4,7 +4,7 @@ import type { Abortable } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
-import type { HistoryEntry, NodeChange } from "../../operations/state/history.ts";
+import type { HistoryChange, HistoryEntry } from "../../operations/state/history.ts";
 import { isBetweenJobs, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";
 
 export type Review =
@@ -55,7 +55,7 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
   return { kind: "unfinished", entry: ended, isNews: entry.url === undefined };
 }
 
-function isUnsettled({ state }: NodeChange): boolean {
+function isUnsettled({ state }: HistoryChange): boolean {
   return state === "failed" || state === "running";
 }
 

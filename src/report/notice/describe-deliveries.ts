@@ -1,8 +1,8 @@
 import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
-import type { Delivery } from "../../operations/ports/notifier.ts";
+import type { NoticeDelivery } from "../../operations/ports/notifier.ts";
 
 /** Writes a warning for each delivery that has failed. */
-export function describeDeliveries(deliveries: readonly Delivery[]): readonly string[] {
+export function describeDeliveries(deliveries: readonly NoticeDelivery[]): readonly string[] {
   return deliveries.flatMap(({ target, problem }) =>
     problem ? [`Cannot notify ${nameTarget(target)}: ${problem}`] : [],
   );

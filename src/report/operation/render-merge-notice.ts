@@ -9,7 +9,7 @@ import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
 import { openStates, reviewText } from "./command-status.ts";
 
-export interface NoticeContext extends ReportContext {
+export interface MergeNoticeContext extends ReportContext {
   readonly cluster: string;
   /** As `HintSubject.hasNeighbors`. */
   readonly hasNeighbors?: boolean;
@@ -38,12 +38,12 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
 };
 
 /** Renders the comment that says what became of a merge. */
-export function renderMergeNotice(notice: MergeNotice, context: NoticeContext): string {
+export function renderMergeNotice(notice: MergeNotice, context: MergeNoticeContext): string {
   return `## ${mergeHeading(notice, context)}\n\n${describeNotice(notice, context).text}\n\n${footerLine([], context)}`;
 }
 
 /** Writes the heading of that comment, as Markdown. */
-export function mergeHeading({ kind }: MergeNotice, { cluster }: NoticeContext): string {
+export function mergeHeading({ kind }: MergeNotice, { cluster }: MergeNoticeContext): string {
   return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${states[kind]}`;
 }
 
@@ -56,7 +56,10 @@ const calls: Partial<Record<MergeNotice["kind"], string>> = {
 };
 
 /** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
-export function callPerson(notice: MergeNotice, context: NoticeContext & { pullRequest: number }): Notice | undefined {
+export function callPerson(
+  notice: MergeNotice,
+  context: MergeNoticeContext & { pullRequest: number },
+): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
   const state = calls[notice.kind];
   if (state === undefined) return undefined;
@@ -76,11 +79,11 @@ export function callPerson(notice: MergeNotice, context: NoticeContext & { pullR
 }
 
 /** Writes the state and the text of a merge's notice, as Markdown. */
-export function describeNotice(notice: MergeNotice, context: NoticeContext) {
+export function describeNotice(notice: MergeNotice, context: MergeNoticeContext) {
   return { state: states[notice.kind], text: paragraphsOf(notice, context).filter(Boolean).join("\n\n") };
 }
 
-function paragraphsOf(notice: MergeNotice, context: NoticeContext): readonly (string | undefined)[] {
+function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonly (string | undefined)[] {
   const { environment, mention = "", redactor } = context;
   const person = isPerson(mention) ? `@${mention} ` : "";
   const advise = (hint: string) => hintText(completeHint(redactor.text(hint), context, inComment));

@@ -3,14 +3,14 @@ import { BlockList, isIP } from "node:net";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-export interface Target {
+export interface ProxyTarget {
   /** Without brackets. */
   readonly host: string;
   readonly port: number;
 }
 
 /** Returns the proxy for a request to a web service. Lowercase variables come first, as in GitHub's runner. */
-export function chooseWebProxy(protocol: string, target: Target, environment: Environment): string | undefined {
+export function chooseWebProxy(protocol: string, target: ProxyTarget, environment: Environment): string | undefined {
   const read = (name: string) => environment[name] || environment[name.toUpperCase()] || undefined;
   return isExempt(target, read("no_proxy")) ? undefined : read(protocol === "https:" ? "https_proxy" : "http_proxy");
 }
@@ -23,7 +23,10 @@ export interface ClusterRoute {
 }
 
 /** Returns the proxy for the Talos or Kubernetes API. Uppercase variables come first, as in talosctl and kubectl. */
-export function chooseClusterProxy(target: Target, { proxyUrl, environment = {} }: ClusterRoute): string | undefined {
+export function chooseClusterProxy(
+  target: ProxyTarget,
+  { proxyUrl, environment = {} }: ClusterRoute,
+): string | undefined {
   if (proxyUrl !== undefined) return proxyUrl === "direct" ? undefined : proxyUrl;
 
   const read = (name: string) => environment[name] || environment[name.toLowerCase()] || undefined;
@@ -34,7 +37,7 @@ export function chooseClusterProxy(target: Target, { proxyUrl, environment = {} 
 const loopback = "localhost,127.0.0.0/8,::1";
 
 /** Checks a target against loopback and `no_proxy`, by Go's rules: https://pkg.go.dev/golang.org/x/net/http/httpproxy#Config */
-function isExempt({ host, port }: Target, noProxy = ""): boolean {
+function isExempt({ host, port }: ProxyTarget, noProxy = ""): boolean {
   const entries = `${loopback},${noProxy}`.toLowerCase().split(/[\s,]+/);
   return entries.some((entry) => {
     const [, bracketed, name, onlyPort] = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/.exec(entry) ?? [];

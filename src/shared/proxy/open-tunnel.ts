@@ -4,7 +4,7 @@ import { request } from "node:http";
 import { connect, isIP, isIPv6, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { systemErrorCode } from "../errors.ts";
-import type { Target } from "./choose-proxy.ts";
+import type { ProxyTarget } from "./choose-proxy.ts";
 import { type ProxyServer, parseProxy } from "./parse-proxy.ts";
 import { ProxyError, SilentProxyError } from "./proxy-error.ts";
 
@@ -13,7 +13,7 @@ import { ProxyError, SilentProxyError } from "./proxy-error.ts";
  *
  * @throws ProxyError
  */
-export async function openTunnel(url: string, target: Target, limitMs: number): Promise<Socket> {
+export async function openTunnel(url: string, target: ProxyTarget, limitMs: number): Promise<Socket> {
   const proxy = parseProxy(url);
   if (proxy === undefined) throw new ProxyError("the proxy's address isn't a valid http, https or socks5 URL");
 
@@ -40,12 +40,12 @@ function dial({ protocol, host, port }: ProxyServer): Socket {
   return socket.setNoDelay().on("error", () => undefined);
 }
 
-async function handshake(socket: Socket, proxy: ProxyServer, target: Target): Promise<void> {
+async function handshake(socket: Socket, proxy: ProxyServer, target: ProxyTarget): Promise<void> {
   await once(socket, proxy.protocol === "https:" ? "secureConnect" : "connect");
   await (proxy.protocol === "socks5:" ? requestBySocks : requestByHttp)(socket, proxy, target);
 }
 
-async function requestByHttp(socket: Socket, proxy: ProxyServer, { host, port }: Target): Promise<void> {
+async function requestByHttp(socket: Socket, proxy: ProxyServer, { host, port }: ProxyTarget): Promise<void> {
   const path = isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
   const outgoing = request({ method: "CONNECT", path, headers: { host: path }, createConnection: () => socket });
   // Without an agent, Node would ask the proxy to close the connection.
@@ -60,7 +60,7 @@ async function requestByHttp(socket: Socket, proxy: ProxyServer, { host, port }:
   if (statusCode !== 200) throw failed(proxy, `responded with ${statusCode}`);
 }
 
-async function requestBySocks(socket: Socket, proxy: ProxyServer, { host, port }: Target): Promise<void> {
+async function requestBySocks(socket: Socket, proxy: ProxyServer, { host, port }: ProxyTarget): Promise<void> {
   const { SocksClient } = await import("socks");
   const { username: userId, password } = proxy;
 

@@ -36,12 +36,12 @@ interface Marks {
   /** Talos drops newlines and tabs at the start. */
   readonly trimmed?: true;
   /** How a patch is merged, where the type doesn't tell. */
-  readonly merge?: MergeMark;
+  readonly merge?: FieldMerge;
   /** Up to Talos 1.13, a change here or below needs no reboot. Any other change of the root document does. */
   readonly immediate?: true;
 }
 
-export type MergeMark =
+export type FieldMerge =
   /** The patch's value replaces the old one as a whole. */
   | "replace"
   /** Items are matched by `interface`, else by an equal `deviceSelector`. */
@@ -107,7 +107,7 @@ export const offByDefault = (spec: FieldSpec) => mark(spec, { offByDefault: true
 /** Marks a text whose leading newlines and tabs Talos drops. */
 export const trimmed = (spec: FieldSpec) => mark(spec, { trimmed: true });
 /** Sets how a patch is merged into a field. */
-export const merged = (merge: MergeMark, spec: FieldSpec) => mark(spec, { merge });
+export const merged = (merge: FieldMerge, spec: FieldSpec) => mark(spec, { merge });
 /** Marks a field that changes without a reboot, also up to Talos 1.13. */
 export const immediate = (spec: FieldSpec) => mark(spec, { immediate: true });
 

@@ -1,5 +1,5 @@
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
-import type { Field, MergeMark } from "../fields/field.ts";
+import type { Field, FieldMerge } from "../fields/field.ts";
 import { findField } from "../fields/find-field.ts";
 import { atLeast } from "../images/talos-version.ts";
 import { type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
@@ -60,7 +60,7 @@ export class MergePlace {
 
 /** How Talos merges a field. Without a rule, maps merge by key, lists append and a value wins unless it is zero. */
 export type MergeRule =
-  | MergeMark
+  | FieldMerge
   /** Each key's value is replaced as a whole, also by null. */
   | "values"
   /** Talos decodes certificate and key as one value. A half that the patch omits is blanked. */

@@ -8,5 +8,5 @@ it.each([
 ])("a $runner job with timeout-minutes $minutes plans with $hours hours", ({ runner, minutes, hours }) => {
   const { inputs } = quietJob({ RUNNER_ENVIRONMENT: runner, "INPUT_TIMEOUT-MINUTES": minutes });
 
-  expect(inputs.jobSeconds).toBe(hours * 3600);
+  expect(inputs.timeLimitSeconds).toBe(hours * 3600);
 });

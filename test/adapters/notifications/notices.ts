@@ -1,7 +1,7 @@
 /** Notices and targets for the tests of the notifier. */
 import { createNotifier } from "../../../src/adapters/notifications/create-notifier.ts";
 import type { NotificationTarget } from "../../../src/desired/cluster/cluster.ts";
-import type { Delivery, Notice } from "../../../src/operations/ports/notifier.ts";
+import type { Notice, NoticeDelivery } from "../../../src/operations/ports/notifier.ts";
 import { inComment } from "../../../src/report/complete-hint.ts";
 import { describeEnding, type Ending } from "../../../src/report/notice/describe-ending.ts";
 
@@ -29,7 +29,7 @@ export function notifierFor(targets: readonly Target[], name = "main") {
 }
 
 /** Lists why deliveries have failed. */
-export async function problemsOf(deliveries: Promise<readonly Delivery[]>): Promise<readonly string[]> {
+export async function problemsOf(deliveries: Promise<readonly NoticeDelivery[]>): Promise<readonly string[]> {
   return (await deliveries).flatMap(({ problem }) => problem ?? []);
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import { findHold } from "../../../src/operations/on-merge/find-hold.ts";
-import type { ClusterReport } from "../../../src/operations/on-merge/merge-ports.ts";
+import type { FleetReport } from "../../../src/operations/on-merge/merge-ports.ts";
 import type { LockState } from "../../../src/operations/ports/cluster-lock.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
 import { type FleetScene, fleetScene } from "../../support/world/fleet-scene.ts";
@@ -403,7 +403,7 @@ it("a sync that waits for its window reads no node and no secret, also not of st
   expectSynced(fleet);
 });
 
-it.each<[string, Partial<ClusterReport> | undefined, string]>([
+it.each<[string, Partial<FleetReport> | undefined, string]>([
   ["no report", undefined, "hasn't reported"],
   ["a report on another commit", { sha: "other" }, "hasn't reported"],
   ["an old report", { at: 6_000_000, since: 0 }, "hasn't reported"],
@@ -413,8 +413,7 @@ it.each<[string, Partial<ClusterReport> | undefined, string]>([
   const { cluster } = (await start(soak)).at("production");
   const good = { kind: "confirmed", cluster: "staging", sha: "head", at: 10_000_000, since: 0 } as const;
   const ports = { clock: { now: () => 10_000_000, sleep: async () => undefined } };
-  const holdWith = (report?: ClusterReport) =>
-    findHold({ cluster, sha: "head", ports, readReport: async () => report });
+  const holdWith = (report?: FleetReport) => findHold({ cluster, sha: "head", ports, readReport: async () => report });
 
   expect(await holdWith(good)).toBeUndefined();
   expect(await holdWith(flaw && Object.assign({ ...good }, flaw))).toContain(reason);

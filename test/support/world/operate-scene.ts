@@ -60,7 +60,7 @@ export interface RunOptions {
   readonly reasonToPause?: OperatePorts["reasonToPause"];
   /** Replaces some of the world's ways to read. */
   readonly probes?: (access: OperatePorts["access"]) => Partial<OperatePorts["access"]>;
-  readonly job?: OperatePorts["job"] & { readonly seconds: number };
+  readonly job?: OperatePorts["timeLimit"] & { readonly seconds: number };
 }
 
 export interface Scene {
@@ -166,8 +166,8 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     clock,
     onOperation: (progress) => options.onOperation?.(progress),
     factory: options.factory,
-    job: options.job,
-    jobSeconds: options.job?.seconds,
+    timeLimit: options.job,
+    timeLimitSeconds: options.job?.seconds,
     ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),
     ...(options.kubeconfigFile && { kubeconfigFile: options.kubeconfigFile }),
     ...(options.handOver && { handOver: options.handOver }),

@@ -8,7 +8,7 @@ import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 
 /** A sequence's change of state. The names come from the node and are untrusted. */
-export interface NodeEvent {
+export interface MachineEvent {
   readonly actor: string;
   readonly name: string;
   /** `locked`: not started, because another sequence is running. */
@@ -30,7 +30,7 @@ export interface FollowOptions {
 export async function followEvents(
   node: Node,
   { execute, limitMs, past = false, signal }: FollowOptions,
-): Promise<AsyncIterableIterator<NodeEvent>> {
+): Promise<AsyncIterableIterator<MachineEvent>> {
   const stream = await execute(
     node,
     {
@@ -54,7 +54,7 @@ export async function followEvents(
   return readEvents(stream);
 }
 
-async function* readEvents(stream: AsyncIterator<Event>): AsyncGenerator<NodeEvent, undefined> {
+async function* readEvents(stream: AsyncIterator<Event>): AsyncGenerator<MachineEvent, undefined> {
   for (;;) {
     const event = await stream.next().catch(() => undefined);
     if (event === undefined || event.done === true) return;
@@ -63,7 +63,7 @@ async function* readEvents(stream: AsyncIterator<Event>): AsyncGenerator<NodeEve
   }
 }
 
-function readEvent({ data, actorId: actor }: Event): NodeEvent | undefined {
+function readEvent({ data, actorId: actor }: Event): MachineEvent | undefined {
   // The type URL is `talos/runtime/machine.SequenceEvent`.
   if (!data?.typeUrl.endsWith(`/${SequenceEventSchema.typeName}`)) return undefined;
 

@@ -7,7 +7,7 @@ import { readNodeLog } from "../connection/call-failure.ts";
 import type { CallLimits } from "../connection/call-limits.ts";
 import { bootTimeCall } from "../reading/node-calls.ts";
 import { type ControlCall, type Execute, UnansweredError } from "./execute.ts";
-import { type FollowOptions, followEvents, type NodeEvent } from "./follow-events.ts";
+import { type FollowOptions, followEvents, type MachineEvent } from "./follow-events.ts";
 
 export interface SequenceRequest extends Omit<ControlCall<string>, "once"> {
   /** Talos' name for the sequence, such as `reboot`. */
@@ -99,7 +99,7 @@ interface PendingSequence {
   readonly following: FollowOptions;
 }
 
-async function untilStarted(events: AsyncIterable<NodeEvent>, pending: PendingSequence): Promise<void> {
+async function untilStarted(events: AsyncIterable<MachineEvent>, pending: PendingSequence): Promise<void> {
   for await (const event of events) if (hasStarted(event, pending)) return;
 
   // The stream ended. Either the node is going down, or only the connection was lost.
@@ -113,13 +113,13 @@ async function untilStarted(events: AsyncIterable<NodeEvent>, pending: PendingSe
 }
 
 /** Rules out a replayed event without an actor ID, which may be from an earlier request. */
-const mayBeOurs = (event: NodeEvent, { actor }: PendingSequence): boolean => actor === "" || event.actor !== "";
+const mayBeOurs = (event: MachineEvent, { actor }: PendingSequence): boolean => actor === "" || event.actor !== "";
 
 /**
  * Subscribes to the events again.
  * Returns undefined if the node is down or has already rebooted. Actor IDs don't survive a reboot.
  */
-async function followAgain(pending: PendingSequence): Promise<AsyncIterable<NodeEvent> | undefined> {
+async function followAgain(pending: PendingSequence): Promise<AsyncIterable<MachineEvent> | undefined> {
   const { node, actor, bootTime, following } = pending;
   try {
     await pause(reconnectMs, undefined, { signal: following.signal });
@@ -140,7 +140,7 @@ const readBootTime = (node: Node, { execute, signal }: FollowOptions): Promise<n
   execute(node, { ...bootTimeCall, roles: ["os:reader", "os:operator"] }, { signal });
 
 /** Tells whether the event shows that our sequence has started. Throws if it failed, or another one blocks it. */
-function hasStarted(event: NodeEvent, { node, request, actor }: PendingSequence): boolean {
+function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequence): boolean {
   if (event.name !== request.sequence) return false;
 
   const isOurs = actor === "" || event.actor === actor;

@@ -15,7 +15,7 @@ import {
   type TalhelperPaths,
   talconfigItemsAt,
 } from "../../../desired/layouts/talhelper/talconfig.ts";
-import type { Shell } from "../../../desired/layouts/talhelper/variables.ts";
+import type { TalhelperEnvironment } from "../../../desired/layouts/talhelper/variables.ts";
 import { talosVersion } from "../../../desired/layouts/talhelper/versions.ts";
 import { proposeTopfFile } from "../../../desired/layouts/topf/propose-topf.ts";
 import { readSettings } from "../../../desired/settings/read-settings.ts";
@@ -88,7 +88,7 @@ export async function convertTalhelper(
 
 async function readSource(request: TalhelperRequest, files: RepositoryFiles, remarks: Remarks): Promise<Source> {
   const { file, signal } = request;
-  const referTo: Shell["referTo"] = (name, place) => {
+  const referTo: TalhelperEnvironment["referTo"] = (name, place) => {
     const hint = "Set it wherever talos-chatops runs. If it isn't a secret, add it to talenv.yaml first.";
     remarks.warn("variable_unset", place, `No env file sets ${name}, so it is read from the environment`, hint);
     return `ref+env://${name}+`;

@@ -5,10 +5,10 @@ import type { Role } from "../../../talos/role.ts";
 import { compareNames } from "../../cluster/node-sources.ts";
 import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
 import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";
-import { type Candidate, type Layer, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
+import { type Layer, type NodeFile, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
 import { stemOf, yamlEnding } from "../file-names.ts";
 
-export interface NodeBuild extends Candidate {
+export interface NodeBuild extends NodeFile {
   readonly trace: Trace;
   /** The base, then the patches. */
   readonly layers: readonly Layer[];
@@ -97,7 +97,7 @@ function rank({ name }: Recipe): number {
 }
 
 /** Lists the files that may belong to a node. A node is named after its file or its folder. */
-function findCandidates(texts: Texts): readonly Candidate[] {
+function findCandidates(texts: Texts): readonly NodeFile[] {
   const layers = [...texts].filter(([file, text]) => isLayer(file, text));
   const mayHaveWorkers = layers.some((layer) => /worker|type: *["']?\{/i.test(layer.join()));
   const onlyRole = !mayHaveWorkers && layers.some(([, text]) => writtenRole(text)) ? "controlplane" : undefined;
@@ -134,7 +134,7 @@ function followNode(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): r
  *
  * A file that the recipe also uses for another name is a shared layer, not a node.
  */
-function buildsOfNode(node: Candidate, follow: (node: Candidate) => readonly NodeBuild[]): readonly NodeBuild[] {
+function buildsOfNode(node: NodeFile, follow: (node: NodeFile) => readonly NodeBuild[]): readonly NodeBuild[] {
   const uses = (build: NodeBuild) => filesOf(build).filter((file) => file === node.file).length;
   const builds = follow(node).filter((build) => uses(build) === 1 && build.trace.texts.has(filesOf(build)[0] ?? ""));
   if (builds.length === 0) return [];

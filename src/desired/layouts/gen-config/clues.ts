@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { readRecipes, withoutComments } from "../../recipes/read-recipes.ts";
 import type { Recipe } from "../../recipes/recipe.ts";
-import { type Candidate, type Texts, Trace } from "../../recipes/trace.ts";
+import { type NodeFile, type Texts, Trace } from "../../recipes/trace.ts";
 import { clusterFolderOf, findNodePatches, type NodePatches, roleIn } from "./find-node-patches.ts";
 import { type Build, followBuilds } from "./follow-talosctl.ts";
 
@@ -13,7 +13,7 @@ export interface Clues {
   /** What the recipes build if you name no node. */
   readonly builds: readonly Build[];
   /** What they build if you name this node. */
-  follow(node: Candidate): readonly Build[];
+  follow(node: NodeFile): readonly Build[];
 }
 
 export const roles = ["controlplane", "worker"] as const;
@@ -29,7 +29,7 @@ export function collectClues(texts: Texts, folders: readonly string[]): readonly
   if (!recipes.some(has(generates))) return [];
 
   const entries = recipes.filter((recipe) => [generates, appliesPatches].some((pattern) => has(pattern)(recipe)));
-  const follow = (node: Candidate) =>
+  const follow = (node: NodeFile) =>
     entries.flatMap((recipe) =>
       argumentsFor(recipe, node).flatMap((args) => followBuilds(recipe, recipes, new Trace(texts, node), args)),
     );
@@ -46,7 +46,7 @@ export function collectClues(texts: Texts, folders: readonly string[]): readonly
 }
 
 /** Lists the ways to call a recipe. A script may want a subcommand, or a role next to the node. */
-function argumentsFor({ tool, text }: Recipe, { name, role }: Candidate): readonly (readonly string[] | undefined)[] {
+function argumentsFor({ tool, text }: Recipe, { name, role }: NodeFile): readonly (readonly string[] | undefined)[] {
   if (tool !== "script") return [undefined];
 
   const subcommands = new Set(text.match(/(?<=^[ \t]*)(gen|render|config|apply|build)[\w-]*(?=[|)])/gm));

@@ -19,7 +19,7 @@ import { readNode, type TalhelperNode } from "./read-node.ts";
 import { readTalhelperNodes } from "./read-talhelper-nodes.ts";
 import { readTalconfig, type Talconfig, talconfigItemsAt } from "./talconfig.ts";
 import { traceOrigins } from "./trace-origins.ts";
-import { hasMark, type Shell, type Variable } from "./variables.ts";
+import { hasMark, type TalhelperEnvironment, type Variable } from "./variables.ts";
 import { isUnknown, talosVersion, versionContract } from "./versions.ts";
 
 /** Builds one node's config from a talconfig. Its patches are already applied, because talhelper has its own rules. */
@@ -54,7 +54,7 @@ export async function readTalhelperLayers(cluster: Cluster, node: Node, context:
 }
 
 /** Offers only the variables that the settings name, so that a pull request can't read any other. */
-async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<Shell> {
+async function openShell(cluster: Cluster, node: Node, context: RenderContext): Promise<TalhelperEnvironment> {
   const scope = { node: { ...node, schematic: "" }, cluster: { name: cluster.name } };
   const { environment } = await nodeVariables(nodeSources(cluster, node.name), scope, context);
 
@@ -64,7 +64,7 @@ async function openShell(cluster: Cluster, node: Node, context: RenderContext): 
   for (const [name, text] of Object.entries(environment))
     variables.set(name, { kind: "plain", text, origin: undefined });
 
-  const referTo: Shell["referTo"] = (name, place, source) => {
+  const referTo: TalhelperEnvironment["referTo"] = (name, place, source) => {
     // A placeholder is shown in any field, so it must not hold the value itself.
     const version = source && (source.version ?? blobId(source.text).slice(0, 8));
     if (context.allowsPlaceholders) return placeholder(version ? `${name}/${version}` : name);

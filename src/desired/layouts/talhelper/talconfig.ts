@@ -20,7 +20,7 @@ import { parseSopsFile, type SopsFile, sopsVersionOf, withReferences } from "../
 import { print } from "../../templates/go/values.ts";
 import { dropIgnored } from "./drop-ignored.ts";
 import { findBeside } from "./talenv.ts";
-import { hasMark, mark, type Shell, Variables } from "./variables.ts";
+import { hasMark, mark, type TalhelperEnvironment, Variables } from "./variables.ts";
 
 export interface TalhelperPaths {
   readonly file: string;
@@ -34,7 +34,7 @@ interface Reading
     RenderContext,
     "files" | "signal" | "factory" | "allowsPlaceholders" | "runningVersion" | "assumedVersion"
   > {
-  readonly shell: Shell;
+  readonly shell: TalhelperEnvironment;
   readonly remarks: Remarks;
   /** Applies if the talconfig has no `talosVersion`. */
   readonly defaultVersion?: string;

@@ -9,7 +9,7 @@ import { splitComments } from "./split-comments.ts";
 import { parseTalenv } from "./talenv.ts";
 
 /** Takes the place of the environment that talhelper runs in. The real one is never read while rendering. */
-export interface Shell {
+export interface TalhelperEnvironment {
   /** Env files override these. */
   readonly variables: ReadonlyMap<string, Variable>;
   /**
@@ -53,9 +53,9 @@ export class Variables {
   private inserted = 0;
   private readonly folder: string;
   private readonly remarks: Remarks;
-  private readonly shell: Shell;
+  private readonly shell: TalhelperEnvironment;
 
-  constructor(folder: string, shell: Shell, remarks: Remarks) {
+  constructor(folder: string, shell: TalhelperEnvironment, remarks: Remarks) {
     this.known = new Map(shell.variables);
     this.shell = shell;
     this.folder = folder;

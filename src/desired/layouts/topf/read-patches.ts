@@ -11,10 +11,14 @@ import { parsePrinted } from "./parse-printed.ts";
 import { topfScalar } from "./template-data.ts";
 import { listAt, pathOf, plainAt, requiredAt, type TopfFile, topfError } from "./topf-file.ts";
 
-export type Render = (file: string) => Promise<{ readonly text: string } & Pick<ParseOptions, "origins">>;
+export type RenderPatch = (file: string) => Promise<{ readonly text: string } & Pick<ParseOptions, "origins">>;
 
 /** Reads a node's patches in topf's order, and renders those that end in `.tpl`. */
-export async function readPatches(topf: TopfFile, node: ConfigNode, render: Render): Promise<readonly ConfigPatch[]> {
+export async function readPatches(
+  topf: TopfFile,
+  node: ConfigNode,
+  render: RenderPatch,
+): Promise<readonly ConfigPatch[]> {
   const files = await findPatchFiles(topf, node);
   // Fetch them together, but report the first problem in their order.
   await Promise.allSettled(files.map((file) => topf.files.read(file)));
@@ -62,7 +66,7 @@ function filesBelow(folder: string, paths: readonly string[]): readonly string[]
   return paths.filter((path) => path.startsWith(folder)).sort((a, b) => compareBytes(walkOrder(a), walkOrder(b)));
 }
 
-async function readTemplate(file: string, topf: TopfFile, render: Render): Promise<readonly ConfigNode[]> {
+async function readTemplate(file: string, topf: TopfFile, render: RenderPatch): Promise<readonly ConfigNode[]> {
   const { text, ...lines } = await render(file);
   if (/^sops:/m.test(text))
     throw topfError({ origin: { file } }, "a template can't be encrypted", `Move its secrets to data in ${topf.file}.`);

@@ -19,7 +19,7 @@ import { readRequired } from "../../sops/read-with-references.ts";
 import { renderGoTemplate } from "../../templates/go/render-go-template.ts";
 import { type GoValue, Placeholder } from "../../templates/go/values.ts";
 import { readSecretsBundle, standInBundle } from "../read-secrets-bundle.ts";
-import { type Render, readPatches } from "./read-patches.ts";
+import { type RenderPatch, readPatches } from "./read-patches.ts";
 import { templateData } from "./template-data.ts";
 import {
   checkKeys,
@@ -45,7 +45,7 @@ export async function readTopfLayers(cluster: Cluster, node: Node, context: Rend
   const environment = await readEnvironment(cluster, node, context);
 
   const spent = { work: 0 };
-  const renderer = (schematicId: string): Render => {
+  const renderer = (schematicId: string): RenderPatch => {
     const data = templateData(topf, entry, { schematicId, talosVersion });
     return async (path) =>
       renderGoTemplate(await readRequired(path, topf.files), { file: path, data, environment, spent });
@@ -117,7 +117,7 @@ async function readEnvironment(cluster: Cluster, node: Node, context: RenderCont
   return new Map<string, GoValue>([...secrets, ...Object.entries(environment)]);
 }
 
-async function readSchematic(file: string, render: Render, context: RenderContext): Promise<DesiredSchematic> {
+async function readSchematic(file: string, render: RenderPatch, context: RenderContext): Promise<DesiredSchematic> {
   const { text, ...lines } = file.endsWith(".tpl")
     ? await render(file)
     : { text: await readRequired(file, context.files) };

@@ -13,14 +13,14 @@ const liveSchema = z.looseObject({
 });
 
 export type LiveObject = z.infer<typeof liveSchema>;
-export type Reader = StageView | StageContext;
+export type ObjectReader = StageView | StageContext;
 
 /**
  * Lists the objects in the cluster that match the query.
  *
  * A running stage retries, because installing a CNI can interrupt the API.
  */
-export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0], reader: Reader) {
+export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0], reader: ObjectReader) {
   const found = await ("ports" in reader
     ? retryKubernetes(() => reader.ports.probes.kubernetes.resources(query, reader), reader)
     : reader.probes.kubernetes.resources(query, reader));
@@ -28,7 +28,7 @@ export async function listLive(query: Parameters<KubernetesProbe["resources"]>[0
 }
 
 /** Reads the cluster's version of an object. Returns undefined if it doesn't exist. */
-export async function readLiveObject({ apiVersion, kind, metadata }: ManifestObject, reader: Reader) {
+export async function readLiveObject({ apiVersion, kind, metadata }: ManifestObject, reader: ObjectReader) {
   const [live] = await listLive(
     { apiVersion, kind, name: metadata.name, namespace: metadata.namespace ?? "default" },
     reader,
@@ -45,7 +45,7 @@ export const conditionOf = (live: LiveObject | undefined, name: string) =>
  *
  * Once Flux manages an object, the bootstrap files may be out of date.
  */
-export async function needsApply(object: ManifestObject, reader: Reader): Promise<boolean> {
+export async function needsApply(object: ManifestObject, reader: ObjectReader): Promise<boolean> {
   const live = await readLiveObject(object, reader);
   if (live === undefined) return true;
 

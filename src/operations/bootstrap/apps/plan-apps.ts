@@ -2,7 +2,7 @@
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Stage, StageContext, StageSource } from "../stage.ts";
-import { countOf, listLive, type Reader, underLock } from "./live-objects.ts";
+import { countOf, listLive, type ObjectReader, underLock } from "./live-objects.ts";
 import { type HelmfilePlan, planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
 import { type Release, releaseId } from "./read-releases.ts";
 import { readNotes, writeNotes } from "./stage-notes.ts";
@@ -81,7 +81,7 @@ async function install(release: Release, { callFor }: HelmfilePlan, context: Sta
  *
  * Helm keeps one Secret for each revision. It says `deployed` before helmfile has run the release's hooks.
  */
-async function observe(release: Release, cluster: Cluster, reader: Reader) {
+async function observe(release: Release, cluster: Cluster, reader: ObjectReader) {
   const secrets = { kind: "Secret", namespace: namespaceOf(release) };
   const revisions = await listLive({ ...secrets, apiVersion: "v1", labels: `owner=helm,name=${release.name}` }, reader);
   const find = (status: string) => revisions.find(({ metadata }) => metadata.labels["status"]?.startsWith(status));

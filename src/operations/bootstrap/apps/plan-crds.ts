@@ -4,7 +4,7 @@ import type { ManifestObject } from "../../../health/probes.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { waitWhile } from "../../execution/poll.ts";
 import type { Stage, StageSource } from "../stage.ts";
-import { applyObjects, conditionOf, countOf, listLive, type Reader } from "./live-objects.ts";
+import { applyObjects, conditionOf, countOf, listLive, type ObjectReader } from "./live-objects.ts";
 import { planHelmfiles, timeoutOf } from "./plan-helmfiles.ts";
 import { readNotes, writeNotes } from "./stage-notes.ts";
 import { objectSchema } from "./to-object.ts";
@@ -70,7 +70,7 @@ function parseDocument(text: string, file: string): readonly ManifestObject[] {
   }
 }
 
-async function findProblem(names: readonly string[], reader: Reader): Promise<string | undefined> {
+async function findProblem(names: readonly string[], reader: ObjectReader): Promise<string | undefined> {
   for (const name of names) {
     const [live] = await listLive({ apiVersion: "apiextensions.k8s.io/v1", kind, name }, reader);
     const { status, message } = conditionOf(live, "Established") ?? {};

@@ -2,7 +2,7 @@
 import { waitWhile } from "../../execution/poll.ts";
 import type { Stage, StageSource } from "../stage.ts";
 import { findAppsLayout } from "./find-layout.ts";
-import { conditionOf, type LiveObject, listLive, type Reader } from "./live-objects.ts";
+import { conditionOf, type LiveObject, listLive, type ObjectReader } from "./live-objects.ts";
 import { timeoutOf } from "./plan-helmfiles.ts";
 import { readReleases } from "./read-releases.ts";
 
@@ -30,12 +30,12 @@ export async function planFlux({ cluster, context: { files } }: StageSource): Pr
 }
 
 /** Lists the Kustomizations that no other one created. The apps below them can take hours to restore their data. */
-async function listRoots(reader: Reader): Promise<readonly LiveObject[]> {
+async function listRoots(reader: ObjectReader): Promise<readonly LiveObject[]> {
   const all = await listLive({ apiVersion: "kustomize.toolkit.fluxcd.io/v1", kind: "Kustomization" }, reader);
   return all.filter(({ metadata: { name, labels } }) => (labels["kustomize.toolkit.fluxcd.io/name"] ?? name) === name);
 }
 
-async function findProblem(reader: Reader): Promise<string | undefined> {
+async function findProblem(reader: ObjectReader): Promise<string | undefined> {
   const roots = await listRoots(reader);
   if (roots.length === 0) return "Flux has no Kustomization yet";
 
@@ -47,7 +47,7 @@ async function findProblem(reader: Reader): Promise<string | undefined> {
   return undefined;
 }
 
-function listSource({ spec, metadata }: LiveObject, reader: Reader) {
+function listSource({ spec, metadata }: LiveObject, reader: ObjectReader) {
   const { kind, name, namespace = metadata.namespace } = Object(Object(spec).sourceRef);
   return listLive({ apiVersion: "source.toolkit.fluxcd.io/v1", kind, name, namespace }, reader);
 }

@@ -2,7 +2,7 @@
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
 import type { StageContext } from "../stage.ts";
-import { applyObject, type Reader, readLiveObject } from "./live-objects.ts";
+import { applyObject, type ObjectReader, readLiveObject } from "./live-objects.ts";
 
 type Notes = Readonly<Record<string, string | undefined>>;
 
@@ -13,7 +13,7 @@ const configMap = ({ operations }: Cluster) => ({
 });
 
 /** Reads the notes that earlier stages have left in the cluster. They are empty if the ConfigMap doesn't exist. */
-export async function readNotes(cluster: Cluster, reader: Reader): Promise<Notes> {
+export async function readNotes(cluster: Cluster, reader: ObjectReader): Promise<Notes> {
   return Object((await readLiveObject(configMap(cluster), reader))?.["data"]);
 }
 

@@ -5,7 +5,7 @@
  */
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
-import { type Connection, readFirewall } from "../../../diff/firewall.ts";
+import { type IncomingConnection, readFirewall } from "../../../diff/firewall.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation, ObservedNode } from "../../../health/observation.ts";
@@ -14,7 +14,7 @@ import { isIp } from "../../../talos/fields/parse-scalar.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 
 /** A port that other nodes need. The source is the recommended rules in Talos' guide to its ingress firewall. */
-interface Flow extends Omit<Connection, "source"> {
+interface Flow extends Omit<IncomingConnection, "source"> {
   readonly title: string;
   readonly isUsed: (from: Node, to: Node, cluster: ClusterObservation) => boolean;
   readonly sourcesOf: (from: ObservedNode, cluster: ClusterObservation) => readonly string[];
@@ -80,7 +80,7 @@ export function gateFirewall(
 
 const isFirewallChange = (change: string) => /Network(Rule|DefaultAction)Config|kubespan/i.test(change);
 
-type Admits = (connection: Connection) => boolean;
+type Admits = (connection: IncomingConnection) => boolean;
 
 const maxNames = 3;
 

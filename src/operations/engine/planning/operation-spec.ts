@@ -92,7 +92,7 @@ export interface PreparePorts {
   readonly onProgress?: (progress: PlanProgress) => void;
   readonly concurrency?: number;
   /** The time limit of the job that executes the operation. */
-  readonly jobSeconds?: number;
+  readonly timeLimitSeconds?: number;
 }
 
 /** What the approver is asked to approve. */
@@ -179,7 +179,7 @@ export interface OperatePorts extends PreparePorts {
   /** Starts another run that resumes the operation, if that is possible. */
   readonly handOver?: (operationId: string) => Promise<void>;
   /** Set if this process is ended at a certain time. The operation then pauses before that. */
-  readonly job?: TimeLimit;
+  readonly timeLimit?: TimeLimit;
 }
 
 export interface OperationStart {

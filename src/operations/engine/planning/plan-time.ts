@@ -7,7 +7,7 @@ import type { ExecutablePlan } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "./operation-spec.ts";
 import { longestWork } from "./plan-batches.ts";
 
-interface TimeOptions extends Pick<PreparePorts, "jobSeconds"> {
+interface TimeOptions extends Pick<PreparePorts, "timeLimitSeconds"> {
   /** Whether the plan shows an estimate. */
   readonly isTimed?: boolean;
 }
@@ -39,15 +39,15 @@ function listWork({ passes = [] }: ExecutablePlan, { previous }: OperationSpec):
 }
 
 /** Counts the jobs. Undefined if one is enough. */
-function countRuns(batches: readonly ExpectedBatch[], { cluster }: OperationSpec, { jobSeconds }: TimeOptions) {
-  if (jobSeconds === undefined) return undefined;
+function countRuns(batches: readonly ExpectedBatch[], { cluster }: OperationSpec, { timeLimitSeconds }: TimeOptions) {
+  if (timeLimitSeconds === undefined) return undefined;
 
-  let jobs = 1;
+  let runs = 1;
   let usedSeconds = 0;
   for (const batch of batches) {
-    const isFull = usedSeconds > 0 && usedSeconds + reserveSeconds(cluster, batch.work !== "config") > jobSeconds;
-    if (isFull) jobs += 1;
+    const isFull = usedSeconds > 0 && usedSeconds + reserveSeconds(cluster, batch.work !== "config") > timeLimitSeconds;
+    if (isFull) runs += 1;
     usedSeconds = (isFull ? 0 : usedSeconds) + secondsOf(batch);
   }
-  return jobs === 1 ? undefined : jobs;
+  return runs === 1 ? undefined : runs;
 }

@@ -5,7 +5,7 @@ import { conclude, type Execution, type ExecutionResult, setState } from "../../
 import type { NodeTask } from "../../execution/node-task.ts";
 import { decide } from "../../rules/decide.ts";
 import { outdatesChecks } from "../../rules/judge-checks.ts";
-import type { Decision, Ending, Rollout, Situation } from "../../rules/rollout.ts";
+import type { Decision, Rollout, RolloutEnd, Situation } from "../../rules/rollout.ts";
 import { toWork } from "../../rules/work.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
@@ -68,7 +68,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
   }
 }
 
-function isEnding(decision: Decision): decision is Ending {
+function isEnding(decision: Decision): decision is RolloutEnd {
   return !["start", "wait", "settle", "blame", "run-before-jobs"].includes(decision.kind);
 }
 
@@ -78,7 +78,7 @@ function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerN
 }
 
 async function end(
-  { ending, seen }: { readonly ending: Ending; readonly seen: Situation },
+  { ending, seen }: { readonly ending: RolloutEnd; readonly seen: Situation },
   execution: Execution,
 ): Promise<ExecutionResult> {
   switch (ending.kind) {
