@@ -4,7 +4,7 @@ import type { World } from "../../simulators/github/world.ts";
 
 /** Finds the address in the line with which `setup` asks you to open its page. */
 export function findSetupPage(output: string): string | undefined {
-  return /^Open (http:\/\/localhost:\d+\/) in a browser/m.exec(output)?.[1];
+  return /(?<!\S)http:\/\/localhost:\d+\/(?=\s)/.exec(output)?.[0];
 }
 
 /** Reads the form on the page of `setup`. */
