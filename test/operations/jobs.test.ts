@@ -5,9 +5,8 @@ import { errorsOf } from "../../src/health/gate.ts";
 import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { jobManifest } from "../support/job-manifest.ts";
 import { memoryFiles } from "../support/memory-files.ts";
-import { sampleRange } from "../support/sample-in-fast-run.ts";
 import { atStep } from "../support/world/at-step.ts";
-import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { sceneWith, story } from "../support/world/scene-with-jobs.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import type { JobScript, World } from "../support/world/world.ts";
 
@@ -18,30 +17,11 @@ const upgrade = syncing({}, { talos: "v1.13.9" });
 const sysctl = syncing({}, { machine: needsNoReboot });
 const fails: JobScript = { end: { kind: "failed", reason: "exit code 1" }, log: ["connecting", "no monitor answers"] };
 const unpullable: JobScript = { ms: 0, end: { kind: "pending", reason: "ErrImagePull: not found" } };
-const nodes = [
-  { name: "m1", role: "controlplane" },
-  { name: "w1", role: "worker" },
-  { name: "w2", role: "worker" },
-] as const;
-
-/** Each Job is named after its time. */
-async function sceneWith(times: readonly string[], { settings = "", files, ...given }: SceneOptions = {}) {
-  const jobs = times.map((when) => ({ file: `${when}.yaml`, when }));
-  const options = {
-    nodes,
-    ...given,
-    settings: `${settings}    jobs: ${JSON.stringify(jobs)}\n`,
-    files: { ...Object.fromEntries(times.map((when) => [`${when}.yaml`, jobManifest(when)])), ...files },
-  };
-  return { ...(await operateScene(options)), options };
-}
 
 function script(world: World, scripts: Readonly<Record<string, JobScript>>): void {
   world.runsJob = (name) => scripts[name] ?? {};
 }
 
-/** The Jobs and the reboots, in order. */
-const story = ({ log }: World) => log.flatMap((line) => /^(?:job|reboot) (\S+)/.exec(line)?.[1] ?? []).join(" ");
 const having = ({ nodes }: World, text: string) =>
   nodes.filter(({ config }) => Buffer.from(config).includes(text)).map(({ node }) => node.name);
 
@@ -357,26 +337,5 @@ describe("the Job after", () => {
     const result = await operate("reboot w1");
     expect(result?.progress.reason?.message).toMatch(/can't start \(the pod of the earlier Job \S+ doesn't stop/);
     expect([story(world), world.record?.owesAfterJobs]).toEqual(["before", true]);
-  });
-
-  it.each([false, true])("is the last Job, and runs alone, after a kill at any write (after it: %s)", async (after) => {
-    const whole = await sceneWith(hooks);
-    const counted = whole.world.process("laptop");
-    await whole.operate("reboot workers", { process: counted });
-
-    // The first two writes acquire the lock and open the journal, and the last one releases the lock.
-    for (const at of sampleRange(3, counted.writes - 1)) {
-      const { world, operate, continue: resume } = await sceneWith(hooks);
-      const others: number[] = [];
-      world.runsJob = () => {
-        others.push(world.jobs.size);
-        return { ms: 5 * minute };
-      };
-      await operate("reboot workers", { process: world.process("first", { at, after }) });
-
-      expect((await resume())?.progress.state).toBe("succeeded");
-      expect(story(world)).toMatch(/^(before )+w1 (before )?w2( after)+$/);
-      expect([new Set(others), world.jobs.size]).toEqual([new Set([0]), 0]);
-    }
   });
 });

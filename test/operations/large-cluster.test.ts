@@ -97,7 +97,9 @@ describe("a worker that fails during an operation on many nodes", () => {
     const cutOff = afterWrite(scene, "uncordon m1", (world) => world.unreachable.add(failed));
     const result = await scene.operate("reboot all", cutOff);
 
-    expect(result?.progress.reason?.message).toContain(`Cannot check ${failed}, which was changed`);
+    const reason = { code: "waiting", message: expect.stringContaining(failed) };
+    expect(result?.progress).toMatchObject({ state: "paused", reason });
+    expect(result?.progress.reason?.hint).toMatch(new RegExp(`\`sync\`.*--exclude ${failed}`));
   });
 });
 

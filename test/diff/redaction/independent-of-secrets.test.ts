@@ -5,7 +5,6 @@ import { describe, expect, it } from "vitest";
 import { chooseCluster } from "../../../src/desired/cluster/choose-cluster.ts";
 import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
 import { readSettings } from "../../../src/desired/settings/read-settings.ts";
-import { describeParts } from "../../../src/operations/engine/planning/compare-digests.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { checkRunOutput } from "../../../src/report/plan/check-run-output.ts";
 import { renderComment } from "../../../src/report/plan/render-comment.ts";
@@ -248,8 +247,4 @@ describe("planChanges()", () => {
     const { text } = await publish({ ...scene, main: { logging }, head: { logging, sysctls: { a: "1" } } });
     expect(text).toContain(`\`${name}\``);
   });
-});
-
-it("describeParts() doesn't blame the secrets for a change of the live config", () => {
-  expect(describeParts(["live/a", "secrets/a", "secrets/b"])).toBe("the live config of a, the secrets of b");
 });

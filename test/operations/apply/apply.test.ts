@@ -1,19 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { OperationResult } from "../../../src/operations/operate.ts";
-import { sampleRange } from "../../support/sample-in-fast-run.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
-
-const live = `version: v1alpha1
-machine:
-  type: controlplane
-  sysctls:
-    vm.max_map_count: "1"
-cluster:
-  clusterName: main
-`;
-const sysctl = live.replace('"1"', '"2"');
-/** Needs a reboot: simulated nodes see that from the marker, the plan from the path. */
-const files = live.replace("  sysctls:", "  env:\n    MARK: needs-reboot\n  sysctls:");
+import { files, live, sysctl, text } from "./configs.ts";
 
 const states = (result: OperationResult | undefined) =>
   result?.progress.nodes.map(({ name, state }) => `${name} ${state}`);
@@ -22,7 +10,6 @@ const steps = (result: OperationResult | undefined, node: string) =>
     .find(({ name }) => name === node)
     ?.steps.map(({ name }) => name)
     .join(" ");
-const text = (config: Uint8Array) => Buffer.from(config).toString();
 
 describe("operate() apply", () => {
   it("does nothing without a diff", async () => {
@@ -131,21 +118,6 @@ describe("operate() apply", () => {
     const result = await scene.continue();
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "plan_changed" } });
     expect(text(scene.world.at("m2").config)).toContain("other");
-  });
-
-  it("resumes a change with a reboot that was killed at any write", async () => {
-    const counted = await operateScene({ config: live, desired: files });
-    const process = counted.world.process("laptop");
-    await counted.operate("apply all", { process });
-    for (const at of sampleRange(3, process.writes)) {
-      const scene = await operateScene({ config: live, desired: files });
-      await scene.operate("apply all", { process: scene.world.process("first", { at, after: at % 2 === 0 }) });
-      const result = await scene.continue();
-      expect(result?.progress.reason, `killed at write ${at}`).toBeUndefined();
-      expect(scene.world.nodes.map(({ config, cordon }) => [text(config).includes("needs-reboot"), cordon])).toEqual(
-        scene.world.nodes.map(() => [true, undefined]),
-      );
-    }
   });
 });
 

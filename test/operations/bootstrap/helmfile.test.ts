@@ -58,13 +58,14 @@ describe("bootstrap apps", () => {
   test.each([
     { helm: "v3.19.0+g3d8990f", helmfile: "v1.1.7", errors: [] },
     { helm: "v4.0.1", helmfile: "1.10.0", errors: [] },
-    { helm: "v4.0.1", helmfile: "v1.1.7", errors: ["helmfile 1.1.7 is too old"] },
-    { helm: "v3.9.0", helmfile: "0.166.0", errors: ["helm 3.9.0 is too old", "helmfile 0.166.0 is too old"] },
-    { helm: "v4.0.1", errors: ["helmfile isn't on the PATH, or doesn't start"] },
+    { helm: "v4.0.1", helmfile: "v1.1.7", errors: [/^helmfile 1\.1\.7 /] },
+    { helm: "v3.9.0", helmfile: "0.166.0", errors: [/^helm 3\.9\.0 /, /^helmfile 0\.166\.0 /] },
+    { helm: "v4.0.1", errors: [/^helmfile \D*PATH/] },
   ])("checks helm $helm and helmfile $helmfile in the plan", async ({ errors, ...versions }) => {
     const path = await installScripts(Object.entries(versions).map(([name, version]) => [name, `echo ${version}`]));
     const { findings } = await (await startApps(helmfile(release("web")), { path })).plan("apps");
-    expect(findings).toMatchObject(errors.map((message) => ({ code: "helm_unusable", severity: "error", message })));
+    const messages = errors.map((error) => expect.stringMatching(error));
+    expect(findings).toMatchObject(messages.map((message) => ({ code: "helm_unusable", severity: "error", message })));
   });
 
   test("asks only for versions in the plan, and installs nothing if helmfile lists an unplanned release", async () => {

@@ -1,9 +1,7 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { gateBootEntries } from "../../../src/health/gates/gate-boot-entries.ts";
 import { factsOf, viewOf } from "../../../src/operations/execution/node-task.ts";
 import { upgradeOperation } from "../../../src/operations/upgrade/definition.ts";
-import { sampleRuns } from "../../support/sample-in-fast-run.ts";
 import { nextImage, operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsReboot, since112, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 
@@ -239,37 +237,4 @@ test("the wait for a node that Talos reverted ends with what the node runs", asy
   const steps = (await scene.operate(upgrade))?.progress.nodes[0]?.steps;
 
   expect(steps?.find(({ state }) => state === "failed")?.detail).toContain("v1.13.8");
-});
-
-test("no series of killed commands costs a node its working Talos, and a sync ends each", async () => {
-  const other = "upgrade w1 --version v1.13.10";
-  const attempt = fc.record({
-    line: fc.constantFrom(
-      upgrade,
-      `${upgrade} --stage`,
-      other,
-      `${other} --stage`,
-      "rollback w1",
-      "reboot w1",
-      "sync w1",
-    ),
-    kill: fc.record({ at: fc.integer({ min: 6, max: 30 }), after: fc.boolean() }),
-    fault: fc.constantFrom(undefined, "install-fails", "reboot-refused", "rolls-back"),
-  });
-  const property = fc.asyncProperty(fc.array(attempt, { minLength: 2, maxLength: 5 }), async (attempts) => {
-    const scene = await operateScene(syncing({}, {}));
-    const { world } = scene;
-    for (const { line, kill, fault } of attempts) {
-      world.at("w1").fault = fault;
-      await scene.operate(line, { process: world.process(line, kill) });
-      await world.time.elapse(90_000);
-    }
-    world.at("w1").fault = undefined;
-
-    expect((await scene.operate("sync w1 --allow downgrade"))?.progress.reason).toBeUndefined();
-    expect(world.at("w1")).toMatchObject({ runs: { version: "v1.13.8" }, isPending: false });
-    expect(world.violations).toEqual([]);
-  });
-
-  await fc.assert(property, { numRuns: sampleRuns(60), seed: 1 });
 });

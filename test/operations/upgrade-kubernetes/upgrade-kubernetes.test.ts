@@ -1,45 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { sampleRange } from "../../support/sample-in-fast-run.ts";
-import { operateScene, type Scene, type SceneOptions } from "../../support/world/operate-scene.ts";
+import type { Scene } from "../../support/world/operate-scene.ts";
 import type { Fault } from "../../support/world/world.ts";
-
-const line = "upgrade-k8s v1.34.2";
-
-/** The config of every node. Workers ignore the control plane images. */
-const configOf = (version: string) => `machine:
-  # stays
-  kubelet:
-    image: ghcr.io/siderolabs/kubelet:${version}
-cluster:
-  apiServer:
-    image: registry.k8s.io/kube-apiserver:${version} # stays, too
-  controllerManager:
-    image: registry.k8s.io/kube-controller-manager:${version}
-  scheduler:
-    image: registry.k8s.io/kube-scheduler:${version}
-  proxy:
-    image: registry.k8s.io/kube-proxy:${version}
-`;
-
-const scene = (options: SceneOptions = {}) =>
-  operateScene({
-    config: configOf("v1.34.1"),
-    settings: "    snapshots: { beforeControlPlanes: false }\n",
-    ...options,
-  });
-
-function expectDone({ world }: Scene): void {
-  expect(world.violations).toEqual([]);
-  for (const { node, config, components } of world.nodes) {
-    const text = Buffer.from(config).toString();
-    const isControlPlane = node.role === "controlplane";
-    expect(text.replaceAll(/v1\.34\.\d/g, ""), "nothing but versions was changed").toBe(configOf(""));
-    expect([...components.values()].every(({ image, ready }) => ready && image.endsWith(":v1.34.2"))).toBe(true);
-    expect(text.split("v1.34.2").length - 1).toBe(isControlPlane ? 5 : 1);
-  }
-  expect(world.proxy.image).toBe("registry.k8s.io/kube-proxy:v1.34.2");
-  expect(world).toMatchObject({ record: undefined, lease: undefined });
-}
+import { configOf, expectDone, line, scene } from "./scene.ts";
 
 const states = (result: Awaited<ReturnType<Scene["operate"]>>) =>
   result?.progress.nodes.map(({ name, state }) => `${name} ${state}`);
@@ -198,23 +160,5 @@ describe("operate() upgrade-k8s", () => {
     cluster.world.goDown(cluster.world.at("m3"), "off");
     const result = await cluster.operate(line);
     expect(result?.progress).toMatchObject({ state: "refused", reason: { code: "gate_refused" } });
-  });
-});
-
-describe("continueOperation() of upgrade-k8s", () => {
-  it.each([false, true])("ends at the target from every write at which it was killed (after it: %s)", async (after) => {
-    const first = await scene();
-    const process = first.world.process("laptop");
-    await first.operate(line, { process });
-    expect(process.writes).toBeGreaterThan(50);
-    for (const at of sampleRange(after ? 2 : 3, process.writes)) {
-      const cluster = await scene();
-      const killed = await cluster.operate(line, { process: cluster.world.process("first", { at, after }) });
-      expect(killed).toBeUndefined();
-      const result = await cluster.continue();
-      expect(result?.progress.reason, `killed at write ${at}`).toBeUndefined();
-      expect(result?.progress.state).toBe("succeeded");
-      expectDone(cluster);
-    }
   });
 });
