@@ -93,7 +93,10 @@ describe.concurrent("an unrelated pull request", () => {
     expect((await run()).comments).toEqual([forged.body, expect.stringContaining("vm.swappiness")]);
 
     push({ "metal/tuning/sysctls.txt": orchard["metal/tuning/sysctls.txt"] });
-    expect((await run()).comments).toEqual([forged.body, expect.stringContaining("No changes for Talos")]);
+    const { comments, checks } = await run();
+    expect(comments).toEqual([forged.body, expect.stringContaining(`${issue.pull?.headSha.slice(0, 7)}`)]);
+    expect(comments[1]).not.toContain("vm.swappiness");
+    expect(checks).toEqual(["talos plan / orchard: success"]);
   });
 
   it.each<{ name: string; edits: Edits }>([

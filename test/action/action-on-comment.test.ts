@@ -78,7 +78,7 @@ describe.concurrent("action on issue_comment", () => {
     expect(answer).toMatch(/`[0-9a-f]{64}`/);
     expect(answer).toContain("/talos diff [nodes…]");
     expect(answer).toContain("/talos upgrde all\n       ^^^^^^\n");
-    expect(answer).toContain("Did you mean");
+    expect(answer).toContain("`upgrade`?");
   });
 
   it("answers status, health and etcd status without changing anything", async () => {
@@ -89,7 +89,7 @@ describe.concurrent("action on issue_comment", () => {
     expect(run.exitCode).toBe(0);
     expect(answer).toMatch(/`talos-m02` \| control plane \| 🟡 ready, different version \| `v1\.11\.3 → v1\.11\.\d+`/);
     expect(answer).toContain("**main**: healthy");
-    expect(answer).toContain("**main**: 3 of 3 members healthy, quorum 2");
+    expect(answer).toMatch(/\*\*main\*\*: 3 \D+ 3 \D+ 2/);
     expect(scene.cluster.writes()).toEqual([]);
     expectNoSecrets(scene, run);
   });
@@ -124,7 +124,7 @@ describe.concurrent("action on issue_comment", () => {
     const { event } = comment(scene, body);
     const run = await scene.run(event);
     expect(run).toMatchObject({ exitCode: 0, summary: "", outputs: {} });
-    expect(run.log).toContain("Nothing to do");
+    expect(run.log.trim().split("\n")).toEqual([expect.stringMatching(/^\w/)]);
     expect(scene.server.requests).toEqual([]);
   });
 });

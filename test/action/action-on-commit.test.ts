@@ -58,7 +58,11 @@ describe.concurrent("action on schedule", () => {
     const first = await look();
     expect(first).toMatchObject({ exitCode: 0, outputs: { changed: "true" } });
     const [issue] = scene.repository.issues.values();
-    expect(issue).toMatchObject({ state: "open", title: "Drift in main" });
+    expect(issue).toMatchObject({
+      state: "open",
+      title: expect.stringContaining("main"),
+      body: expect.stringContaining("<!-- talos-chatops issue main -->"),
+    });
     expect(issue?.body).toMatch(/mtu: "?1500/);
     await look();
     expect(scene.repository.issues.size).toBe(1);
@@ -81,7 +85,9 @@ describe.concurrent("action on schedule", () => {
     const run = await scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
 
     const [issue] = scene.repository.issues.values();
-    expect(issue?.body).toContain("`main`: not in effect on 3 nodes");
+    expect(issue?.body).toMatch(/`main`: \D+ 3 nodes/);
+    const [plan] = JSON.parse(run.outputs["result"] ?? "").plans;
+    expect(plan.nodes).toMatchObject(Array(3).fill({ changeCount: 0, notes: [{ code: "config_not_in_effect" }] }));
     expect(issue?.body).toContain("KernelParamSpecController");
     expectNoSecrets(scene, run);
   });
@@ -91,7 +97,9 @@ describe.concurrent("action on schedule", () => {
     await scene.cluster.node("talos-m03").stop();
     const run = await scene.run(scheduleEvent(scene.from), { inputs: { "fail-on-unreachable": "true" } });
     expect(run.exitCode).toBe(1);
-    expect([...scene.repository.issues.values()]).toMatchObject([{ title: "The scheduled diff failed" }]);
+    expect([...scene.repository.issues.values()]).toMatchObject([
+      { body: expect.stringContaining("<!-- talos-chatops issue drift -->") },
+    ]);
   });
 
   it("fails without a talosconfig", async () => {

@@ -16,7 +16,7 @@ describe.concurrent("action on pull_request", () => {
     const [check] = scene.repository.checkRuns.values();
     expect(check).toMatchObject({ headSha: issue.pull?.headSha, status: "completed", name: "talos plan / main" });
     expect(run.summary).toMatch(/mtu: "?9000/);
-    expect(run.log).toContain(`at ${issue.pull?.headSha.slice(0, 7)}`);
+    expect(run.log).toContain(`${issue.pull?.headSha.slice(0, 7)}`);
     expectNoSecrets(scene, run);
   });
 
@@ -180,7 +180,7 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     expect(run.exitCode).toBe(0);
     expect(issue.comments).toHaveLength(1);
-    expect(run.log).toContain("secondary rate limit");
+    expect(run.log).toMatch(/secondary .* 1 s/);
   });
 
   it("marks the check run as cancelled", async () => {

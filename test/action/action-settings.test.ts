@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { type HttpService, startHttpService } from "../../simulators/services/start-http-service.ts";
+import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
 import { atEnd } from "../support/at-end.ts";
 import { node, openPull, type Scene, settings, shows, start } from "../support/drive-action.ts";
 
@@ -46,10 +47,9 @@ describe.concurrent("action settings and inputs", () => {
     const scene = await start();
     const issue = openPull(scene, { path: settings, change: () => "clusters: { stolen: {} }\n" });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
-    expect(JSON.parse(run.outputs["result"] ?? "")).toMatchObject({
-      plans: [{ cluster: "main", notes: [{ code: "settings_changed" }] }],
-    });
-    expect(issue.comments[0]?.body).toContain("default branch");
+    const { plans } = JSON.parse(run.outputs["result"] ?? "");
+    expect(plans).toMatchObject([{ cluster: "main", notes: [{ code: "settings_changed" }] }]);
+    expect(issue.comments[0]?.body).toContain(escapeMarkdown(plans[0].notes[0].message));
   });
 
   it("names a changed patch that no node reads in a live plan", async () => {

@@ -8,8 +8,8 @@ const path = "talos/machineconfig.yaml.j2";
 
 async function plan(scene: ChatopsScene, issue = scene.issue, options = {}) {
   expectNoSecrets(scene, await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), options));
-  const body = issue.comments.find((comment) => comment.body.includes("Talos plan for"))?.body ?? "";
-  const [own, pending] = body.split("<details><summary><b>Already pending on the default branch");
+  const body = issue.comments.find((comment) => comment.body.startsWith("<!-- talos-chatops plan"))?.body ?? "";
+  const [own, pending] = body.split(/<details><summary><b>[^<]*<\/b> · /);
   const [, headline, , forecast] = body.split("\n");
   return { headline, forecast, own, pending, check: [...scene.repository.checkRuns.values()].at(-1) };
 }
@@ -23,15 +23,13 @@ describe.concurrent("the plan comment", () => {
         `${text}    onMerge: sync\n    windows: [{ from: "${hour(5)}", to: "${hour(7)}", timezone: UTC }]\n`,
     });
     const { headline, forecast, own, pending } = await plan(scene);
-    expect(headline).toMatch(/: 1 of 3 nodes changes; other changes are pending$/);
-    expect(forecast).toMatch(
-      /Merging starts .* already pending\*\*: 1 reboot, only `talos-m02`, about 4 min .*\. ⏳ .*maintenance window/,
-    );
+    expect(headline).toMatch(/: 1 \D+ 3 \D+; \D+$/);
+    expect(forecast).toMatch(/^\*\*[^*]+\*\*: 1 reboot, [^`]*`talos-m02`, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
     expect(own).toMatch(shows("mtu", 9000, 1400));
     expect(own).toContain("\n/talos sync\n");
-    expect(own).not.toMatch(/v1\.11\.4` →|installer|behind/);
-    expect(own).toContain("**yes**, for pending changes");
-    expect(pending).toMatch(/\*\*yes\*\*, to upgrade.*^\+\s*image: /ms);
+    expect(own).not.toMatch(/v1\.11\.4` →|installer|⛔/);
+    expect(own).toMatch(/`talos-m02` \|.*\| \*\*yes\*\*/);
+    expect(pending).toMatch(/\*\*yes\*\*.*v1\.11\.4` →.*^\+\s*image: /ms);
     expect(pending).not.toContain("mtu");
   });
 
@@ -43,7 +41,7 @@ describe.concurrent("the plan comment", () => {
     const { own, check } = await plan(scene, openPull(scene, { branch: "renovate", path, change }));
 
     expect(own).toContain("may change | `Deployment kube-system/coredns`");
-    expect(own).toContain("talos-m01 goes down without a drain");
+    expect(own).toContain("<summary>⚠️ talos-m01 ");
     expect(check?.output.summary).toMatch(/receipt \d+ \S+ \w{64} \w{16}(,\w{16})+ -->/);
   });
 
@@ -54,24 +52,24 @@ describe.concurrent("the plan comment", () => {
     const issue = openPull(scene, { branch: "next", change: (text) => text.replace("mtu: 9000", "mtu: 1300") });
     scene.world.push(scene.repository, "main", { "README.md": "Newer" });
     const { forecast, own, pending } = await plan(scene, issue);
-    expect(forecast).toMatch(/^Merging changes no node.*no reboot.*about \d+ min\..*Blocked now.*alice has locked/);
+    expect(forecast).toMatch(/`\/talos sync`.*no reboot.*\d+ min\b.*⛔.*alice/);
     expect(own).toMatch(/^-mtu: <not in Git>\n\+mtu: 1300$/m);
-    expect(own).not.toContain("behind the default branch");
+    expect(own).toContain("\n/talos sync --dry-run\n");
     expect(pending).toBeUndefined();
   });
 });
 
 describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => {
-  const unsupported = "has Kubernetes 1.35, but Talos v1.11.5 supports 1.29 to 1.34";
+  const unsupported = /1\.35\D+1\.11\.5\D+1\.29\D+1\.34/;
   it.each([
     {
       version: "v1.34.4",
       hasTalosconfig: true,
       conclusion: "success",
-      line: /no reboot, 3 nodes in the order.*Nothing blocks/,
+      line: /no reboot, 3 [^⛔⏳⚠]+$/u,
     },
-    { version: "v1.35.0", hasTalosconfig: true, conclusion: "failure", line: /Blocked now.*1\.35/ },
-    { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^\[Kubernetes release notes\].*#v1350/ },
+    { version: "v1.35.0", hasTalosconfig: true, conclusion: "failure", line: /⛔.*1\.35/ },
+    { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^\[Kubernetes [^\]]+\].*#v1350/ },
   ])(
     "is a $conclusion for $version (nodes: $hasTalosconfig)",
     async ({ version, hasTalosconfig, conclusion, line }) => {
@@ -83,7 +81,7 @@ describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => 
       });
       const { check, forecast } = await plan(scene, issue, { hasTalosconfig });
       expect(check).toMatchObject({ name: "talos plan / main", conclusion });
-      expect(check?.output.summary?.includes(unsupported)).toBe(conclusion === "failure");
+      expect(unsupported.test(check?.output.summary ?? "")).toBe(conclusion === "failure");
       expect(forecast).toMatch(line);
     },
   );

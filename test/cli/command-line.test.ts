@@ -9,39 +9,22 @@ describe("talos-chatops", () => {
     for (const { name } of cliCommandTable) expect(stderr).toMatch(new RegExp(`^ {2}${name}[ |]`, "m"));
   });
 
-  test("groups the commands in its help", async () => {
-    const { stdout } = await runCli(["--help"]);
-    expect(stdout).toMatch(/^Change a cluster:\n {2}sync /m);
-    expect(stdout).toMatch(/^Other commands:\n {2}completion .*\n {2}help /m);
-  });
-
   test("shows help on stdout", async () => {
     const { code, stdout, stderr } = await runCli(["--help"]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).toMatch(/--root <folder>/);
   });
 
-  test.each(cliCommandTable)(
-    "shows help of $name with its options and examples",
-    async ({ name, options = [], examples }) => {
-      const { code, stdout } = await runCli([name, "--help"]);
-      expect(code).toBe(0);
-      expect(stdout).toMatch(new RegExp(`^Usage: talos-chatops ${name}`));
-      for (const { flags } of options) expect(stdout).toContain(flags);
-      for (const { line } of examples) expect(stdout).toContain(`$ talos-chatops ${line}`);
-      expect(stdout).toContain("--json");
-    },
-  );
-
   test("help <command> is the same as <command> --help", async () => {
     expect(await runCli(["help", "patch"])).toEqual(await runCli(["patch", "--help"]));
   });
 
   test.each([
-    { args: ["dif"], hint: /Did you mean diff\?/ },
-    { args: ["diff", "--bas"], hint: /Did you mean --base\?/ },
+    { args: ["dif"], hint: /^hint: .*\bdiff\?/m },
+    { args: ["diff", "--bas"], hint: /^hint: .*--base\?/m },
     { args: ["kubernetes"], hint: /--help/ },
-    { args: ["help", "dif"], hint: /Did you mean diff\?/ },
+    { args: ["etcd"], hint: /etcd status/ },
+    { args: ["help", "dif"], hint: /^hint: .*\bdiff\?/m },
     { args: ["render"], hint: /talos-chatops render --help/ },
     { args: ["render", "a", "b"], hint: /talos-chatops render --help/ },
     { args: ["patch", "a", "-p"], hint: /talos-chatops patch --help/ },

@@ -62,6 +62,6 @@ describe("talos-chatops completion", () => {
   test("refuses an unknown shell", async () => {
     const { code, stderr } = await runCli(["completion", "zhs"]);
     expect(code).toBe(1);
-    expect(stderr).toContain("Did you mean zsh?");
+    expect(stderr).toMatch(/^hint: (?!.*bash).*\bzsh\b/m);
   });
 });

@@ -3,10 +3,10 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { callCli } from "../support/call-cli.ts";
 import { powerOff, powerOn, wipeEtcd } from "../support/etcd-scenarios.ts";
 import { exampleRepository } from "../support/example-repository.ts";
 import { ManualClock } from "../support/manual-clock.ts";
-import { runCli } from "../support/run-cli.ts";
 import { openTalosApi } from "../support/talos-api.ts";
 
 const [m1, m2, m3] = ["talos-m01", "talos-m02", "talos-m03"];
@@ -25,7 +25,7 @@ async function start() {
   const [talosconfig, snapshots] = [join(root, "..", "talosconfig"), join(root, "..", "snapshots")];
   await writeFile(talosconfig, cluster.talosconfig);
   const run = async (...args: readonly string[]) => {
-    const { code, stdout, stderr } = await runCli([...args, "--root", root, "--talosconfig", talosconfig]);
+    const { code, stdout, stderr } = await callCli([...args, "--root", root, "--talosconfig", talosconfig]);
     return `exit ${code}: ${stdout}${stderr}`.replace(/\s+/g, " ");
   };
   return {

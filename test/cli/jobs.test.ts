@@ -23,9 +23,9 @@ test("shows the redacted log of a failed Job, and continue runs the fixed one", 
   cluster.kubernetes.setProgram("broken:v1", () => ({ exitCode: 2, log: [`refused ${token} at last`] }));
 
   const failed = await run("reboot", "gpu-1", "--yes");
-  expect(failed.stdout).toContain("The Job default/before (before:v1) runs before the first node.");
+  expect(failed.stdout).toContain("default/before (before:v1)");
   expect(failed.stderr).toMatch(/job-before done.*: default\/before: before is fine/);
-  expect(failed.stdout).toContain("The Job default/broken after the operation has failed (exit code 2)");
+  expect(failed.stdout).toMatch(/default\/broken .*\(.* 2\)/);
   expect(failed.stdout).toMatch(/\| refused <\w+> at last/);
   expect(failed.code).toBe(1);
 
@@ -55,10 +55,11 @@ test("a simulated Job without a program passes", async () => {
 
 test("health says that it hasn't run a check Job, and validate reads its manifest", async () => {
   const { cluster, root, run } = await startWithJobs(["check"]);
-  expect((await run("health")).stdout).toContain("The check Job check.yaml wasn't run");
+  const { findings } = JSON.parse((await run("health", "--json")).stdout);
+  expect(findings).toMatchObject([{ code: "check_not_run", message: expect.stringContaining("check.yaml") }]);
   expect(cluster.kubernetes.list("jobs")).toEqual([]);
 
   await writeFile(join(root, "check.yaml"), "kind: Pod\n");
-  const { code, stdout } = await runCli(["validate", "--root", root]);
-  expect([code, stdout]).toEqual([1, expect.stringContaining("kind must be Job")]);
+  const { code, stdout } = await runCli(["validate", "--root", root, "--json"]);
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/"message": ".*\bkind\b.*\bJob\b/)]);
 });

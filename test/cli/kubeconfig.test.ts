@@ -36,7 +36,7 @@ test("kubeconfig keeps other clusters, and uses a node's address until the endpo
 
   cluster.view.kubernetesEndpoint = "https://127.0.0.1:1";
   const first = await run("kubeconfig");
-  expect(first).toMatchObject({ code: 0, stderr: "", stdout: expect.stringContaining("doesn't answer yet") });
+  expect(first).toMatchObject({ code: 0, stderr: "", stdout: expect.stringContaining("https://127.0.0.1:1 ") });
   const saved = parse(await readFile(path, "utf8"));
   expect(saved).toMatchObject(withOwn(cluster.kubernetes.servers[0]));
   expect(first.stdout).not.toContain(saved.users[1].user["client-key-data"]);

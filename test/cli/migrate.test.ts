@@ -14,9 +14,9 @@ import { readCommandLine } from "../../src/cli/program.ts";
 import { createOutput } from "../../src/cli/terminal/output.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { callCli } from "../support/call-cli.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
 import { readFolder } from "../support/render-repository.ts";
-import { runCli } from "../support/run-cli.ts";
 import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
 import { talhelperFixture as fixture } from "../support/talhelper-repository.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
@@ -222,7 +222,7 @@ describe("talos-chatops migrate, from talhelper", () => {
     const environment = { ...withKey, TALOSCONFIG: join(root, "talosconfig") };
     writeFileSync(environment.TALOSCONFIG, simulated.talosconfig);
     expect(await cli(root, "migrate --check", environment)).toMatchObject({ code: 0, stderr: "" });
-    expect(await runCli(["migrate"], { directory, environment })).toMatchObject({
+    expect(await callCli(["migrate"], { directory, environment })).toMatchObject({
       code: 2,
       stdout: expect.stringContaining("other.local"),
     });

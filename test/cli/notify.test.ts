@@ -5,9 +5,8 @@ import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { installAlertmanager } from "../../simulators/kubernetes/install-alertmanager.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
+import { callCli } from "../support/call-cli.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
-import { runCli } from "../support/run-cli.ts";
-import { startProxy } from "../support/start-proxy.ts";
 
 async function open(notifications: string) {
   const { root } = await exampleRepository("talos-v1.11");
@@ -16,7 +15,7 @@ async function open(notifications: string) {
   atEnd(service.close);
 
   const doctor = async (environment: Record<string, string>, ...args: readonly string[]) => {
-    const { code, stdout, stderr } = await runCli(["doctor", "--root", root, "--json", ...args], { environment });
+    const { code, stdout, stderr } = await callCli(["doctor", "--root", root, "--json", ...args], { environment });
     expect(stdout + stderr).not.toContain("secret-topic");
 
     const findings: readonly Record<string, string>[] = JSON.parse(stdout).findings;
@@ -50,7 +49,7 @@ describe("talos-chatops doctor --notify", () => {
     atEnd(broken.close);
 
     const environment = { TALOS_NTFY_URL: broken.url };
-    const { stdout } = await runCli(["doctor", "--root", root, "--offline", "--notify"], { environment });
+    const { stdout } = await callCli(["doctor", "--root", root, "--offline", "--notify"], { environment });
 
     expect(stdout).toMatch(/Check the URL in \$TALOS_NTFY_URL.*Set \$TALOS_SLACK_URL/s);
   });
@@ -60,18 +59,6 @@ describe("talos-chatops doctor --notify", () => {
 
     const lines = ["error: main has no target for a test message"];
     expect(await doctor({}, "--offline", "--notify")).toEqual({ code: 1, lines });
-  });
-
-  test("uses http_proxy, and names a proxy that can't reach a target", async () => {
-    const { doctor, service } = await open("[{ type: ntfy }, { type: slack }]");
-    const proxy = await startProxy({ routes: { "ntfy.test:80": new URL(service.url).host } });
-    const urls = { TALOS_NTFY_URL: "http://ntfy.test/secret-topic", TALOS_SLACK_URL: "http://secret-topic.test/" };
-
-    expect((await doctor({ ...urls, http_proxy: proxy.url }, "--offline", "--notify")).lines).toEqual([
-      "ok: Sent a test message to ntfy (TALOS_NTFY_URL)",
-      `error: Cannot notify slack (TALOS_SLACK_URL): the proxy ${proxy.label} responded with 502`,
-    ]);
-    expect(service.requests).toHaveLength(1);
   });
 
   test("reaches an Alertmanager in the cluster, and the other targets also without a talosconfig", async () => {

@@ -29,7 +29,8 @@ test("talos-chatops reboots workers in batches, by the zones of their Nodes", as
   onTestFinished(watchCluster(simulated, { workerLimit: { workers: 3, zones } }));
   const talosconfig = join(root, "..", "talosconfig");
   await writeFile(talosconfig, simulated.talosconfig);
-  const run = (flag: string) => runCli(["reboot", "workers", flag, "--root", root, "--talosconfig", talosconfig]);
+  const run = (...flags: string[]) =>
+    runCli(["reboot", "workers", ...flags, "--root", root, "--talosconfig", talosconfig]);
 
   const nodeWrites: (string | undefined)[] = [];
   simulated.kubernetes.log.onRequest(({ verb, resource, name }) => {
@@ -39,8 +40,14 @@ test("talos-chatops reboots workers in batches, by the zones of their Nodes", as
   // A cordon and an uncordon each.
   expect(nodeWrites.slice(0, 4).sort()).toEqual(["gpu-1", "gpu-1", "gpu-2", "gpu-3"]);
 
-  // The first run has measured the time.
-  const { stdout } = await run("--dry-run");
-  expect(stdout).toContain("4 nodes, up to 3 workers at a time");
-  expect(stdout).toMatch(/3 batches\. Zone rack-1: 1, 2\. Zone rack-2: 1\..*It takes about \d+ min\./s);
+  const { batches, estimate } = JSON.parse((await run("--dry-run", "--json")).stdout);
+  expect(batches).toMatchObject({
+    maxUnavailable: 3,
+    list: [
+      { zone: "rack-1", nodes: ["gpu-1"] },
+      { zone: "rack-1", nodes: ["gpu-2", "gpu-3"] },
+      { zone: "rack-2", nodes: ["gpu-4"] },
+    ],
+  });
+  expect(estimate.minutes).toBeGreaterThan(0);
 });

@@ -19,7 +19,7 @@ describe("talos-chatops, changing a cluster", () => {
     });
     const [code] = await once(child, "close");
     expect(code).toBe(130);
-    expect(stderr).toContain("Stopping after the current node");
+    expect(stderr).toContain("Ctrl-C");
     expect(stdout).toMatch(/^ {2}k8s-\d +done/m);
     expect(stdout).toMatch(/^ {2}k8s-\d +not started/m);
     const rest = await runCopied(copyCommand(stdout, "continue"));
@@ -59,9 +59,9 @@ describe("talos-chatops, changing a cluster", () => {
       });
       return run(...args);
     };
-    const countdown = { code: 0, stderr: expect.stringContaining("expires within 10 s") };
-    const abort = await runAfterKill("abort");
-    expect(abort).toMatchObject({ code: 1, stderr: expect.stringMatching(/No process received/) });
+    const countdown = { code: 0, stderr: expect.stringMatching(/\b10 s\b/) };
+    const abort = await runAfterKill("abort", "--json");
+    expect([abort.code, JSON.parse(abort.stdout).error.code]).toEqual([1, "nothing_to_continue"]);
     expect(copyCommand(abort.stderr, "continue")).toBe(`talos-chatops continue ${reach.join(" ")}`);
     expect(await runAfterKill("unlock", "--yes")).toMatchObject(countdown);
     expect(await runAfterKill("continue", "--yes")).toMatchObject(countdown);

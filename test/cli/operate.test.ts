@@ -52,12 +52,14 @@ describe("talos-chatops, changing a cluster", () => {
       ["reset", "gpu-1"],
       ["reset", "gpu-1", "--yes"],
     ]) {
-      const { code, stderr } = await run(...args);
-      expect(code).toBe(1);
-      expect(stderr).toMatch(/error: Nothing was changed/);
+      const { code, stdout } = await run(...args, "--json");
+      expect([code, JSON.parse(stdout).error.code]).toEqual([1, "confirmation_missing"]);
     }
     const wrong = await run("reset", "gpu-1", "--yes", "--confirm", "k8s-1", "--json");
-    expect(JSON.parse(wrong.stdout).error).toMatchObject({ code: "command_invalid", hint: "Did you mean gpu-1?" });
+    expect(JSON.parse(wrong.stdout).error).toMatchObject({
+      code: "command_invalid",
+      hint: expect.stringContaining("gpu-1?"),
+    });
     expect(cluster.writes()).toEqual([]);
   });
 
@@ -65,7 +67,7 @@ describe("talos-chatops, changing a cluster", () => {
     const { run } = await start();
     const { code, stderr } = await run("reboot", "gpu-1,k8s-9", "--yes");
     expect(code).toBe(1);
-    expect(stderr).toMatch(/ {2}reboot gpu-1,k8s-9\n {15}\^{5}\nerror: Unknown node: k8s-9\nhint: Did you mean k8s-1/);
+    expect(stderr).toMatch(/ {2}reboot gpu-1,k8s-9\n {15}\^{5}\nerror: .*k8s-9\nhint: .*k8s-1/);
   });
 
   test("is blocked by a manual lock", async () => {
@@ -76,7 +78,9 @@ describe("talos-chatops, changing a cluster", () => {
     expect(JSON.parse(refused.stdout)).toMatchObject({ state: "refused", reason: { code: "lock_held" } });
     const unlocked = await runCopied(copyCommand(JSON.parse(refused.stdout).findings[0].hint, "unlock"));
     expect(unlocked).toMatchObject({ code: 0, stderr: expect.stringMatching(/switch is being replaced/) });
-    expect(await run("abort")).toMatchObject({ code: 1, stderr: expect.stringMatching(/No operation is running/) });
+    const abort = await run("abort", "--json");
+    const nothingRuns = { code: "nothing_to_continue", hint: expect.not.stringContaining("unlock") };
+    expect([abort.code, JSON.parse(abort.stdout).error]).toMatchObject([1, nothingRuns]);
     expect(await run("reboot", "gpu-1", "--yes")).toMatchObject({ code: 0 });
   });
 
@@ -89,18 +93,20 @@ describe("talos-chatops, changing a cluster", () => {
     git("init", "-q", "-b", "main");
     git("add", "-A");
     git("commit", "-qm", "first");
-    const clean = JSON.parse((await run("apply", "all", "--dry-run", "--json")).stdout);
-    expect(clean.revision).toBe(git("rev-parse", "HEAD").trim());
+    const clean = await run("apply", "all", "--dry-run", "--json");
+    expect(clean.stderr).not.toMatch(/^note: /m);
+    expect(JSON.parse(clean.stdout).revision).toBe(git("rev-parse", "HEAD").trim());
     await editFile(join(root, base), raise);
     const changed = await run("apply", "all", "--dry-run", "--json");
     expect(JSON.parse(changed.stdout).revision).toBe("working-tree");
-    expect(changed.stderr).toMatch(/not committed/);
+    expect(changed.stderr).toMatch(/^note: /m);
   });
 
   test("refuses a file name for a snapshot, instead of making a folder of it", async () => {
     const { root, run } = await start();
-    const { code, stderr } = await run("etcd", "snapshot", "--yes", "--output", join(root, "etcd.db"));
-    expect({ code, stderr }).toMatchObject({ code: 1, stderr: expect.stringContaining("--output takes a folder") });
+    const { code, stdout } = await run("etcd", "snapshot", "--yes", "--json", "--output", join(root, "etcd.db"));
+    const error = { code: "input_invalid", hint: expect.stringContaining(`--output ${root}`) };
+    expect([code, JSON.parse(stdout)]).toMatchObject([1, { error }]);
     expect(await readdir(root)).not.toContain("etcd.db");
   });
 
@@ -109,10 +115,10 @@ describe("talos-chatops, changing a cluster", () => {
     const folder = join(root, "..", "backup");
     const { code, stdout, stderr } = await run("etcd", "snapshot", "--yes", "--json", "--output", folder);
     expect(code).toBe(0);
-    expect(stderr).toMatch(/warning: .* is not encrypted/);
+    expect(stderr).toMatch(/^warning: .*snapshots\.recipients/m);
     const { snapshot } = JSON.parse(stdout);
     const [file = ""] = await readdir(folder);
-    expect(snapshot.location).toBe(join(folder, file));
+    expect(snapshot).toMatchObject({ location: join(folder, file), encrypted: false });
     expect((await readFile(snapshot.location)).length).toBe(snapshot.bytes);
   });
 });

@@ -20,7 +20,7 @@ describe("talos-chatops redact", () => {
     const { code, stdout, stderr } = await runCli(["redact"], { stdin: `joined with ${token}\n[not yaml\n` });
     expect(code).toBe(0);
     expect(stdout).toMatch(/^joined with <secret>\n\[not yaml\n$/);
-    expect(stderr).toMatch(/isn't YAML/);
+    expect(stderr).toMatch(/^note: .*YAML/);
   });
 
   test("reports the input's kind as JSON", async () => {
@@ -44,7 +44,7 @@ describe("talos-chatops redact", () => {
   test("refuses an endless file", async () => {
     const { code, stderr } = await runCli(["redact", "/dev/zero"]);
     expect(code).toBe(1);
-    expect(stderr).toMatch(/larger than/);
+    expect(stderr).toMatch(/^error: .* 33554432 /);
   });
 
   test("prints nothing for empty input", async () => {

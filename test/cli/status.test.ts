@@ -2,8 +2,8 @@ import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { callCli } from "../support/call-cli.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
-import { runCli } from "../support/run-cli.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03"];
 
@@ -22,7 +22,7 @@ async function startCluster(roles = ["os:admin"]) {
     talosconfig,
     simulated.createTalosconfig({ roles, notAfter: new Date(Date.now() + 200 * 86_400_000) }),
   );
-  const run = (...args: readonly string[]) => runCli([...args, "--root", root, "--talosconfig", talosconfig]);
+  const run = (...args: readonly string[]) => callCli([...args, "--root", root, "--talosconfig", talosconfig]);
   const json = async (...args: readonly string[]) => {
     const { code, stdout } = await run(...args, "--json");
     return { code, result: JSON.parse(stdout) };
@@ -106,6 +106,5 @@ describe("talos-chatops status, health, etcd status", () => {
     const { run } = await startCluster();
     expect(await run("status", "talos-m09")).toMatchObject({ code: 1, stderr: expect.stringContaining("talos-m0") });
     expect(await run("status", "--context", "other")).toMatchObject({ code: 1 });
-    expect(await run("etcd")).toMatchObject({ code: 1, stderr: expect.stringContaining("etcd status") });
   });
 });

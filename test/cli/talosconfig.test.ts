@@ -11,7 +11,7 @@ test("talosconfig writes a private file that works, and has only the requested r
   const { root, reach, run } = await start();
   const path = join(root, ".talos", "main-reader");
   const issued = await runCli(["talosconfig", "--hours", "2", ...reach], { environment: { HOME: root } });
-  expect(issued).toMatchObject({ code: 0, stderr: "", stdout: expect.stringMatching(/^Wrote .*Z\n$/) });
+  expect(issued).toMatchObject({ code: 0, stderr: "", stdout: expect.stringMatching(/^.*main-reader.*Z\n$/) });
   expect((await stat(path)).mode & 0o777).toBe(0o600);
   const text = await readFile(path, "utf8");
   const { subject, validFrom, validTo } = new X509Certificate(parseTalosconfig(text, { file: path }).certificate);

@@ -65,9 +65,9 @@ test("the CLI doesn't trust a Git repository that a branch has committed as plai
   const { root, git } = await commit(Object.fromEntries(files.map(([path, text]) => [`cluster/${path}`, text])));
   git("branch -m stranger");
 
-  const { stderr } = await runCli(["render", "talos-m01"], { directory: join(root, "cluster") });
+  const { stdout } = await runCli(["render", "talos-m01", "--json"], { directory: join(root, "cluster") });
   expect(existsSync(marker)).toBe(false);
-  expect(stderr).toContain("Cannot list the branches of origin: git failed");
+  expect(JSON.parse(stdout).error).toMatchObject({ code: "input_invalid", hint: expect.stringContaining("git fsck") });
 });
 
 describe("the CLI on another branch", () => {
@@ -92,9 +92,9 @@ describe("the CLI on another branch", () => {
 
     const run = async (line: string, folderInPath = "/nonexistent") => {
       const environment = { PATH: `${folderInPath.replace("ROOT", root)}:${process.env["PATH"]}` };
-      const { stderr } = await runCli([...line.split(" "), "--root", root], { directory: root, environment });
+      const { stdout } = await runCli([...line.split(" "), "--root", root, "--json"], { directory: root, environment });
       const ran = existsSync(marker) || existsSync(join(root, "ran"));
-      return { asks: stderr.includes("add --trust-branch"), ran };
+      return { asks: /"confirmation_missing".*--trust-branch/s.test(stdout), ran };
     };
     return Object.assign(run, { git });
   }

@@ -2,14 +2,14 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Note } from "../../src/shared/errors.ts";
+import { callCli } from "../support/call-cli.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
-import { runCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { configWith } from "../talos/validation/cases.ts";
 
 describe("talos-chatops validate", () => {
   test.each(["talos-v1.11", "talos-v1.13"] as const)("finds nothing wrong with examples/%s", async (example) => {
-    const { code, stdout, stderr } = await runCli(["validate", "--strict", "--root", `examples/${example}`]);
+    const { code, stdout, stderr } = await callCli(["validate", "--strict", "--root", `examples/${example}`]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).toMatch(/^main:\n( {2}ok {6}\S+\n)+$/);
   });
@@ -19,12 +19,12 @@ describe("talos-chatops validate", () => {
     await editFile(join(root, "talos/nodes/talos-m02.yaml.j2"), (text) =>
       text.replace("machine:", "machine: {% if %}"),
     );
-    const { code, stdout } = await runCli(["validate", "--root", root]);
+    const { code, stdout } = await callCli(["validate", "--root", root]);
     expect(code).toBe(1);
     expect(stdout).toMatch(
       /ok {6}talos-m01\n {2}failed {2}talos-m02\n +error: .*\n +at talos\/nodes\/talos-m02\.yaml\.j2:1/,
     );
-    const json = await runCli(["validate", "--json", "--root", root]);
+    const json = await callCli(["validate", "--json", "--root", root]);
     expect(JSON.parse(json.stdout).clusters).toMatchObject([
       {
         cluster: "main",
@@ -58,7 +58,7 @@ describe("talos-chatops validate", () => {
       join(root, "talos/nodes/talos-m01.yaml.j2"),
       `machine: {type: controlplane, install: ${install}, network: {interfaces: [{interface: a, addresses: [10.0.0.1/8]}]}}`,
     );
-    const { stdout } = await runCli(["validate", "talos-m01", "--json", "--root", root]);
+    const { stdout } = await callCli(["validate", "talos-m01", "--json", "--root", root]);
     const notes: Note[] = JSON.parse(stdout).clusters[0].nodes[0].notes;
     expect(notes.filter(({ severity }) => severity === "error").map(({ code }) => code)).toEqual(codes);
   });
@@ -68,7 +68,7 @@ describe("talos-chatops validate", () => {
     await editFile(join(root, "talos/nodes/talos-m03.yaml.j2"), (text) =>
       text.replace(/^machine:/m, "machien: {}\nmachine:"),
     );
-    const { code, stdout } = await runCli(["validate", "--root", root]);
+    const { code, stdout } = await callCli(["validate", "--root", root]);
     expect(code).toBe(1);
     expect(stdout).toMatch(/failed {2}talos-m03\n +error: .*machien/);
   });
@@ -96,13 +96,13 @@ describe("talos-chatops validate", () => {
       "base.yaml": configWith("machine.type: worker + machine.ca.key: null"),
       "token.j2": "machine: { token: '{{ ENV.TOKEN }}' }",
     });
-    expect(await runCli(["validate", "--root", root])).toMatchObject({ code, stdout: expect.stringContaining(text) });
+    expect(await callCli(["validate", "--root", root])).toMatchObject({ code, stdout: expect.stringContaining(text) });
   });
 
   test("shows a shared problem once", async () => {
     const { root } = await exampleRepository("talos-v1.11");
     await editFile(join(root, "talos/machineconfig.yaml.j2"), (text) => `${text}{% if %}\n`);
-    const { stdout } = await runCli(["validate", "--root", root]);
+    const { stdout } = await callCli(["validate", "--root", root]);
     expect(stdout.match(/failed/g)).toHaveLength(3);
     expect(stdout.match(/error: /g)).toHaveLength(1);
   });
@@ -110,7 +110,7 @@ describe("talos-chatops validate", () => {
   test("warns of a base that lost its content", async () => {
     const { root } = await exampleRepository("talos-v1.11");
     await writeFile(join(root, "talos/machineconfig.yaml.j2"), "");
-    const { code, stdout } = await runCli(["validate", "--strict", "--json", "--root", root]);
+    const { code, stdout } = await callCli(["validate", "--strict", "--json", "--root", root]);
     expect(code).toBe(1);
     expect(JSON.parse(stdout).clusters[0].nodes[0].notes[0]).toMatchObject({ code: "base_empty", severity: "warning" });
   });
@@ -118,24 +118,24 @@ describe("talos-chatops validate", () => {
   test("checks only the nodes named", async () => {
     const { root } = await exampleRepository("talos-v1.11");
     await rm(join(root, "talos/nodes/talos-m02.yaml.j2"));
-    expect(await runCli(["validate", "talos-m01", "--root", root])).toMatchObject({ code: 0 });
-    expect(await runCli(["validate", "--root", root])).toMatchObject({ code: 1 });
+    expect(await callCli(["validate", "talos-m01", "--root", root])).toMatchObject({ code: 0 });
+    expect(await callCli(["validate", "--root", root])).toMatchObject({ code: 1 });
   });
 
   test("warns of a patch whose node the settings do not list; with --strict that is an error", async () => {
     const { root } = await exampleRepository("talos-v1.11");
     await writeFile(join(root, "talos/nodes/talos-m04.yaml.j2"), "machine: {}\n");
-    const { code, stdout } = await runCli(["validate", "--root", root]);
+    const { code, stdout } = await callCli(["validate", "--root", root]);
     expect(code).toBe(0);
     expect(stdout).toMatch(/warning: .*talos-m04/);
-    expect(await runCli(["validate", "--strict", "--root", root])).toMatchObject({ code: 1 });
+    expect(await callCli(["validate", "--strict", "--root", root])).toMatchObject({ code: 1 });
   });
 
   test("warns of what can break the boot", async () => {
     const { root } = await exampleRepository("talos-v1.11");
     const patch = "machine: { install: { extraKernelArgs: [init=/bin/sh] } }\n";
     await writeFile(join(root, "talos/nodes/talos-m02.yaml.j2"), patch);
-    expect((await runCli(["validate", "--root", root])).stdout).toMatch(/warning: .*how Talos starts/);
+    expect((await callCli(["validate", "--root", root])).stdout).toMatch(/warning: .*how Talos starts/);
   });
 
   test("checks all clusters unless one is named", async () => {
@@ -145,21 +145,21 @@ describe("talos-chatops validate", () => {
       "one.yaml": configWith("machine.type: worker + machine.ca.key: null"),
       ".minijinja.toml": 'autoescape = "none"\n',
     });
-    const all = await runCli(["validate", "--json", "--root", root]);
+    const all = await callCli(["validate", "--json", "--root", root]);
     expect(all.code).toBe(1);
     expect(JSON.parse(all.stdout).clusters).toMatchObject([
       { cluster: "one", nodes: [{ ok: true }] },
       { cluster: "two", nodes: [{ ok: false, error: { code: "file_missing" } }] },
     ]);
-    expect(await runCli(["validate", "--cluster", "one", "--root", root])).toMatchObject({ code: 0 });
-    expect(await runCli(["validate", "one/n", "--root", root])).toMatchObject({ code: 0 });
+    expect(await callCli(["validate", "--cluster", "one", "--root", root])).toMatchObject({ code: 0 });
+    expect(await callCli(["validate", "one/n", "--root", root])).toMatchObject({ code: 0 });
   });
 
   test("shows where the settings are invalid", async () => {
     const root = await temporaryFolder({
       ".github/talos-chatops.yaml": "clusters:\n  main:\n    config:\n      base: a.yaml\n      patchs: []\n",
     });
-    const { code, stderr, stdout } = await runCli(["validate", "--root", root]);
+    const { code, stderr, stdout } = await callCli(["validate", "--root", root]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: "" });
     expect(stderr).toBe(
       [

@@ -42,7 +42,9 @@ function withImports(files: readonly string[]): ReadonlySet<string> {
 function findSlowFiles(): readonly string[] {
   const slow = [...globSync([...journeyFiles, "test/real/**/*.test.ts"]), ...findSampledFiles()];
   const fast = globSync("test/**/*.test.ts").filter((file) => !slow.includes(file));
-  return [...withImports(slow).difference(withImports(fast))].sort();
+  // These tests run on the simulator, and again on a real control plane.
+  const inBoth = globSync("test/adapters/kubernetes/contract/*.ts");
+  return [...withImports(slow).difference(withImports(fast)), ...inBoth].sort();
 }
 
 /** A title, or the message of a test's own error, is compared with nothing. */

@@ -2,6 +2,9 @@
 import type { CheckRun } from "../../simulators/github/state.ts";
 import type { Fleet, PostedComment } from "./bot-fleet.ts";
 
+/** The part of the notice that is the same for all labels and runs. */
+const runnerNotice = "Settings → Actions → Runners";
+
 export interface RequestOutcome {
   /** The state of the request's check run: `completed success`. */
   readonly state: string;
@@ -48,7 +51,7 @@ export function outcomeOf(fleet: Fleet, said: PostedComment, number = 1): Reques
     bound: Number(/\/runs\/(\d+)$/.exec(first?.detailsUrl ?? "")?.[1]),
     duplicates: others.map(stateOf),
     reactions: own.filter((content) => content !== "rocket").toSorted(),
-    answers: said.issue.comments.filter(({ user, body }) => user === fleet.app.bot && !body.includes("No runner with"))
+    answers: said.issue.comments.filter(({ user, body }) => user === fleet.app.bot && !body.includes(runnerNotice))
       .length,
     reopened: first === undefined ? [] : reopenings(fleet, first.id),
   };

@@ -320,8 +320,8 @@ describe("the talosconfig", () => {
       server.cut();
       const second = await talos.liveNodes.read(node, { signal });
       expect([first, second]).toMatchObject([
-        { problem: { message: expect.stringContaining("has os:operator") } },
-        { problem: { message: expect.stringContaining("has os:reader") } },
+        { problem: { message: expect.stringMatching(/os:operator$/) } },
+        { problem: { message: expect.stringMatching(/os:reader$/) } },
       ]);
     } finally {
       await rm(folder, { recursive: true });

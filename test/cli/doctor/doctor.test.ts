@@ -6,9 +6,9 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../../playground/example-cluster.ts";
 import { protectDefaultBranch } from "../../../src/adapters/github/branch-rules.ts";
 import { eventNeeds, permissionNeeds } from "../../../src/shared/app-needs.ts";
+import { callCli } from "../../support/call-cli.ts";
 import { exampleRepository } from "../../support/example-repository.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
-import { runCli } from "../../support/run-cli.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const pin = "0123456789abcdef0123456789abcdef01234567";
@@ -53,7 +53,7 @@ async function startSetUp() {
     // Nothing listens on this port.
     await server.webhooks.settled();
     app.deliveries.splice(0);
-    const run = await runCli(given, { environment });
+    const run = await callCli(given, { environment });
     const result = JSON.parse(run.stdout);
     const codes: readonly string[] = (result.findings ?? []).map(
       ({ area, severity, code }: { area: string; severity: string; code: string }) => `${area}: ${severity} ${code}`,
@@ -66,7 +66,7 @@ async function startSetUp() {
 describe("talos-chatops doctor", () => {
   test.each(["http://github.example.com", "github.example.com"])("sends no token to %s", async (address) => {
     const environment = { GITHUB_API_URL: address, GITHUB_TOKEN: "ghp_token" };
-    const { code, stdout, stderr } = await runCli(["doctor", "--repository", "acme/home-ops", "--json"], {
+    const { code, stdout, stderr } = await callCli(["doctor", "--repository", "acme/home-ops", "--json"], {
       environment,
     });
     expect(code).not.toBe(0);
@@ -220,7 +220,7 @@ describe("talos-chatops doctor", () => {
     { args: [], environment: { APP_ID: "7", PRIVATE_KEY: "hunter2" }, code: "credential_invalid" },
     { args: ["--repository", "home-ops"], environment: {}, code: "input_invalid" },
   ])("refuses $args with $environment", async ({ args, environment, code }) => {
-    const { stdout, code: exit } = await runCli(["doctor", "--json", ...args], { environment });
+    const { stdout, code: exit } = await callCli(["doctor", "--json", ...args], { environment });
     expect(exit).toBe(1);
     expect(JSON.parse(stdout).error.code).toBe(code);
     expect(stdout).not.toContain("hunter2");
@@ -241,7 +241,7 @@ describe("talos-chatops doctor, at the nodes", () => {
       writeFile(talosconfig, simulated.createTalosconfig({ notAfter: new Date(Date.now() + days * 86_400_000) }));
     await sign(200);
     const doctor = (...args: readonly string[]) =>
-      runCli(["doctor", "--root", root, "--talosconfig", talosconfig, ...args]);
+      callCli(["doctor", "--root", root, "--talosconfig", talosconfig, ...args]);
     const healthy = await doctor();
     expect(healthy.stderr).toBe("");
     expect(healthy.stdout).toMatch(/no errors, 1 unknown/);

@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { runCli } from "../../support/run-cli.ts";
+import { callCli } from "../../support/call-cli.ts";
 import { smallTalhelper, talconfig } from "../../support/talhelper-repository.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -21,32 +21,32 @@ const simple = {
 describe("talos-chatops init", () => {
   test("writes settings, once", async () => {
     const directory = await temporaryFolder(simple);
-    const first = await runCli(["init"], { directory });
+    const first = await callCli(["init"], { directory });
     expect(first).toMatchObject({ code: 0, stdout: `wrote ${path}\n` });
     const text = await readFile(join(directory, path), "utf8");
     expect(text).toContain("base: talos/machineconfig.yaml.j2");
     expect(text).not.toContain("m1");
     expect(first.stderr).toContain("set AKEYLESS_ACCESS_ID and AKEYLESS_ACCESS_KEY");
 
-    const again = await runCli(["init", "--json"], { directory });
+    const again = await callCli(["init", "--json"], { directory });
     expect(again.code).toBe(1);
     expect(JSON.parse(again.stdout).error).toMatchObject({
       code: "input_invalid",
       hint: expect.stringMatching(/--force/),
     });
-    expect(await runCli(["init", "--force"], { directory })).toMatchObject({ code: 0 });
+    expect(await callCli(["init", "--force"], { directory })).toMatchObject({ code: 0 });
   });
 
   test("writes nothing with --dry-run", async () => {
     const directory = await temporaryFolder(simple);
-    const { code, stdout } = await runCli(["init", "--dry-run"], { directory });
+    const { code, stdout } = await callCli(["init", "--dry-run"], { directory });
     expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringMatching(/^# Written by/) });
     await expect(readFile(join(directory, path))).rejects.toMatchObject({ code: "ENOENT" });
   });
 
   test("writes to --config below --root", async () => {
     const root = await temporaryFolder(simple);
-    expect(await runCli(["init", "--root", root, "--config", "ops/settings.yaml"])).toMatchObject({ code: 0 });
+    expect(await callCli(["init", "--root", root, "--config", "ops/settings.yaml"])).toMatchObject({ code: 0 });
     expect(await readFile(join(root, "ops/settings.yaml"), "utf8")).toMatch(/^# Written by/);
   });
 
@@ -57,9 +57,9 @@ describe("talos-chatops init", () => {
       "talos/networking.yaml": "machine: {}\n",
       "talos/nodes/m2.yaml.j2": "machine: { type: worker }\n",
     });
-    const { stderr } = await runCli(["init"], { directory });
+    const { stderr } = await callCli(["init"], { directory });
     expect(stderr).toMatch(/failed +m1.*variables.SITE.*failed +m2.*address.*todo: .*networking.yaml.*isn't complete/s);
-    expect(await runCli(["validate"], { directory })).toMatchObject({
+    expect(await callCli(["validate"], { directory })).toMatchObject({
       code: 1,
       stdout: expect.stringContaining("SITE"),
     });
@@ -69,7 +69,7 @@ describe("talos-chatops init", () => {
     const patch = "machine: { env: { A: $DOMAIN, B: $PROXY_TOKEN } } # not $OTHER";
     const directory = await temporaryFolder({ ...smallTalhelper("patches: ['@./env.yaml']"), "talos/env.yaml": patch });
 
-    const { stdout } = await runCli(["init", "--json"], { directory });
+    const { stdout } = await callCli(["init", "--json"], { directory });
 
     expect(JSON.parse(stdout)).toMatchObject({ complete: true });
     expect(await readFile(join(directory, ".github/talos-chatops.yaml"), "utf8")).toContain(
@@ -85,7 +85,7 @@ describe("talos-chatops init", () => {
       "talos/nodes/media1.yaml": hostname("media1"),
     });
 
-    const { stderr } = await runCli(["init"], { directory });
+    const { stderr } = await callCli(["init"], { directory });
 
     const text = await readFile(join(directory, path), "utf8");
     expect(parse(text).clusters.meadow.nodes).toEqual({ cp1: {}, media1: {} });
@@ -95,7 +95,7 @@ describe("talos-chatops init", () => {
     await writeFile(join(directory, path), text.replaceAll("{}", "{ role: controlplane, address: 127.0.0.1 }"));
     await writeFile(join(directory, "talosconfig"), "");
     for (const command of [["status"], ["reboot", "cp1", "--yes"]]) {
-      const { stdout } = await runCli([...command, "--talosconfig", "talosconfig", "--json"], { directory });
+      const { stdout } = await callCli([...command, "--talosconfig", "talosconfig", "--json"], { directory });
       expect(stdout).toContain("The settings have an open question: Nothing tells the role");
     }
   });
@@ -109,7 +109,7 @@ describe("talos-chatops init", () => {
       "home/node/elm.yaml": hostname("elm"),
     });
 
-    const { text, complete, questions } = JSON.parse((await runCli(["init", "--json"], { directory })).stdout);
+    const { text, complete, questions } = JSON.parse((await callCli(["init", "--json"], { directory })).stdout);
 
     expect(Object.keys(parse(text).clusters)).toEqual(["meadow"]);
     expect(parse(text).clusters.meadow).toMatchObject({ config: { base: "home/{role}.yaml" } });
@@ -122,7 +122,7 @@ describe("talos-chatops init", () => {
 
   test("says what it looked for in a repository of another kind", async () => {
     const directory = await temporaryFolder({ "README.md": "" });
-    const { code, stdout } = await runCli(["init", "--json"], { directory });
+    const { code, stdout } = await callCli(["init", "--json"], { directory });
     expect(code).toBe(1);
     expect(JSON.parse(stdout).error).toMatchObject({ code: "layout_unknown" });
   });

@@ -73,9 +73,11 @@ function describeEntries(openServer: OpenServer): void {
   test("writes nothing into an owner's ConfigMap that has its name", async () => {
     const { audit, apply, save, read } = await withHistory(openServer);
     const before = await apply(configMap(history.metadata.name, { notes: "mine" }));
+    const message = expect.stringContaining(`ConfigMap ${before.metadata.namespace}/${history.metadata.name}`);
+    const refusal = { code: "kubernetes_failed", message };
 
-    await expect(save(entryAt(0))).rejects.toThrow("lacks the label of talos-chatops");
-    await expect(audit.removeEntry(entryAt(0), abortable)).rejects.toThrow("lacks the label of talos-chatops");
+    await expect(save(entryAt(0))).rejects.toMatchObject(refusal);
+    await expect(audit.removeEntry(entryAt(0), abortable)).rejects.toMatchObject(refusal);
     expect(await read(history)).toEqual(before);
   });
 

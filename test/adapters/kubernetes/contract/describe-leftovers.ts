@@ -57,13 +57,14 @@ export function describeLeftovers(openServer: OpenServer): void {
 
     test("the lock goes only while it is free, and leaves the owner's namespace as it was", async () => {
       const { namespace, lock, leftovers, read } = await openScene(openServer);
+      const refusal = { code: "kubernetes_failed", hint: expect.stringContaining("uninstall") };
       const held = await lock.acquire(laptop, abortable);
-      await expect(leftovers.removeLock(abortable)).rejects.toThrow("another process has acquired it");
+      await expect(leftovers.removeLock(abortable)).rejects.toMatchObject(refusal);
       await held.release({});
       expect((await leftovers.find(abortable)).hasLock).toBe(true);
 
       await leftovers.removeLock(abortable);
-      await expect(leftovers.removeNamespace(namespace, abortable)).rejects.toThrow("didn't create it");
+      await expect(leftovers.removeNamespace(namespace, abortable)).rejects.toMatchObject(refusal);
       expect((await leftovers.find(abortable)).hasLock).toBe(false);
       expect((await read(namespaceNamed(namespace))).metadata.annotations).toBeUndefined();
     });

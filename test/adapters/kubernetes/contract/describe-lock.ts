@@ -102,7 +102,7 @@ function describeAcquiring(openServer: OpenServer): void {
 
     // A real server learns of the deletion through a cache.
     const creating = async () => (await hold().catch((error) => error)).message;
-    await expect.poll(creating).toMatch(/Cannot acquire the cluster lock: .* 403 .* is being terminated/);
+    await expect.poll(creating).toMatch(/ 403 .* is being terminated/);
   });
 
   test("grants the lock to one of many callers that also race to create its namespace", async () => {
@@ -440,6 +440,9 @@ function describeTampering(openServer: OpenServer): void {
     await patch(permit, { metadata: { deletionTimestamp: null } });
 
     expect(await state()).toMatchObject({ record: cancelled });
-    await expect(hold()).rejects.toMatchObject({ hint: "If it stays, remove its finalizers." });
+    await expect(hold()).rejects.toMatchObject({
+      code: "kubernetes_failed",
+      message: expect.stringMatching(`ConfigMap \\S+/${permit.metadata.name}`),
+    });
   });
 }

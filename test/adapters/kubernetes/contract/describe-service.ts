@@ -21,6 +21,9 @@ export interface ServerWithPods extends ApiServer {
 }
 
 /** An Alertmanager behind a Service, which we reach through the API server's proxy. */
+/** A pod that refuses would add its name or a status code. */
+const withoutPod = /\/alertmanager: \D+$/;
+
 export function describeService(openServer: () => Promise<ServerWithPods>): void {
   describe("Notifier with a Service", () => {
     test("posts an alert to each replica, and one silence for all", async () => {
@@ -60,14 +63,14 @@ export function describeService(openServer: () => Promise<ServerWithPods>): void
       await expect.poll(countPods).toBe(1);
 
       await send("DELETE", `${replicas[1]?.path}`);
-      await expect.poll(() => problemsOf(notifier.send(failed))).toEqual([expect.stringContaining("no ready pod")]);
+      await expect.poll(() => problemsOf(notifier.send(failed))).toEqual([expect.stringMatching(withoutPod)]);
     });
 
     test("names a Service that doesn't exist", async () => {
       const scene = await openScene(openServer);
 
       const problems = await problemsOf(notifierOf(scene).send(failed));
-      expect(problems).toEqual([expect.stringContaining(`${scene.namespace}/alertmanager: it has no ready pod`)]);
+      expect(problems).toEqual([expect.stringMatching(scene.namespace + withoutPod.source)]);
     });
   });
 }

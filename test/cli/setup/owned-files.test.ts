@@ -1,0 +1,66 @@
+import { describe, expect, test } from "vitest";
+import { appRelease } from "../../support/home-ops-files.ts";
+import { jobManifest } from "../../support/job-manifest.ts";
+import { base, files, helmfile, owners, settings, setUp } from "./protection-scene.ts";
+
+describe("setup gives a code owner to", () => {
+  test.each<{ what: string; path: string; more: Record<string, string> }>([
+    {
+      what: "an include that doesn't exist yet",
+      path: "first/my site.j2",
+      more: {
+        [settings]: `${files[settings]}    bootstrap: { resources: [first/all.yaml.j2] }\n`,
+        "first/all.yaml.j2": '{% include "my site.j2" ignore missing %}',
+      },
+    },
+    {
+      what: "a SOPS file",
+      path: "secrets/talos.yaml",
+      more: { [base]: files[base].replace("ak://talos/", "ref+sops://secrets/talos.yaml#/") },
+    },
+    {
+      what: "a file that a secret command names",
+      path: "scripts/inject.sh",
+      more: {
+        [settings]: `${files[settings]}      commands: { vault: [bash, -c, "sh ./scripts/inject.sh"] }\n`,
+        "scripts/inject.sh": "",
+      },
+    },
+    {
+      what: "a hook outside the bootstrap folder",
+      path: "hack/wait.sh",
+      more: { [helmfile]: `${files[helmfile]}hooks: [{ command: ../../hack/wait.sh }]\n` },
+    },
+    {
+      what: "the manifest of a Job",
+      path: "hack/noout.yaml",
+      more: {
+        [settings]: `${files[settings]}    jobs: [{ file: hack/noout.yaml, when: before }]\n`,
+        "hack/noout.yaml": jobManifest("noout"),
+      },
+    },
+    { what: "the values of a release", path: "kubernetes/apps/kube-system/cilium/values.yaml.gotmpl", more: {} },
+    { what: "a folder where bootstrap would look", path: "kubernetes/bootstrap/helmfile.yaml", more: {} },
+    {
+      what: "an input of kustomize",
+      path: "components/token.yaml",
+      more: {
+        [settings]: `${files[settings]}    bootstrap: { resources: [first] }\n`,
+        "first/kustomization.yaml": "resources: [../components/token.yaml]\n",
+        "components/token.yaml": "",
+      },
+    },
+    { what: "a CODEOWNERS file that would replace yours", path: "CODEOWNERS", more: { "docs/CODEOWNERS": "" } },
+    { what: "files of an owner who may not approve", path: base, more: { [owners]: "/talos/ @carol\n" } },
+  ])("$what", async ({ path, more }) => {
+    const { output, mergeAlone, setup, writes } = await setUp(more);
+
+    expect(output).not.toMatch(/\(owner/);
+    expect(mergeAlone(path)).toThrow("code owner review");
+    expect(mergeAlone(appRelease)).not.toThrow();
+
+    const before = writes();
+    await setup("--yes");
+    expect(writes()).toEqual(before);
+  });
+});

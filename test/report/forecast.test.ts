@@ -1,0 +1,50 @@
+import { expect, it } from "vitest";
+import { compareConfigs } from "../../src/diff/compare-configs.ts";
+import { markPending } from "../../src/diff/mark-pending.ts";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import type { SyncForecast } from "../../src/report/plan/compose-forecast.ts";
+import { renderComment } from "../../src/report/plan/render-comment.ts";
+import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
+import { node, plan } from "../support/plans.ts";
+import { expectGolden } from "./expect-golden.ts";
+
+const worker = node("w1", { role: "worker" });
+const desire = (machine: object) => ({
+  node: worker,
+  notes: [],
+  config: parseMachineConfig(JSON.stringify({ version: "v1alpha1", machine }), { file: "w1.yaml" }),
+});
+
+const live = desire({ sysctls: { a: "1" }, env: { B: "1" } });
+const head = desire({ sysctls: { a: "2" }, env: { B: "2" } });
+const idle: SyncForecast = { command: "sync", onMerge: "plan", blockers: [], delays: [] };
+
+/** The pull request changes what differs between `base` and `head`. The rest is pending. */
+function commentOf(forecast: Partial<SyncForecast>, { base = live, isBehind = false } = {}): string {
+  const documents = compareConfigs(head.config, live.config);
+  const reboot = { kind: "automatic", paths: ["machine.env.B"] } as const;
+  const diff = markPending({ kind: "changed", node: worker, documents, reboot, notes: [] }, head, base);
+
+  const redactor = createRedactor();
+  const context = { forecast: redactor.data({ ...idle, ...forecast }), isBehind };
+  return renderComment(redactor.plan(plan([diff])), context).join("");
+}
+
+it("renderComment() says what a merge starts, and keeps pending changes apart", () => {
+  const forecast = { onMerge: "sync", work: { nodes: ["w1"], reboots: 1 }, delays: ["A window is closed"] } as const;
+  const base = desire({ sysctls: { a: "1" }, env: { B: "2" } });
+
+  expectGolden("forecast-pending.md", commentOf(forecast, { base }));
+});
+
+it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; line: string }>([
+  {
+    name: "that nothing blocks the plan",
+    forecast: { work: { nodes: ["w1", "w2"], reboots: 0 } },
+    line: "Merging changes no node. **`/talos sync` applies this plan**: no reboot, 2 nodes in the order `w1` → `w2`. Nothing blocks it now.",
+  },
+  { name: "what blocks it", forecast: { blockers: ["A lock"] }, line: "⛔ **Blocked now:** A lock." },
+  { name: "that the branch is behind", forecast: {}, isBehind: true, line: "This branch is behind the default branch" },
+])("renderComment() says $name", ({ forecast, isBehind, line }) => {
+  expect(commentOf(forecast, { isBehind })).toContain(line);
+});
