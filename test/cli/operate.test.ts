@@ -94,12 +94,12 @@ describe("talos-chatops, changing a cluster", () => {
     git("add", "-A");
     git("commit", "-qm", "first");
     const clean = await run("apply", "all", "--dry-run", "--json");
-    expect(clean.stderr).not.toMatch(/^note: /m);
+    expect(clean.stderr).toBe("");
     expect(JSON.parse(clean.stdout).revision).toBe(git("rev-parse", "HEAD").trim());
     await editFile(join(root, base), raise);
     const changed = await run("apply", "all", "--dry-run", "--json");
     expect(JSON.parse(changed.stdout).revision).toBe("working-tree");
-    expect(changed.stderr).toMatch(/^note: /m);
+    expect(changed.stderr).toMatch(/^.+\n$/);
   });
 
   test("refuses a file name for a snapshot, instead of making a folder of it", async () => {

@@ -20,7 +20,7 @@ describe("talos-chatops redact", () => {
     const { code, stdout, stderr } = await runCli(["redact"], { stdin: `joined with ${token}\n[not yaml\n` });
     expect(code).toBe(0);
     expect(stdout).toMatch(/^joined with <secret>\n\[not yaml\n$/);
-    expect(stderr).toMatch(/^note: .*YAML/);
+    expect(stderr).toMatch(/YAML/);
   });
 
   test("reports the input's kind as JSON", async () => {

@@ -44,7 +44,7 @@ function findSlowFiles(): readonly string[] {
   const fast = globSync("test/**/*.test.ts").filter((file) => !slow.includes(file));
   // These tests run on the simulator, and again on a real control plane.
   const inBoth = globSync("test/adapters/kubernetes/contract/*.ts");
-  return [...withImports(slow).difference(withImports(fast)), ...inBoth].sort();
+  return [...withImports(slow).difference(withImports(fast)).union(new Set(inBoth))].sort();
 }
 
 /** A title, or the message of a test's own error, is compared with nothing. */

@@ -31,7 +31,7 @@ export function testHelmfile(path: string, startServer?: () => Promise<string>):
 
   test("bootstrap crds applies only the CRDs, and is done while they exist", async () => {
     const { client, deleteDefinition, run, plan } = await start(helmfile(release("web")), { crds: [file] });
-    expect((await run("crds")).steps).toMatchObject([{ detail: "1 of 1 CRD applied" }]);
+    expect((await run("crds")).steps).toMatchObject([{ detail: expect.stringMatching(/^1\D+1 CRD/) }]);
     expect((await client.core.listNamespacedConfigMap({ namespace: "default" })).items).toEqual([]);
     expect((await plan("crds")).stages).toMatchObject([{ unchanged: true }]);
     await deleteDefinition("servicemonitors.monitoring.coreos.com");

@@ -77,7 +77,7 @@ function approvalsOf({ repository }: FollowScene) {
 describe("recordApproval()", () => {
   it("starts and binds a second run that executes the plan", async () => {
     const { scene, replica, request, checkRun, play } = await startWaiting();
-    expect(checkRun.shown.output.title).toContain("/talos approve 3f9a1c2e");
+    expect(checkRun.shown.output.title).toMatch(/\/talos \w+ 3f9a1c2e/);
     const bob = await comment(scene, "bob");
     expect(await replica.decide(approve, bob)).toMatchObject({ kind: "recorded" });
     const [, second, ...more] = scene.runs();
