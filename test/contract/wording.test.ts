@@ -19,12 +19,10 @@ function phrasesIn(text: string): readonly string[] {
     .map((row) => row.join(" "));
 }
 
-function phrasesOf(pattern: string): ReadonlySet<string> {
-  return new Set(
-    globSync(pattern, { exclude: ["**/proto/**"] })
-      .flatMap(textsIn)
-      .flatMap(phrasesIn),
-  );
+function phrasesOf(pattern: string): readonly string[] {
+  return globSync(pattern, { exclude: ["**/proto/**"] })
+    .flatMap(textsIn)
+    .flatMap(phrasesIn);
 }
 
 /** Adds the files in test/ that these import, directly or not. */
@@ -41,10 +39,12 @@ function withImports(files: readonly string[]): ReadonlySet<string> {
 /** Lists the slow test files, and the files that only they use. */
 function findSlowFiles(): readonly string[] {
   const slow = [...globSync([...journeyFiles, "test/real/**/*.test.ts"]), ...findSampledFiles()];
-  const fast = globSync("test/**/*.test.ts").filter((file) => !slow.includes(file));
+  const fast = withImports(globSync("test/**/*.test.ts").filter((file) => !slow.includes(file)));
+  const onlySlow = [...withImports(slow)].filter((file) => !fast.has(file));
+
   // These tests run on the simulator, and again on a real control plane.
   const inBoth = globSync("test/adapters/kubernetes/contract/*.ts");
-  return [...withImports(slow).difference(withImports(fast)).union(new Set(inBoth))].sort();
+  return [...new Set([...onlySlow, ...inBoth])].sort();
 }
 
 /** A title, or the message of a test's own error, is compared with nothing. */
@@ -75,7 +75,8 @@ function findQuotes(file: string, phrases: ReadonlySet<string>): readonly string
 
 it("no slow test quotes a sentence of src/", () => {
   // What a simulator says too is another program's message.
-  const ours = phrasesOf("src/**/*.ts").difference(phrasesOf("simulators/**/*.ts"));
+  const foreign = new Set(phrasesOf("simulators/**/*.ts"));
+  const ours = new Set(phrasesOf("src/**/*.ts").filter((phrase) => !foreign.has(phrase)));
   const quotes = findSlowFiles().flatMap((file) => findQuotes(file, ours));
 
   expect(quotes.join("\n"), "Assert a code, the JSON or an effect instead, and test the words in a fast test").toBe("");
