@@ -120,7 +120,7 @@ export async function startFleet(options: FleetOptions = {}): Promise<Fleet> {
     app.webhookUrl = `${balancer.url}${webhookPath}`;
     running.push(bot);
     all.push(bot);
-    await until("the bot is ready", async () => (await fetch(`${bot.url}/readyz`)).ok);
+    await until("readyz answers", async () => (await fetch(`${bot.url}/readyz`)).ok);
     return bot;
   };
   const end: Fleet["end"] = async (bot, how) => {
