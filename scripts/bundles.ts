@@ -1,18 +1,22 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { basename, join, resolve } from "node:path";
-import { type BuildOptions, build, type Metafile, type Plugin } from "esbuild";
+import { type BuildOptions, build, type Plugin } from "esbuild";
 import { collectLicences } from "./licences.ts";
+import { separateLibraries } from "./separate-libraries.ts";
 
-export interface BundleSize {
+export interface Bundle {
   readonly name: string;
   readonly files: number;
   readonly bytes: number;
+  /** The modules that it was built from, as esbuild names them. */
+  readonly inputs: readonly string[];
 }
 
 /**
  * The files of each folder in dist/, and their sources. `index` and `post` are small, and load `main` only if needed.
  * Files share no code: a module that two of them import is copied, so its classes and state must not pass between them.
+ * Some large libraries are the exception: see `separateLibraries`.
  */
 const bundles = [
   {
@@ -25,11 +29,11 @@ const bundles = [
     },
   },
   { name: "bot", entries: { index: "./src/bot.ts", main: "./src/bot/main.ts" } },
-  { name: "cli", entries: { index: "./src/cli.ts", main: "./src/cli/main.ts" } },
+  { name: "cli", entries: { index: "./src/cli.ts", main: "./src/cli/main.ts", artifact: "@actions/artifact" } },
 ] as const;
 
 /** Bundles each program into `<outdir>/<name>/`. */
-export async function buildBundles(outdir: string): Promise<readonly BundleSize[]> {
+export async function buildBundles(outdir: string): Promise<readonly Bundle[]> {
   return Promise.all(bundles.map(({ name, entries }) => bundle(name, entries, outdir)));
 }
 
@@ -42,19 +46,42 @@ const forbiddenInputs: Readonly<Record<BundleName, RegExp>> = {
   cli: /node_modules\/probot\//,
 };
 
-async function bundle(
-  name: BundleName,
-  entries: Readonly<Record<string, string>>,
-  outdir: string,
-): Promise<BundleSize> {
+async function bundle(name: BundleName, entries: Readonly<Record<string, string>>, outdir: string): Promise<Bundle> {
   const folder = join(outdir, name);
-  const plugins = [...buildOptions.plugins, linkEntries(entries), ...(name === "bot" ? [onlyNodeLists] : [])];
-  const { metafile } = await build({ ...buildOptions, plugins, entryPoints: { ...entries }, outdir: folder });
-  checkInputs(name, metafile);
+  const libraries = new Set<string>();
+  const plugins = [...buildOptions.plugins, linkEntries(entries), separateLibraries(libraries)];
+  if (name === "bot") plugins.push(onlyNodeLists);
+  const options = { ...buildOptions, outdir: folder, write: false } as const;
+
+  const program = await build({ ...options, plugins, entryPoints: { ...entries } });
+  const entryPoints = [...libraries].sort().map((library) => ({ in: library, out: library }));
+  const separate = await build({ ...options, ...libraryOptions, entryPoints });
+  const inputs = Object.keys({ ...program.metafile.inputs, ...separate.metafile.inputs });
+  checkInputs(name, inputs);
+
+  const files = [...program.outputFiles, ...separate.outputFiles].map(({ path, text }) => ({
+    path,
+    text: toAscii(text),
+  }));
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "THIRD_PARTY_LICENSES.txt"), collectLicences(Object.keys(metafile.inputs)));
-  const outputs = Object.values(metafile.outputs);
-  return { name, files: outputs.length, bytes: outputs.reduce((sum, output) => sum + output.bytes, 0) };
+  for (const { path, text } of files) writeFileSync(path, text, { mode: text.startsWith("#!") ? 0o777 : 0o666 });
+  writeFileSync(join(folder, "THIRD_PARTY_LICENSES.txt"), collectLicences(inputs));
+  return { name, files: files.length, bytes: files.reduce((sum, { text }) => sum + text.length, 0), inputs };
+}
+
+/** CommonJS, because Node.js 20 and 22 warn when they `require` an ES module. */
+const libraryOptions = {
+  format: "cjs",
+  outExtension: { ".js": ".cjs" },
+  banner: { js: '"use strict";' },
+} satisfies BuildOptions;
+
+/**
+ * Escapes the characters that esbuild leaves in comments and regular expressions. A single one makes Node.js decode
+ * the whole file, and keep it with two bytes for each character.
+ */
+function toAscii(code: string): string {
+  return code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 /** Makes an `import()` of an entry's source load that entry's file, instead of a copy. */
@@ -145,7 +172,7 @@ export const buildOptions = {
 } satisfies BuildOptions;
 
 /** The import rules check the sources. This checks the bundle's actual contents. */
-function checkInputs(name: BundleName, metafile: Metafile): void {
-  const forbidden = Object.keys(metafile.inputs).filter((input) => forbiddenInputs[name].test(input));
+function checkInputs(name: BundleName, inputs: readonly string[]): void {
+  const forbidden = inputs.filter((input) => forbiddenInputs[name].test(input));
   if (forbidden.length > 0) throw new Error(`${name} must not contain ${forbidden.join(", ")}`);
 }
