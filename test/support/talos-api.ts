@@ -5,7 +5,7 @@ import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-no
 import { onTestFinished } from "vitest";
 import type { CertificatePair } from "../../simulators/certificates/authority.ts";
 import type { SimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
-import { readByEvents } from "../../src/adapters/talos/connection/session-manager.ts";
+import { readByEvents } from "../../src/adapters/talos/connection/read-by-events.ts";
 import { State } from "../../src/adapters/talos/proto/cosi/resource/state_pb.ts";
 import { MachineService } from "../../src/adapters/talos/proto/machine/machine_pb.ts";
 import { StorageService } from "../../src/adapters/talos/proto/storage/storage_pb.ts";

@@ -1,13 +1,12 @@
 /** The HTTP/2 connection to one endpoint. It has large windows, and pings only while a response is overdue. */
 
-import { on } from "node:events";
 import { type ClientHttp2Stream, constants, type Http2Session } from "node:http2";
 import { isIP, type Socket } from "node:net";
-import type { Readable } from "node:stream";
 import { connect, type SecureContext, type TLSSocket } from "node:tls";
 import { Http2SessionManager } from "@connectrpc/connect-node";
 import type { Endpoint } from "../talosconfig/parse-talosconfig.ts";
 import type { CallLimits } from "./call-limits.ts";
+import { readByEvents } from "./read-by-events.ts";
 
 /** The default allows 64 KiB per round trip. With 50 ms of latency, 100 MB would take minutes. */
 const windowBytes = 8 * 1024 * 1024;
@@ -147,21 +146,4 @@ export function tlsConnector(
     unused = undefined;
     return connect({ ...target, ...servername, host, secureContext, ALPNProtocols: ["h2"] });
   };
-}
-
-/**
- * Makes `for await` read the stream through its `data` events. Call it before the response arrives.
- *
- * Node's own iterator throws "Premature close" if the whole response arrived before the first read, which is common with
- * apid (https://github.com/nodejs/node/issues/63249). It also copies buffered chunks, which slows down snapshots.
- */
-export function readByEvents<Stream extends Readable>(stream: Stream): Stream {
-  const events = on(stream, "data", { close: ["end", "close"], highWaterMark: 8 });
-  return Object.assign(stream, {
-    async *[Symbol.asyncIterator]() {
-      for await (const [chunk] of events) yield chunk;
-      // Closing drops buffered chunks, even if the trailers have already reported success.
-      if (!stream.readableEnded) throw new Error("the stream closed before its end");
-    },
-  });
 }

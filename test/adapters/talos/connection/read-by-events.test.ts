@@ -1,6 +1,6 @@
 import { PassThrough, Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { readByEvents } from "../../../../src/adapters/talos/connection/session-manager.ts";
+import { readByEvents } from "../../../../src/adapters/talos/connection/read-by-events.ts";
 
 async function collect(stream: Readable): Promise<readonly string[]> {
   const chunks: string[] = [];
