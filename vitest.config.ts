@@ -9,6 +9,10 @@ import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.t
 // Workers, and the hundreds of processes that they start, compile each file only once.
 process.env["NODE_COMPILE_CACHE"] = resolve(".cache/compile");
 
+// Those processes end before most optimised code pays off, so only very hot code is optimised. That saves a tenth of
+// their CPU time. Without any optimiser, encrypting a snapshot would take ten times as long.
+process.env["SPAWNED_NODE_FLAGS"] = "--no-maglev --invocation-count-for-turbofan=30000 --liftoff-only";
+
 // A time limit only ends a test that hangs. It must leave room for a very busy machine.
 const limitMs = 300_000;
 

@@ -13,13 +13,17 @@ export function timeLapseVariables(factor: number): Readonly<Record<string, stri
   return { NODE_OPTIONS: `--import=${new URL("time-lapse.js", import.meta.url)}`, TIME_LAPSE: String(factor) };
 }
 
-/** Starts a script that inherits no credentials or settings from this machine's environment. */
+/**
+ * Starts a script that inherits no credentials or settings from this machine's environment.
+ * The tests add flags with `SPAWNED_NODE_FLAGS`, because `NODE_OPTIONS` refuses most of V8's.
+ */
 export function spawnNode(
   args: readonly string[],
   { environment, directory }: SpawnOptions = {},
 ): ChildProcessWithoutNullStreams {
-  const { PATH, NODE_COMPILE_CACHE } = process.env;
-  return spawn(process.execPath, [loopbackFlag, ...args], {
+  const { PATH, NODE_COMPILE_CACHE, SPAWNED_NODE_FLAGS } = process.env;
+  const flags = SPAWNED_NODE_FLAGS?.split(" ") ?? [];
+  return spawn(process.execPath, [loopbackFlag, ...flags, ...args], {
     cwd: directory,
     env: { PATH, NODE_COMPILE_CACHE, ...environment },
   });
