@@ -1,6 +1,6 @@
 /** Reads the fields of a config's `cluster` section that the simulator uses. */
 import { type Authority, createAuthority, loadAuthority } from "../../certificates/authority.ts";
-import { readConfig } from "./parse-config.ts";
+import { type ParsedConfig, readConfig } from "./parse-config.ts";
 
 /** Where Talos 1.14 has these fields of the v1alpha1 document. */
 const moved: Readonly<Record<string, readonly string[]>> = {
@@ -14,10 +14,19 @@ const moved: Readonly<Record<string, readonly string[]>> = {
 /** Reads a string by its path in the v1alpha1 document. Returns undefined if it is missing or has another type. */
 export function readText(config: Uint8Array | undefined, path: readonly string[]): string | undefined {
   if (config === undefined) return undefined;
-  const { root, documents } = readConfig(config);
+  const { root, documents } = readOnce(config);
   const [kind = "", ...newPath] = moved[path.join(".")] ?? [];
   const value = root?.getIn(path) ?? documents.find((document) => document.get("kind") === kind)?.getIn(newPath);
   return typeof value === "string" && value !== "" ? value : undefined;
+}
+
+const parsed = new WeakMap<Uint8Array, ParsedConfig>();
+
+/** Parsing takes long, and each start of a cluster reads many fields. A new config always has new bytes. */
+function readOnce(config: Uint8Array): ParsedConfig {
+  const known = parsed.get(config) ?? readConfig(config);
+  parsed.set(config, known);
+  return known;
 }
 
 /** The simulator selects install disks only by their exact model and serial number. */
