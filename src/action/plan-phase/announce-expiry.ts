@@ -22,12 +22,13 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
   const day = certificate.expires.toISOString().slice(0, 10);
   const isDue = isDueForRenewal(certificate);
   const command = terminalCommand(repository.run, "renew");
-  const title = `The talosconfig of ${cluster.name} ${certificate.daysLeft < 0 ? "expired" : "expires"} on ${day}`;
+  const hasExpired = certificate.daysLeft < 0;
+  const title = `The talosconfig of ${cluster.name} ${hasExpired ? "expired" : "expires"} on ${day}`;
   const issue = {
     key: `talosconfig of ${cluster.name}`,
     title,
     // The expiry itself then gets a comment, so people are told again.
-    incident: title,
+    incident: `${hasExpired ? "expired" : "due"}-${day}`,
     body: isDue ? explainRenewal(certificate, day, command) : undefined,
     farewell: "The talosconfig was renewed.",
   };
