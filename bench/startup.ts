@@ -28,7 +28,7 @@ export async function benchStartup(): Promise<boolean> {
     for (let run = 0; run < runs; run++) {
       times.node.push(await timeToEnd(["-e", "0"], {}));
       times.ignored.push(await timeToEnd([action], setup.ignored));
-      times.template.push(await timeToEnd([cli, "render", "node-0000", "--keep-references", "--root", setup.root], {}));
+      times.template.push(await timeToEnd([cli, "schematic", setup.template], {}));
       times.rendered.push(await timeToRendered(setup.planned));
       times.dialled.push(await timeToDial(setup.planned, setup.node));
     }
@@ -51,8 +51,8 @@ export async function benchStartup(): Promise<boolean> {
 interface Setup {
   readonly ignored: NodeJS.ProcessEnv;
   readonly planned: NodeJS.ProcessEnv;
-  /** The repository. Its only node has one template. */
-  readonly root: string;
+  /** A schematic's template, which the CLI renders without any settings. */
+  readonly template: string;
   /** A fake node that accepts connections and never responds. */
   readonly node: Server;
   close(): void;
@@ -97,7 +97,7 @@ async function prepare(): Promise<Setup> {
   return {
     ignored: event("issue_comment", comment),
     planned,
-    root,
+    template: join(root, "talos", "schematic.yaml.j2"),
     node,
     close,
   };
@@ -105,7 +105,8 @@ async function prepare(): Promise<Setup> {
 
 async function timeToEnd(args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
   const started = performance.now();
-  await once(spawn(process.execPath, args, { env, stdio: "ignore" }), "exit");
+  const [code] = await once(spawn(process.execPath, args, { env, stdio: "ignore" }), "exit");
+  if (code !== 0) throw new Error(`${args.join(" ")} exited with ${code}`);
   return performance.now() - started;
 }
 
