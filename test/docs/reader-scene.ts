@@ -87,7 +87,7 @@ async function runInProcess(line: string, { directory, environment }: Terminal):
   let text = "";
   const write = (chunk: Buffer, _: string, done: () => void) => {
     text += chunk;
-    if (String(chunk).endsWith(": ")) stdin.push(`${/Type (\S+) to continue/.exec(String(chunk))?.[1] ?? ""}\n`);
+    if (String(chunk).endsWith(": ")) stdin.push(`${answerTo(String(chunk))}\n`);
     done();
   };
   const stdout = Object.assign(new Writable({ write }), { isTTY: true });
@@ -113,4 +113,10 @@ async function runInProcess(line: string, { directory, environment }: Terminal):
 
 export function splitWords(line: string): readonly string[] {
   return [...line.matchAll(/(["'])(.*?)\1|\S+/g)].map(([word, , quoted]) => quoted ?? word);
+}
+
+/** Types the word that a confirmation asks for, and accepts the default of any other question. */
+function answerTo(output: string): string {
+  const question = output.split("\n").at(-1) ?? "";
+  return question.endsWith("]: ") ? "" : (/\b(yes|main|talos-[\w,-]+)/.exec(question)?.[0] ?? "");
 }

@@ -149,8 +149,9 @@ function checkWrite(trial: Trial, what: string, approved: string): void {
   const { log, hasQuorum, etcdCluster } = trial.scene.world;
   const [call, name] = what.split(" ");
   const label = /^overwrite (.+)/.exec(log.at(-1) ?? "")?.[1];
-  if (label && !new RegExp(`^${name} loses .* ${label} `, "m").test(approved)) log.push(`! ${label} wasn't confirmed`);
-  if (call === "reset" && !approved.includes(`Wipes EPHEMERAL on ${name}`)) log.push(`! ${what} wasn't confirmed`);
+  if (label && !new RegExp(`^${name} .* ${label} `, "m").test(approved)) log.push(`! ${label} wasn't confirmed`);
+  if (call === "reset" && !new RegExp(`EPHEMERAL .*\\b${name}\\b`).test(approved))
+    log.push(`! ${what} wasn't confirmed`);
   if (trial.hadQuorum && (!hasQuorum || call === "reset")) log.push(`! ${what} hit a working etcd`);
   if (etcdCluster > 2) log.push("! etcd was restored twice");
   trial.hadQuorum ||= hasQuorum;

@@ -76,7 +76,7 @@ async function run(trial: Trial, line: string): Promise<OperationProgress | unde
   const result = await running.catch((error: unknown): undefined => {
     if (!(error instanceof UserError)) throw error;
     world.log.push(`# ${error}`);
-    laws.requireRefusable(String(error), { line, startedAt });
+    laws.requireRefusable(error, { line, startedAt });
   });
   if (result === undefined) return undefined;
 

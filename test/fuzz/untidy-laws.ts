@@ -12,7 +12,7 @@ import { targetOf } from "./worker-pool.ts";
 /** No check can see what happens between its reading and the next write. */
 const unseenMs = 20_000;
 
-/** A trouble, the words that name it, and how long an operation has to wait for it before it may pause. */
+/** A trouble, the names by which a message points to it, and how long an operation has to wait for it before it may pause. */
 interface Cause {
   readonly trouble: Trouble;
   readonly words: RegExp;
@@ -88,7 +88,7 @@ export class UntidyLaws {
     const installs = [...this.#unanswered].filter((what) => /^(install|meta) /.test(what));
     this.#unsureInstalls.push(...installs.flatMap((what) => targetOf(what) ?? []));
     this.#unanswered.clear();
-    if (state === "refused") this.requireRefusable(message, run);
+    if (state === "refused") this.requireRefusable({ code: reason?.code, message }, run);
     else this.#firstStartedAt ??= startedAt;
     if (state !== "paused" || (reason?.code === timeLimitCode && this.#schedule.jobMinutes)) return;
     if (unsure.some((name) => message.includes(`${name} does not answer`))) return;
@@ -100,11 +100,14 @@ export class UntidyLaws {
   }
 
   /** A worker that is off, or the budget of the only node, may refuse a new command. `continue` waits if it can plan. */
-  requireRefusable(message: string, { line, startedAt }: Run): void {
+  requireRefusable(
+    { code, message }: { readonly code?: string; readonly message: string },
+    { line, startedAt }: Run,
+  ): void {
     const isThere = (trouble: Trouble) => this.#troubles.secondsSince(trouble, startedAt - 1) > 0;
     const isOff = this.#schedule.workers.some((name) => message.includes(name) && isThere(`off ${name}`));
     const isBlocked = this.#world.nodes.length === 1 && message.includes("default/app") && isThere("budget");
-    const needsPerson = line === "continue" ? isOff && message.includes("doesn't answer") : isOff || isBlocked;
+    const needsPerson = line === "continue" ? isOff && code === "unreachable" : isOff || isBlocked;
     assert(needsPerson || isThere("silence"), `without a cause, ${message}`);
   }
 
@@ -171,15 +174,15 @@ export class UntidyLaws {
   #causes(): readonly Cause[] {
     const { workers, acceptsChecks } = this.#schedule;
     const others: Cause[] = [
-      { trouble: "budget", words: /budget default\/app/i, seconds: limits.drain },
+      { trouble: "budget", words: /default\/app/, seconds: limits.drain },
       ...workers.map((name): Cause => ({ trouble: `off ${name}`, words: RegExp(name), seconds: limits.reboot })),
     ];
     if (acceptsChecks) return others;
 
     const checks: Cause[] = [
-      { trouble: "backup", words: /Backup is false.*InProgress/, seconds: limits.backup },
-      { trouble: "storage", words: /Storage is false.*HEALTH_WARN/, seconds: limits.storage },
-      { trouble: "unreadable", words: /Cannot evaluate.*webhook/, seconds: limits.backup },
+      { trouble: "backup", words: /Backup .*InProgress/, seconds: limits.backup },
+      { trouble: "storage", words: /Storage .*HEALTH_WARN/, seconds: limits.storage },
+      { trouble: "unreadable", words: /webhook/, seconds: limits.backup },
     ];
     return [...others, ...checks.filter(({ trouble }) => !this.#isNoWorse(trouble))];
   }

@@ -1,7 +1,10 @@
 /** A merge while a worker is off, through the example workflows and the built bundles. */
+
 import { expect, it } from "vitest";
 import { parseDocument } from "yaml";
+import { describeAbsence } from "../../src/health/absent-workers.ts";
 import { bundles } from "../support/bundles.ts";
+import { forecastOf } from "../support/comment-facts.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -25,15 +28,17 @@ it("a merge upgrades the other nodes, names the worker that is off, and waits fo
   const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
 
   await pull.plan();
-  expect(lastComment()).toContain("Merging approves a sync of this plan");
-  expect(lastComment()).toContain("leaves this worker out while it is off");
+  expect(lastComment()).toContain(forecastOf("sync"));
+  expect(lastComment()).toContain("operations.mayBeOff");
 
   await pull.merge("squash");
   await pull.schedule();
 
   expect(scene.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-  expect(lastComment()).toMatch(/desktop is left out: it is off.*Each scheduled run checks again/s);
+  const isOff = describeAbsence({ name: "desktop", reason: "off" }).message;
+  expect(lastComment()).toContain(isOff);
+  expect(lastComment(), "the sync is still open").toContain("`/talos abort`");
   expect(outcomes()).toMatchObject([{ conclusion: "neutral" }]);
   const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-chatops"));
-  expect(drift?.body).toContain("desktop is left out: it is off");
+  expect(drift?.body).toContain(isOff);
 });

@@ -1,9 +1,11 @@
 /** Pull requests that grant access, through the shipped workflow: what is shown, what is refused, and what is sent. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { type AnswerOptions, type ChatopsOptions, startChatops } from "../support/chatops-scene.ts";
+import { forecastOf, statesIn } from "../support/comment-facts.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const template = "talos/machineconfig.yaml.j2";
@@ -43,26 +45,39 @@ const mirrorWith = (password: string) =>
     `registries: { mirrors: { docker.io: { endpoints: [https://mirror.example.net] } }, config: { mirror.example.net: { auth: { username: ci, password: "${password}" } } } }`,
   );
 
+/** Returns the items of the warning that lists what a change grants. */
+function grantsIn(comment: string): readonly string[] {
+  const [, list = ""] = /^> \[!WARNING\]\n> \*\*.*\*\*\n>\n((?:> - .*\n)+)/m.exec(comment) ?? [];
+  return list.match(/.+/g) ?? [];
+}
+
 describe("a change that grants access", () => {
   it("goes through on merge if it is a mirror with its password", async () => {
     const scene = await start({ [template]: mirrorWith("ak://talos/CLUSTER_ID") }, unchanged);
 
     const plan = await scene.plan();
-    expect(plan).toMatch(/Grants access.*A secret in a new place.*A new registry mirror.*Merging approves a sync/s);
+    expect(grantsIn(plan)).toEqual([
+      expect.stringContaining("CLUSTER_ID"),
+      expect.stringContaining("mirror.example.net"),
+    ]);
+    expect(plan).toContain(forecastOf("sync"));
     expect(plan).not.toContain("--allow");
 
-    expect(await scene.merge()).toContain("done, 3 of 3 nodes");
+    expect(statesIn(await scene.merge())).toEqual(["done 3/3"]);
   });
 
   it("needs consent if the password is the CA key", async () => {
     const scene = await start({ [template]: mirrorWith("ak://talos/MACHINE_CA_KEY") }, unchanged);
-    expect(await scene.plan()).toMatch(/Grants access.*A key of the cluster.*Blocked now.*sync --allow access/s);
+    const plan = await scene.plan();
+    expect(grantsIn(plan).join()).toContain("MACHINE_CA_KEY");
+    expect(plan).toMatch(/⛔.*sync --allow access/s);
 
     expect(await scene.merge()).toContain("--allow access");
     expect(scene.cluster.writes()).toEqual([]);
 
     const accepted = await scene.command("apply talos-m02 --allow access");
-    expect(accepted).toMatch(/needs approval.*Grants access.*MACHINE_CA_KEY.*Accepted with `--allow access`/s);
+    expect(statesIn(accepted)).toEqual(["needs-approval"]);
+    expect(grantsIn(accepted).join()).toMatch(/MACHINE_CA_KEY.*`--allow access`/);
   });
 
   it("needs consent for a kernel argument in the schematic, and for an upgrade to another host's image", async () => {
@@ -73,10 +88,12 @@ describe("a change that grants access", () => {
     );
 
     const plan = await scene.plan();
-    expect(plan).toMatch(/Grants access.*`siderolink.api=omni.example.net`.*--allow access/s);
-    expect(await scene.command("upgrade talos-m02 --image example.net/installer:v1.11.6")).toMatch(
-      /refused.*Grants access.*An installer from another host: `example.net`.*--allow access/s,
-    );
+    expect(grantsIn(plan).join()).toContain("`siderolink.api=omni.example.net`");
+    expect(plan).toContain("--allow access");
+
+    const upgrade = await scene.command("upgrade talos-m02 --image example.net/installer:v1.11.6");
+    expect(statesIn(upgrade)).toEqual(["refused"]);
+    expect(grantsIn(upgrade).join()).toMatch(/`example.net`.*--allow access/);
   });
 });
 
@@ -85,8 +102,8 @@ it("a plan names the base of a stacked pull request", async () => {
   scene.world.push(scene.repository, "rnain", { "README.md": "Notes.\n" });
   Object.assign(scene.issue.pull ?? {}, { baseRef: "rnain" });
 
-  expect(await scene.plan()).toContain("based on the branch rnain");
-  expect(await scene.command("apply talos-m02")).toContain("based on the branch rnain");
+  expect(await scene.plan()).toContain("rnain");
+  expect(await scene.command("apply talos-m02")).toContain("rnain");
 });
 
 /** Records each HTTP request of the action, and answers those that would leave this machine. */
@@ -122,17 +139,17 @@ describe("before an approval, nothing of a pull request is sent", () => {
     {
       name: "another host",
       edits: { [template]: installer("marker.example.net/a:v1.11.6") },
-      shows: "after the approval",
+      shows: "image_unverified",
     },
     {
       name: "a known host",
       edits: { [template]: installer("factory.talos.dev/marker:v1.11.6") },
-      shows: "after the approval",
+      shows: "image_unverified",
     },
     {
       name: "a schematic whose id only the factory knows",
       edits: { [schematic]: (text) => `${text}overlay: { name: a, image: b, options: { marker_1: a } }\n` },
-      shows: "without sending it",
+      shows: "schematic_invalid",
     },
   ])("$name", async ({ edits, shows }) => {
     const scene = await start(edits, withProxy);

@@ -1,4 +1,5 @@
 /** Staging before production, through the shipped workflows and the built action. Production is the cluster `main`. */
+
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
@@ -11,9 +12,11 @@ import {
   scheduleEvent,
   workflowRunEvent,
 } from "../../simulators/github/event-payloads.ts";
+import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
+import { leadOf, statesIn } from "../support/comment-facts.ts";
 import { calm } from "../support/github.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 import { startWhole } from "../support/whole-scene.ts";
@@ -100,22 +103,25 @@ function jobForEachCluster({ passesReport }: { readonly passesReport: boolean })
   return stringify({ ...workflow, jobs: all });
 }
 
+/** Returns the reason for which production waits. */
+function holdOf({ comments }: Issue): string {
+  return leadOf(comments.findLast(({ body }) => body.includes("`main`: ⏳"))?.body);
+}
+
 describe("a merge for staging and production", () => {
   it("soaks, whatever a writer comments, and then reaches production on its own runner", async () => {
     const scene = await start({ soak: "2h", runner: "production" });
     const { cluster, comments, origin, pull, repository, run, staging, world } = scene;
-    expect(comments()).toContain("it waits until the commit has run on `staging` for 2 hours.");
+    expect(comments()).toMatch(/`staging`\D+2 /);
 
     await scene.merge();
-    expect(comments()).toMatch(/main waits for staging, which hasn't finished the sync/);
+    expect(holdOf(pull), "staging hasn't synced it").toMatch(new RegExp(`staging\\D+${pull.number}\\b`));
     expect(staging.writes()).not.toEqual([]);
 
     await run(scheduleEvent(origin));
     world.comment(pull, { author: "github-actions[bot]", body: "`staging` has been healthy since 1970." });
     await run(scheduleEvent(origin), { hoursLater: 1 });
-    expect(comments()).toMatch(
-      /main waits for staging, which has to stay healthy with this commit until [\d :\\-]+ UTC/,
-    );
+    expect(holdOf(pull), "staging soaks").toMatch(/staging\D+\d{4}[\d :\\-]+ UTC/);
 
     for (const push of repository.activity) Object.assign(push, { timestamp: new Date(0).toISOString() });
     const comment = world.comment(pull, { author: "alice", body: "/talos sync main/all --dry-run" });
@@ -125,19 +131,19 @@ describe("a merge for staging and production", () => {
 
     await run(scheduleEvent(origin), { hoursLater: 2 });
     expect(cluster.writes()).not.toEqual([]);
-    expect(comments()).not.toMatch(/⏳ waiting/);
+    expect(statesIn(comments())).not.toContain("waiting");
     expect([...repository.runs.values()].at(-1)?.jobs.flatMap(({ labels }) => labels)).toEqual(["talos", "production"]);
     scene.expectNoSecrets();
   });
 
   it("reaches production by staging's report, if no job has the credentials of both", async () => {
-    const { cluster, comments, merge, origin, repository, run } = await start({});
+    const { cluster, merge, origin, pull, repository, run } = await start({});
     await merge(jobForEachCluster({ passesReport: true }));
-    expect(comments()).toMatch(/main waits for staging, which hasn't finished the sync/);
+    expect(holdOf(pull), "staging hasn't synced it").toMatch(new RegExp(`staging\\D+${pull.number}\\b`));
     expect([...repository.runs.values()].at(-1)).toMatchObject({ event: "workflow_dispatch", inputs: {} });
 
     await run(scheduleEvent(origin), { workflow: jobForEachCluster({ passesReport: false }) });
-    expect(comments()).toMatch(/hasn't reported on this commit/);
+    expect(holdOf(pull), "nothing is known about staging").toMatch(/staging\D+$/);
     expect(cluster.writes()).toEqual([]);
 
     await run(scheduleEvent(origin), { workflow: jobForEachCluster({ passesReport: true }) });

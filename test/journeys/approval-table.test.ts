@@ -1,7 +1,9 @@
 /** One test for each cell of the table "Who has to approve" in docs/internals/security.md, and attempts to get around it. */
+
 import { beforeAll, describe, expect, it } from "vitest";
 import { approvedBy, configure, reboot, refused, shutdown, speed, started, watch } from "../support/approval-table.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy } from "../support/comment-facts.ts";
 
 describe("approval without the bot", () => {
   let scene: ChatopsScene;
@@ -30,7 +32,9 @@ describe("approval without the bot", () => {
     configure(scene, "environment", []);
     scene.repository.environments.clear();
     const { comments, jobs } = await scene.answer(scene.say(`/talos ${reboot}`));
-    expect(comments).toEqual([expect.stringMatching(/required reviewers.*\/talos approve.*change: none/)]);
+    expect(comments).toEqual([
+      expect.stringMatching(/talos-main.*\/talos approve.*change: none.*approval_unavailable/s),
+    ]);
     expect(jobs.at(-1)?.state).toBe("skipped");
   });
 
@@ -39,6 +43,6 @@ describe("approval without the bot", () => {
     const { comments } = await scene.answer(scene.say(`/talos ${reboot}\n/talos ${shutdown}`, { role: "admin" }));
     expect(scene.cluster.node("talos-m03").machine.power).toBe("on");
     expect(comments.join()).toContain("several_operations");
-    expect(comments.join()).not.toContain("approved by");
+    expect(comments.join()).not.toContain(approvalBy("bob"));
   });
 });

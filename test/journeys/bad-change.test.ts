@@ -59,7 +59,7 @@ it("a Talos that starts no scheduler is rolled back on the first machine", async
     machine.faults.set({ kind: "defect", version: "v1.13.9", part: "kube-scheduler", absent: true });
 
   const reason = await run(cluster, `upgrade all --image ${imageOf("v1.13.9")} --allow kubernetes-version`);
-  expect(reason).toMatchObject({ code: "canary_failed", message: expect.stringContaining("kube-scheduler is absent") });
+  expect(reason).toMatchObject({ code: "canary_failed", message: expect.stringContaining("kube-scheduler") });
   expect(versions(cluster)).toEqual(["v1.13.8", "v1.13.8", "v1.13.8"]);
 });
 

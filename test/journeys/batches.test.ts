@@ -1,6 +1,8 @@
 /** Workers in batches, from a comment, through the example workflows and the built bundles. */
+
 import { expect, it } from "vitest";
 import { addWorkers, workerDrift, workers } from "../../playground/demo/workers.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const chosen = workers.slice(0, 4);
@@ -26,13 +28,12 @@ it("a comment upgrades the workers in batches, without the one that it excludes"
   const request = await scene.requestOf(comment);
 
   await scene.inReview(request);
-  expect(scene.answersTo(comment).join()).toMatch(
-    /talos-w04 is left out.*2 batches\. Zone a: 1, 2\..*It takes about 8 min/s,
-  );
+  expect(scene.answersTo(comment).join()).toMatch(/talos-w04 .*`node_left_out`.*\b2 .* a: 1, 2\..*\b8 min/s);
 
   await scene.approve(request);
   expect(await scene.concluded(request)).toBe("success");
-  expect(scene.answersTo(comment).join()).toMatch(/done, 3 of 3 nodes.*talos-w04 is left out/s);
+  expect(statesIn(scene.answersTo(comment))).toEqual(["done 3/3"]);
+  expect(scene.answersTo(comment).join()).toMatch(/talos-w04 .*`node_left_out`/);
   // A cordon and an uncordon each.
   expect(cordons.slice(0, 4).sort()).toEqual(["talos-w01", "talos-w01", "talos-w02", "talos-w03"]);
   expect(chosen.map(({ name }) => scene.cluster.node(name).machine.booted.version)).toEqual([

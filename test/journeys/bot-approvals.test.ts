@@ -1,5 +1,8 @@
 /** Approvals of the bot's requests: a second person's comment, or a review of the environment. */
+
 import { describe, expect, it } from "vitest";
+import { reasonText } from "../../src/report/request/reason-text.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { startWhole, type WholeRequest, type WholeScene } from "../support/whole-scene.ts";
 
 const byComment = (text: string) => `${text}    approvals: { change: comment, destroy: comment }\n`;
@@ -24,14 +27,14 @@ describe.concurrent("approvals", () => {
     const request = await scene.requestOf(comment);
     await scene.until(() => request.check.output.title?.includes("/talos approve"));
     const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32) ?? "";
-    expect(scene.answersTo(comment).join()).toContain(`[the bot's check](`);
+    expect(scene.answersTo(comment).join()).toContain(`/runs/${request.check.id})`);
     expect(scene.answersTo(comment).join()).not.toContain(digest);
     expect(request.check.output.summary).toMatch(
       new RegExp(`/talos approve ${digest}.*## Plan.*^\\+ *mtu: "?9000`, "ms"),
     );
     expect(request.check).toMatchObject({ status: "in_progress" });
 
-    expect(await answer("/talos approve", "bob")).toContain("approve needs a plan");
+    expect(await answer("/talos approve", "bob")).toContain("argument_missing");
     expect(await answer(`/talos approve ${digest}`, "alice")).toContain("self_approval");
     expect(await answer(`/talos approve ${digest}`, "dave")).toContain("permission_denied");
     expect(await answer(`/talos approve ${digest}`, "mallory")).toContain("permission_denied");
@@ -39,7 +42,9 @@ describe.concurrent("approvals", () => {
     expect(scene.cluster.writes()).toEqual([]);
     expect(runsOf(request)).toHaveLength(1);
 
-    expect(await answer(`/talos approve ${digest}`, "carol")).toMatch(new RegExp(`${digest}.*is approved`, "s"));
+    const accepted = await answer(`/talos approve ${digest}`, "carol");
+    expect(accepted).toContain(digest);
+    expect(accepted).not.toContain("[!CAUTION]");
     expect(await scene.concluded(request)).toBe("success");
     expect(request.check.output.summary).toContain("**carol**");
     expect(runsOf(request)).toHaveLength(2);
@@ -58,10 +63,10 @@ describe.concurrent("approvals", () => {
     expect(vague).toContain("approval_ambiguous");
     expect(vague).toContain(`/talos reject ${first.digest}`);
     scene.say(`/talos reject ${first.digest} --reason "not today"`, { author: "bob" });
-    expect(await scene.concluded(first)).not.toBe("success");
-    expect(first.check.output.summary).toContain("rejected by **bob**");
+    expect(await scene.concluded(first)).toBe("neutral");
+    expect(first.check.output.summary).toContain("**bob**");
     const plan = scene.issue.comments.find(({ body }) => body.includes("## `/talos reboot talos-m02`"))?.body;
-    expect(plan).toMatch(/rejected by \*\*bob\*\*.*<summary>Plan/s);
+    expect(plan).toMatch(/🛑 [^\n]*\*\*bob\*\*.*<!-- plan -->/s);
     expect(plan).not.toContain("/talos approve");
     // The requester can cancel their own request without approval.
     scene.say(`/talos reject ${second.digest}`);
@@ -73,11 +78,11 @@ describe.concurrent("approvals", () => {
     node.setConfig(live.replace("mtu: 1500", "mtu: 1492"));
     const word = scene.say(`/talos approve ${third.digest}`, { author: "bob" });
     expect(await scene.concluded(third)).not.toBe("success");
-    expect(third.check.output.title).toContain("the approved plan is out of date");
+    expect(third.check.output.title).toContain(reasonText("plan_changed").text);
     expect(third.check.output.summary).toContain("plan_changed");
     expect((await scene.notesOf(third)).at(-1)).toMatchObject({ phase: "operate", outcome: "refused" });
     const said = await scene.answered(word);
-    expect(said).toContain("the plan has changed");
+    expect(statesIn(said)).toContain("plan-changed");
     expect(said).toMatch(/^-\s*mtu: "?1492/m);
     await scene.settled();
     expect(reboots(scene)).toBe(0);

@@ -37,7 +37,7 @@ describe.concurrent("the bot with several clusters and runners", () => {
     });
     const { repository, world } = scene;
     world.addEnvironment(repository, "talos-lab", { reviewers: [world.addUser("carol")], branches: "protected" });
-    expect(await scene.answered(scene.say("/talos status"))).toContain("Name one of main, lab");
+    expect(await scene.answered(scene.say("/talos status"))).toMatch(/main, lab.*cluster_unknown/s);
     const status = await scene.requestOf(scene.say("/talos status --cluster lab"));
     expect(await scene.concluded(status)).toBe("success");
     expect(scene.issue.comments.at(-1)?.body).toContain("lab-2");

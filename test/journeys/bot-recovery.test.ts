@@ -36,9 +36,11 @@ test("the bot replaces a node, wipes the cluster and restores it, each after an 
   );
 
   world.setRole(repository, "alice", "write");
-  expect(await scene.answered(scene.say("/talos join talos-m02 --confirm talos-m02"))).toContain("applies to replace");
+  expect(await scene.answered(scene.say("/talos join talos-m02 --confirm talos-m02"))).toMatch(
+    / replace .*permission_denied/s,
+  );
   world.setRole(repository, "alice", "admin");
-  expect(await run("replace talos-m02 --confirm talos-m02")).toMatch(/loses all data on .*QEMU HARDDISK.*photos/);
+  expect(await run("replace talos-m02 --confirm talos-m02")).toMatch(/> - talos-m02 .*QEMU HARDDISK.*photos/);
   expect([node.machine.isUp, cluster.etcd.voters.length, cluster.invariants.violations]).toEqual([true, 3, []]);
 
   cluster.kubernetes.createNamespace("media");

@@ -1,6 +1,8 @@
 /** Attacks and accidents between comment and node. Each is refused with a reason, and no node changes. */
+
 import { describe, expect, it } from "vitest";
 import type { TokenPermissions } from "../../simulators/github/state.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { startWhole, type WholeScene } from "../support/whole-scene.ts";
 
 const workflow = ".github/workflows/talos-chatops.yaml";
@@ -44,7 +46,7 @@ describe.concurrent("the bot refuses", () => {
     expect(await scene.concluded(second)).toBe("cancelled");
     await scene.settled();
     expect(second.check.output.summary).toContain("comment_changed");
-    expect(issue.comments.map(({ body }) => body).join()).not.toContain("needs approval");
+    expect(statesIn(issue.comments.map(({ body }) => body))).not.toContain("needs-approval");
 
     const other = scene.openPull("other", { "other.yaml": "1" });
     const seen = await scene.answered(say("/talos reboot talos-m02 @0123456", { on: other }));

@@ -44,7 +44,7 @@ describe.concurrent("the bot", () => {
 
     const help = await answer("/talos help");
     expect(help).toContain("/talos upgrade");
-    expect(await answer("/talos whoami")).toContain("**alice** (role: write");
+    expect(await answer("/talos whoami")).toMatch(/\*\*alice\*\* \(.*\bwrite\b/);
     const typo = await answer("/talos upgade talos-m02");
     expect(typo).toContain("/talos upgade talos-m02\n       ^^^^^^");
     expect(typo).toContain("upgrade");

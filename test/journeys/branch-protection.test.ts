@@ -1,9 +1,11 @@
 /** In a home-ops repository, after the built CLI's `setup`: what still merges by itself, and what one writer can't merge. */
+
 import { expect, test } from "vitest";
 import { pushEvent } from "../../simulators/github/event-payloads.ts";
+import { describeStops, pushersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
-import { appRelease, homeOpsFiles } from "../support/home-ops-files.ts";
+import { appRelease, homeOpsFiles, runnerRoles } from "../support/home-ops-files.ts";
 import { runCli } from "../support/run-cli.ts";
 
 const renovate = "renovate[bot]";
@@ -44,8 +46,7 @@ test("solo mode leaves the default branch alone, and says once what that means",
   const { day, setup, doctor } = await setUp("--mode solo");
 
   expect([setup.code, doctor.code, day.repository.rulesets]).toEqual([0, 0, []]);
-  for (const { text } of [setup, doctor])
-    expect(text.match(/who can push to main is a cluster admin/g)).toHaveLength(1);
+  for (const { text } of [setup, doctor]) expect(text.split(pushersAreAdmins("main").message)).toHaveLength(2);
   expect(day.merge()[".github/CODEOWNERS"]).toBe("* @alice");
   expect(day.repository.environments.get("talos-chatops")).toMatchObject({ allowedBranches: ["main"] });
 
@@ -57,10 +58,13 @@ test("approval mode lets an app's update through, and says what it stops", async
   const { day, setup, doctor } = await setUp("--mode approval --reviewers bob");
 
   expect([setup.code, doctor.code]).toEqual([0, 0]);
-  expect(setup.text).toMatch(
-    /has a talosconfig and cluster-admin.*setup will:.*direct pushes.*\(bypass rules\).*done:/,
-  );
-  expect(doctor.text).toMatch(/stops direct pushes to main.*automergeType "pr".*\(runner_privileged\)/);
+  // Both come before the first change.
+  const stops = describeStops("main", { reviewsAll: false });
+  const [beforeChanges] = setup.text.split(" done: ");
+  expect(beforeChanges).toContain(runnerRoles);
+  expect(beforeChanges).toContain(stops);
+  expect(doctor.text).toContain(stops);
+  expect(doctor.text).toContain("(runner_privileged)");
 
   expect(await automerge(day)).toEqual({ state: "closed", comments: [], writes: [] });
   expect(() => day.world.push(day.repository, "main", homeOpsFiles, { author: renovate })).toThrow("pull request");

@@ -35,12 +35,12 @@ test("the CLI builds a cluster despite a kill in every stage, and recovers lost 
 
   const plan = await cli.run("bootstrap --dry-run", 2);
   expect(plan).toMatch(new RegExp(stageNames.map((name, index) => `${index + 1}  ${name} `).join(".*"), "s"));
-  expect(plan).toMatch(/talos-m03 installs Talos on the empty disk .*└─ kube-system\/coredns/s);
+  expect(plan).toMatch(/talos-m03 [^\n]*\/dev\/.*└─ kube-system\/coredns/s);
   await buildWithKills(cluster, cli);
   expect(callsOf(cluster)).toEqual([...names.map((name) => `ApplyConfiguration ${name}`), "Bootstrap talos-m01"]);
   expect(await readFile(cli.kubeconfig, "utf8")).toContain(cluster.kubernetes.endpoint);
   await expectComplete(scene);
-  expect(await cli.run("bootstrap --dry-run")).toContain("bootstrap --dry-run on main: nothing to do");
+  expect(await cli.run("bootstrap --dry-run --json")).toMatch(/"changed": ?false/);
 
   await lose(1);
   await expect.poll(() => readyNodes(cluster)).toEqual(names.slice(1));
@@ -77,7 +77,7 @@ test("the bot builds a cluster after an approval, and shows all stages in one co
   expect(scene.cluster.writes()).toEqual([]);
   await scene.approve(request);
   expect(await scene.concluded(request), scene.answersTo(comment).join()).toBe("success");
-  expect(scene.answersTo(comment)[0]).toContain("installs Talos on the empty disk");
+  expect(scene.answersTo(comment)[0]).toMatch(/talos-m03 .*\/dev\//);
   expect(scene.answersTo(comment)).toEqual([
     expect.stringMatching(new RegExp(stages.map((name) => `\\| \`${name}\` \\| (✅|🟢).*\n`).join(""))),
   ]);
@@ -95,9 +95,9 @@ test("a dispatch shows the plan, with the order of the apps", async () => {
 async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void> {
   const { kubernetes } = cluster;
   const first = cluster.node("talos-m01");
-  const killIn = async (stage: StageName, text: string, reached?: Promise<unknown>) => {
+  const killIn = async (stage: StageName, detail: string, reached?: Promise<unknown>) => {
     const running = cli.start(bootstrap);
-    await running.shows(`\n${stage}: ${text}`, reached);
+    await running.shows(new RegExp(`\n${stage}: ${detail}`), reached);
     expect(await running.kill()).not.toContain(`\n${stage}: done`);
     expireLock(cluster);
   };
@@ -106,29 +106,28 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
     const reached = new Promise((resolve) =>
       kubernetes.log.onRequest((request) => changesCluster(request) && request.resource === resource && resolve(true)),
     );
-    await killIn(stage, "started", reached);
+    await killIn(stage, "", reached);
     kubernetes.repair();
   };
 
   const secondConfig = Promise.withResolvers<void>();
   cluster.node("talos-m02").beforeCall("ApplyConfiguration", 1, () => new Promise(() => secondConfig.resolve()));
-  await killIn("talos", "sending the config to talos-m02", secondConfig.promise);
+  await killIn("talos", ".*talos-m02", secondConfig.promise);
 
   // While the node pulls etcd's image, it looks as if it still waited for a bootstrap.
   first.beforeCall("Bootstrap", 1, () => first.setFault({ kind: "pull-fails" }));
-  for (const _ of ["sends the call", "only waits"])
-    await killIn("kubernetes", `${names.join(", ")}: etcd service is Preparing`);
+  for (const _ of ["sends the call", "only waits"]) await killIn("kubernetes", `${names.join(", ")}: .*Preparing`);
   first.repair("pull-fails");
 
   const repairNodes = kubernetes.addFault({ kind: "reset", resources: ["nodes"] });
-  await killIn("kubeconfig", "Cannot get a working kubeconfig");
+  await killIn("kubeconfig", secondLine("kubeconfig"));
   repairNodes();
   kubernetes.addFault({ kind: "reset", resources: ["pods"] });
-  await killIn("wait", "Kubernetes is unreachable");
+  await killIn("wait", secondLine("wait"));
   kubernetes.repair();
 
   await killAtWrite("namespaces", "namespaces");
-  expect(cli.transcript()).toContain(`${names.join(", ")}: registered, no CNI yet`);
+  expect(cli.transcript()).toMatch(new RegExp(`${names.join(", ")}: .*CNI`));
   await killAtWrite("resources", "secrets");
   await killAtWrite("crds", "customresourcedefinitions.apiextensions.k8s.io");
   await killAtWrite("apps", "daemonsets.apps");
@@ -153,11 +152,14 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
   );
   await killIn("flux", "Kustomization");
   const last = cli.start(bootstrap);
-  await last.shows("\nflux: Kustomization");
+  await last.shows(/\nflux: Kustomization/);
   releaseFlux();
   setFlux("True");
   expect(await last.closed, last.output()).toEqual([0, null]);
 }
+
+/** A stage's first line says that it has started, and the second what it waits for. */
+const secondLine = (stage: StageName) => `.*\n${stage}: `;
 
 /** Skips the minute for which a killed process keeps its lock. */
 function expireLock({ kubernetes }: SimulatedCluster): void {
@@ -214,10 +216,10 @@ async function openCli({ cluster, root }: WholeScene) {
       return closed.then(output);
     };
     onTestFinished(() => void kill());
-    const shows = async (text: string, reached?: Promise<unknown>) => {
-      const shown = new Promise((resolve) => child.stderr.on("data", () => output().includes(text) && resolve(true)));
+    const shows = async (pattern: RegExp, reached?: Promise<unknown>) => {
+      const shown = new Promise((resolve) => child.stderr.on("data", () => pattern.test(output()) && resolve(true)));
       await Promise.race([Promise.all([shown, reached]), closed]);
-      expect(output()).toContain(text);
+      expect(output()).toMatch(pattern);
     };
     return { closed, output, kill, shows };
   };

@@ -3,7 +3,9 @@
 import { describe, expect, it } from "vitest";
 import { budget, databaseOn } from "../../playground/demo/accidents.ts";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
+import { findHelp } from "../../src/report/help-entries.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy, isProgress, operationId, statesIn } from "../support/comment-facts.ts";
 import { copyCommand } from "../support/shown-commands.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
@@ -36,11 +38,13 @@ describe.concurrent("an interrupted operation", () => {
         { name: "talos-m01", state: "not-started" },
       ],
     });
-    expect(answer.comments.at(-1)).toContain("🛑 stopped, 1 of 2 nodes");
+    expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 1/2"]);
     expect(answer.jobs.at(-1)?.step?.post).toMatchObject({ log: "" });
     expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     const after = await scene.answer(scene.say("/talos continue"));
-    expect(after.comments.join()).toMatch(/talos-m02.*already done/);
+    expect(JSON.parse(outputs(after)["result"] ?? "").nodes).toContainEqual(
+      expect.objectContaining({ name: "talos-m02", steps: [] }),
+    );
     expect(outputs(after)).toMatchObject({ outcome: "succeeded" });
     expect(bootsOf(scene).map((boot, index) => boot !== before[index])).toEqual([true, true, false]);
   });
@@ -53,16 +57,20 @@ describe.concurrent("an interrupted operation", () => {
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
     const { step } = answer.jobs.at(-1) ?? {};
     expect(step?.exitCode).toBeNull();
-    expect(step?.post?.log).toContain("Released the lock. The operation's progress is kept");
-    expect(answer.comments.at(-1)).toContain("🛑 stopped");
-    expect(answer.comments.at(-1)).toContain("interrupted");
+    const lease = scene.cluster.kubernetes.get("leases", "talos-chatops", "talos-chatops");
+    expect(lease?.metadata.annotations).toHaveProperty(["talos-chatops/record"]);
+    expect(Object(lease?.["spec"]).holderIdentity).toBeFalsy();
+    expect(statesIn(answer.comments.at(-1))).toEqual(["stopped 0/2"]);
+    expect(answer.comments.at(-1)).toContain("`interrupted`");
     expect(answer.comments.at(-1)).toContain("/talos continue");
     expect([...scene.repository.deployments.values()].at(-1)?.statuses.at(-1)).toMatchObject({ state: "failure" });
     const after = await scene.answer(scene.say(copyCommand(answer.comments.join(), "continue")));
-    expect(after.comments[1]).toMatch(/done, approved by.*#issuecomment-.*This resumes operation/s);
+    expect(statesIn(after.comments[1])).toEqual(["done"]);
+    expect(after.comments[1]).toContain(approvalBy("bob"));
+    expect(after.comments[1]).toMatch(new RegExp(`#issuecomment-.*${operationId.source}`, "s"));
     expect(states(after)).toEqual(["plan done", "operate done"]);
     // It updates the same comment.
-    expect(scene.issue.comments.filter(({ body }) => body.includes("Operation `"))).toHaveLength(1);
+    expect(scene.issue.comments.filter(({ body }) => isProgress(body))).toHaveLength(1);
   });
 
   it("gets past a blocked drain with the command from its hint, and links to the runbook", async () => {
@@ -73,12 +81,13 @@ describe.concurrent("an interrupted operation", () => {
     kubernetes.settle();
 
     const failure = (await scene.answer(scene.say("/talos reboot talos-m02"))).comments.join();
-    expect(failure).toMatch(/paused.*\/blob\/[^/]+\/docs\/troubleshooting.md#the-operation-is-paused\)/s);
+    expect(statesIn(failure)).toEqual(["paused 0/1"]);
+    expect(failure).toMatch(new RegExp(`/blob/[^/]+/docs/${findHelp("waiting").path}\\)`));
     const copied = copyCommand(failure, "reboot");
     expect(copied).toBe("/talos reboot talos-m02 --drain-delete app=postgres");
 
     expect(outputs(await scene.answer(scene.say(copied)))).toMatchObject({ outcome: "succeeded" });
-    expect((await scene.answer(scene.say("/talos status"))).comments.join()).toContain("**main**: 3 nodes are healthy");
+    expect((await scene.answer(scene.say("/talos status"))).comments.join()).toMatch(/^\*\*main\*\*: 3 \D+$/m);
   });
 
   it("hands over when the runner's node is next, and the new run resumes only this operation", async () => {
@@ -87,7 +96,7 @@ describe.concurrent("an interrupted operation", () => {
     const answer = await scene.answer(scene.say("/talos reboot talos-m01 talos-m02"), { environment });
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     expect(outputs(answer)).toMatchObject({ outcome: "handed-over" });
-    expect(answer.comments.at(-1)).toContain("🤝 left for another runner");
+    expect(statesIn(answer.comments.at(-1))).toEqual(["handed-over 1/2"]);
     const started = [...scene.repository.runs.values()].at(-1);
     expect(started).toMatchObject({ event: "workflow_dispatch", inputs: { command: "continue", cluster: "main" } });
     const sender = scene.world.addUser("github-actions[bot]", { type: "Bot" });
@@ -107,9 +116,8 @@ describe.concurrent("an interrupted operation", () => {
     const rest = await scene.dispatch({}, { event, approver: undefined, ...(started && { run: started }) });
     expect(states(rest)).toEqual(["plan done", "operate done"]);
     expect(outputs(rest)).toMatchObject({ outcome: "succeeded" });
-    const shown = scene.issue.comments.filter(({ body }) => body.includes("Operation `")).map(({ body }) => body);
-    expect(shown).toHaveLength(1);
-    expect(shown[0]).toContain("✅ done");
+    const shown = scene.issue.comments.filter(({ body }) => isProgress(body)).map(({ body }) => body);
+    expect(statesIn(shown)).toEqual([expect.stringMatching(/^done/)]);
   });
 
   it("stops for an abort whose own job waits for the only runner", async () => {
@@ -126,8 +134,10 @@ describe.concurrent("an interrupted operation", () => {
     await expect.poll(() => abort.reactions.map(({ content }) => content)).toEqual(["+1"]);
     await node.setFault(undefined);
 
-    expect((await running).comments.join()).toMatch(/stopped, 1 of 3 nodes.*alice asked to stop/s);
-    expect((await scene.answer(abort)).comments.join()).toContain("has already stopped");
+    const stopped = await running;
+    expect(statesIn(stopped.comments)).toEqual(["stopped 1/3"]);
+    expect(JSON.parse(outputs(stopped)["result"] ?? "").reason).toMatchObject({ code: "cancelled", by: "alice" });
+    expect((await scene.answer(abort)).comments).toEqual([expect.stringMatching(operationId)]);
   });
 
   it("stops after the current node when a user comments abort", async () => {
@@ -135,7 +145,9 @@ describe.concurrent("an interrupted operation", () => {
     const running = scene.answer(scene.say("/talos reboot all"));
     await scene.cluster.node("talos-m02").until(({ apiUp }) => !apiUp);
     const abort = await scene.answer(scene.say("/talos abort"));
-    expect(abort.comments.join()).toMatch(/received the abort|has ended/);
+    expect(abort.comments.filter((body) => body.includes("`/talos abort`"))).toEqual([
+      expect.not.stringContaining("[!CAUTION]"),
+    ]);
     const answer = await running;
     expect(outputs(answer)).toMatchObject({ outcome: "cancelled" });
   });

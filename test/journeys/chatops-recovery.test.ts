@@ -29,7 +29,7 @@ test("a comment replaces a node, and a dispatch wipes the cluster unless a rule 
   });
   expect(comments.join()).toContain("default_branch_used");
   expect(Buffer.from(node.machine.activeConfig ?? []).toString()).not.toContain("planted");
-  expect(comments.join()).toMatch(/loses all data on .*nvme0n1p1 .*unknown content/);
+  expect(comments.join()).toMatch(/> - talos-m02 .*nvme0n1p1 /);
   expect([node.machine.isUp, cluster.etcd.voters.length, cluster.invariants.violations], comments.join()).toEqual([
     true,
     3,
@@ -38,7 +38,7 @@ test("a comment replaces a node, and a dispatch wipes the cluster unless a rule 
 
   const reset = async () =>
     (await dispatch({ command: "reset-cluster --confirm main" })).jobs.map(({ step }) => step?.summary).join();
-  expect(await reset()).toContain("on control plane nodes and requires the role admin");
+  expect(await reset(), "the first rule denies it").toMatch(/ 1 .* admin\b.*permission_denied/s);
   world.setRole(repository, "alice", "admin");
   const summary = await reset();
   expect(

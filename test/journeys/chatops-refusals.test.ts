@@ -1,8 +1,10 @@
 /** Attacks and accidents between comment and node. Each is refused with a code, and nothing changes. */
+
 import { describe, expect, it } from "vitest";
 import { commentEvent } from "../../simulators/github/event-payloads.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { changeMtu, node, openPull } from "../support/drive-action.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
@@ -60,7 +62,7 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(outputs(answer)).toMatchObject({ outcome: "refused" });
     expect(JSON.parse(outputs(answer)["result"] ?? "")).toMatchObject({ state: "refused", error: { code } });
     expect(answer.comments).toEqual([expect.stringContaining(code)]);
-    expect(shown(answer)).not.toContain("needs approval");
+    expect(statesIn(shown(answer))).toEqual(["refused"]);
     expect(scene.cluster.writes()).toEqual([]);
     expect(announced(scene)).toEqual([]);
   });
@@ -72,8 +74,8 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(states(answer)).toEqual(["plan done", "operate failed"]);
     const [refused = "", plan = ""] = answer.comments;
     expect(refused).toContain("plan_changed");
-    expect(refused).toContain("the live config of talos-m02");
-    expect(plan).toContain("the plan has changed");
+    expect(refused).toMatch(/^> \*\*.*talos-m02/m);
+    expect(statesIn(plan)).toEqual(["plan-changed"]);
     expect(plan).toMatch(/^-\s*mtu: <not in Git>/m);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "-1"]);
     expect(scene.cluster.writes()).toHaveLength(1);

@@ -1,8 +1,10 @@
 /** From a comment to a changed cluster, through the shipped workflow and the built bundle. */
+
 import { describe, expect, it } from "vitest";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy, statesIn } from "../support/comment-facts.ts";
 import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
@@ -19,12 +21,11 @@ describe.concurrent("a command in a comment", () => {
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "+1"]);
     const [live = "", ...more] = answer.comments;
     expect(more).toEqual([]);
-    expect(postedStates(scene)).toEqual(["needs approval", "starts now, approved by **bob**", "running", "done"]);
-    expect(live).not.toMatch(/needs approval|To approve/);
-    expect(live).toContain("✅ done, 1 of 1 node");
-    expect(live).toContain("approved by **bob**");
-    expect(live).toMatch(/The etcd snapshot .* was temporary, and is deleted/);
-    expect(live).not.toContain("kept");
+    expect(postedStates(scene)).toEqual(["needs-approval", "starts **bob**", "running", "done"]);
+    expect(statesIn(live)).toEqual(["done 1/1"]);
+    expect(live, "the request for approval is gone").not.toContain("[!IMPORTANT]");
+    expect(live).toContain(approvalBy("bob"));
+    expect(live).toMatch(/📦 .*main-\d+T\d+Z/);
     expect(live).toContain("```mermaid\ngantt");
     const deployment = [...scene.repository.deployments.values()].find(({ task }) => task === "talos");
     const ended = { state: "success", environmentUrl: expect.stringContaining("#issuecomment-") };
@@ -38,6 +39,7 @@ describe.concurrent("a command in a comment", () => {
     expect(result).toMatchObject({
       kind: "operation",
       state: "succeeded",
+      snapshot: { discarded: true },
       nodes: [{ name: "talos-m02", state: "done" }],
     });
     for (const { step } of answer.jobs) {
@@ -66,8 +68,11 @@ describe.concurrent("a command in a comment", () => {
     atEnd(() => factory.close());
     const answer = await scene.answer(scene.say("/talos upgrade talos-m02"));
     expect(states(answer)).toEqual(["plan done", "operate done"]);
-    expect(answer.comments[0]).toContain("v1.11.4 → v1.11.5, reboots");
-    expect(answer.comments[0]).toContain("upgrade doesn't apply the config");
+    expect(answer.comments[0]).toContain("v1.11.4 → v1.11.5");
+    expect(JSON.parse(outputs(answer)["result"] ?? "")).toMatchObject({
+      nodes: [{ disruptive: true }],
+      plan: { nodes: [{ notes: expect.arrayContaining([expect.objectContaining({ code: "config_not_applied" })]) }] },
+    });
     expect(answer.comments[0]).not.toContain("image_unverified");
     expect(scene.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
   });
@@ -83,7 +88,7 @@ describe.concurrent("a command in a comment", () => {
     const scene = await startChatops({ reviewers: ["alice", "bob"] });
     const comment = scene.say("/talos shutdown talos-m02 --confirm talos-m02", { role: "admin" });
     const own = await scene.answer(comment, { approver: "alice" });
-    expect(own.comments[0]).toContain("etcd runs on 2 of 3 members: it can't tolerate another failure.");
+    expect(own.comments[0], "two of three members remain, and none to spare").toMatch(/^> - etcd\D+2\D+3\D+$/m);
     expect(shown(own)).toContain("approval_missing");
     expect(outputs(own)).toMatchObject({ outcome: "refused" });
     expect(kindsOfWrites(scene)).toEqual([]);
@@ -93,11 +98,11 @@ describe.concurrent("a command in a comment", () => {
     const scene = await startChatops();
     const dry = await scene.answer(scene.say("/talos reboot all --dry-run"));
     expect(states(dry)).toEqual(["plan done", "operate skipped"]);
-    expect(shown(dry)).toContain("dry run");
+    expect(statesIn(shown(dry))).toEqual(["dry-run"]);
     await scene.cluster.node("talos-m03").stop();
     const refused = await scene.answer(scene.say("/talos reboot talos-m02"));
     expect(states(refused)).toEqual(["plan done", "operate skipped"]);
-    expect(shown(refused)).toContain("⛔ refused");
+    expect(statesIn(shown(refused))).toEqual(["refused"]);
     expect(shown(refused)).toMatch(/`etcd_\w+`/);
     expect(kindsOfWrites(scene)).toEqual([]);
   });
@@ -106,14 +111,14 @@ describe.concurrent("a command in a comment", () => {
     const scene = await startChatops();
     const locked = await scene.answer(scene.say('/talos lock --reason "new switch"\n/talos whoami\n/talos abort'));
     expect(states(locked)).toEqual(["plan done", "operate skipped"]);
-    expect(shown(locked)).toMatch(/The cluster is locked.* `\/talos unlock`/);
-    expect(shown(locked)).toContain("**alice** (role: write");
-    expect(shown(locked)).toContain("No operation is running");
+    expect(shown(locked)).toContain("`/talos unlock`");
+    expect(shown(locked)).toMatch(/\*\*alice\*\* \(.*\bwrite\b/);
+    expect(shown(locked)).toContain("nothing_to_continue");
     const held = await scene.answer(scene.say("/talos reboot talos-m02"));
     expect(shown(held)).toContain("lock_held");
     const unlocked = await scene.answer(scene.say("/talos unlock"));
-    expect(unlocked.comments).toEqual([expect.stringMatching(/done, approved by \*\*bob.*new switch/s)]);
-    expect(shown(unlocked)).not.toContain("needs approval");
+    expect(unlocked.comments).toEqual([expect.stringMatching(/✅ [^\n]*\*\*bob.*new switch/s)]);
+    expect(statesIn(unlocked.comments)).toEqual(["done"]);
     expect(states(unlocked)).toEqual(["plan done", "operate done"]);
     const after = await scene.answer(scene.say("/talos reboot talos-m02"));
     expect(outputs(after)).toMatchObject({ outcome: "succeeded" });
@@ -126,7 +131,7 @@ describe.concurrent("a command in a comment", () => {
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     const head = await scene.dispatch({ command: "reboot talos-m03" });
     expect(outputs(head)).toMatchObject({ outcome: "succeeded" });
-    expect(head.jobs.at(-1)?.step?.summary).toContain("✅ done");
+    expect(statesIn(head.jobs.at(-1)?.step?.summary)).toContain("done 1/1");
     const foreign = scene.world.push(scene.world.fork(scene.repository, "mallory"), "main", { "x.yaml": "1" });
     const refused = await scene.dispatch({ command: "reboot talos-m03", sha: foreign });
     expect(states(refused)).toEqual(["plan failed", "operate skipped"]);

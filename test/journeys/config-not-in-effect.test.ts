@@ -28,53 +28,53 @@ it.each([
   {
     good: inMachine("kubelet: { extraConfig: { maxPods: 200 } }"),
     bad: inMachine("kubelet: { extraConfig: { maxPod: 200 } }"),
-    says: 'unknown field "maxPod"',
+    names: /unknown field "maxPod"/,
   },
   {
     good: inMachine("kubelet: { nodeIP: { validSubnets: [0.0.0.0/0] } }"),
     bad: inMachine("kubelet: { nodeIP: { validSubnets: [203.0.113.0/24] } }"),
-    says: "no address of the node is valid for the kubelet",
+    names: /^nodeIP 203\.0\.113\.0\/24/m,
   },
   {
     good: inCluster("apiServer: { extraArgs: { v: '1' } }"),
     bad: inCluster("apiServer: { extraArgs: { tls-cert-file: /a } }"),
-    says: "the manifest of kube-apiserver still has its old config",
+    names: /^kube-apiserver$/m,
   },
-  { good: pod("{ containers: [{ name: a, image: a }] }"), bad: pod("{}"), says: "a static pod" },
-  { good: link("interface: eth0"), bad: link("interface: no-such0"), says: "a configured link doesn't exist" },
-  { good: link("interface: eth0"), bad: link("interface: no-such0"), says: "the kernel lacks a configured route" },
+  { good: pod("{ containers: [{ name: a, image: a }] }"), bad: pod("{}"), names: /^default-a$/m },
+  { good: link("interface: eth0"), bad: link("interface: no-such0"), names: /^no-such0$/m },
+  { good: link("interface: eth0"), bad: link("interface: no-such0"), names: /^default .* 10\.9\.0\.2 /m },
   {
     good: link("deviceSelector: { driver: igb }"),
     bad: link("deviceSelector: { driver: no-such }"),
-    says: "a configured address is on no link",
+    names: /^10\.9\.0\.1\/24$/m,
   },
-  { good: volume("a"), bad: volume("no-such").replace("name: a", "name: b"), says: "a volume isn't ready" },
+  { good: volume("a"), bad: volume("no-such").replace("name: a", "name: b"), names: /^u-b:/m },
   {
     good: inMachine("sysctls: { vm.swappiness: '1' }"),
     bad: inMachine("sysctls: { vm.no_such: '1' }"),
-    says: "the kernel lacks a configured parameter",
+    names: /^proc\.sys\.vm\.no_such$/m,
   },
   {
     good: inMachine("kernel: { modules: [{ name: nbd }] }"),
     bad: inMachine("kernel: { modules: [{ name: no-such }] }"),
-    says: "runtime.KernelModuleSpecController fails",
+    names: /runtime\.KernelModuleSpecController/,
   },
   {
     good: withDocument("ExtensionServiceConfig", "name: nut-client\nenvironment: [A=b]"),
     bad: withDocument("ExtensionServiceConfig", "name: nut-clint\nenvironment: [A=b]"),
-    says: "no installed extension has a service",
+    names: /^ext-nut-clint$/m,
   },
   {
     good: inCluster("extraManifests: [https://example.test/a.yaml]"),
     bad: inCluster("extraManifests: [https://example.test/no-such.yaml]"),
-    says: "Talos hasn't applied a manifest",
+    names: /^https:\/\/example\.test\/no-such\.yaml$/m,
   },
   {
     good: inMachine("nodeLabels: { zone: a }"),
     bad: inMachine("nodeLabels: { kubernetes.io/os: plan9 }"),
-    says: "its Kubernetes Node lacks the configured label",
+    names: /^kubernetes\.io\/os$/m,
   },
-])("describeMismatches() says “$says” only of the bad config", async ({ good, bad, says }) => {
+])("describeMismatches() names $names only for the bad config", async ({ good, bad, names }) => {
   const extensions = [{ name: "nut-client", version: "1" }];
   const cluster = await startFreeCluster({ nodes: [{ name: "m1", role: "controlplane", config, extensions }] });
   const operator = await openOperator(await placeOf(cluster), "laptop");
@@ -89,14 +89,15 @@ it.each([
       ...signals,
       redactor: createRedactor(),
     });
-    return reports.flatMap(({ finding }) => finding.evidence).join("\n");
+    const details = reports.flatMap(({ mismatches }) => mismatches.map(({ detail }) => detail));
+    return [...reports.flatMap(({ finding }) => finding.evidence), ...details].join("\n");
   };
 
   node.setConfig(good);
   await expect.poll(describe, { timeout: 60_000 }).toBe("");
 
   node.setConfig(bad);
-  await expect.poll(describe, { timeout: 60_000 }).toContain(says);
+  await expect.poll(describe, { timeout: 60_000 }).toMatch(names);
 });
 
 it("status and health name a node whose kubelet config Talos refuses", async () => {

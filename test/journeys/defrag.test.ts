@@ -60,7 +60,7 @@ test.each([
   expect(ailing.code).toBe(code);
 
   const plan = await run(...line.split(" "), "--dry-run");
-  expect(plan).toMatchObject({ code: 2, stdout: expect.stringContaining("606.0 MiB → about 6.0 MiB") });
+  expect(plan).toMatchObject({ code: 2, stdout: expect.stringMatching(/606\.0 MiB → \D*6\.0 MiB/) });
   expect(cluster.writes()).toEqual([]);
 
   const done = await run(...line.split(" "), "--yes");
@@ -167,7 +167,7 @@ describe("the NOSPACE alarm", () => {
     const [line = ""] = /etcd defrag --without-lock/.exec((await run("unlock", "--yes")).stderr) ?? [];
     expect(await run(...line.split(" "), "--yes")).toMatchObject({ code: 0 });
     expect(cluster.etcd.alarms).toEqual([]);
-    expect((await run("reboot", "k8s-2", "--dry-run")).stdout).toContain("has locked the cluster");
+    expect((await run("reboot", "k8s-2", "--dry-run")).stdout).toContain("(lock_held)");
     expect((await run("unlock", "--yes")).code).toBe(0);
   });
 

@@ -1,7 +1,9 @@
 /** An attacker who can write to the Lease, while an approved sync waits for its window. */
+
 import { expect, test } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { operationId, statesIn } from "../support/comment-facts.ts";
 
 const metadata = { name: "talos-chatops", namespace: "talos-chatops" };
 const inHours = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
@@ -12,7 +14,7 @@ async function pausedSync(): Promise<ChatopsScene> {
   const scene = await startChatops({ settings: (text) => text + windows, template });
 
   const { comments } = await scene.answer(scene.say("/talos sync"));
-  expect(comments.join()).toContain("paused");
+  expect(statesIn(comments)).toEqual(["paused 0/3"]);
 
   // After a new commit, `continue` needs a review.
   scene.world.push(scene.repository, "change", { "README.md": "Newer" });
@@ -36,12 +38,14 @@ test("continue shows the diff, and doesn't follow a journal that is edited durin
   };
 
   const resumed = await scene.answer(scene.say("/talos continue"), { meanwhile });
-  expect(reviewed).toMatch(/needs approval.*This resumes operation.*```diff/s);
+  expect(statesIn(reviewed)).toEqual(["needs-approval"]);
+  expect(reviewed).toMatch(new RegExp(`${operationId.source}.*\`\`\`diff`, "s"));
   expect(resumed.comments.join()).toContain("nothing_to_continue");
   expect(scene.cluster.writes()).toEqual([]);
 
   const repair = await scene.answer(scene.say("/talos sync"), { approver: undefined });
-  expect(repair.comments.at(-1)).toMatch(/needs approval.*journal_invalid/s);
+  expect(statesIn(repair.comments.at(-1))).toEqual(["needs-approval"]);
+  expect(repair.comments.at(-1)).toContain("journal_invalid");
 });
 
 test("the approval of continue ends if the operation is aborted during the review", async () => {

@@ -1,6 +1,8 @@
 /** Each way in which an operation can end, from each source: one notice if a person is needed, and none otherwise. */
+
 import { describe, expect, it } from "vitest";
 import type { Notice } from "../../src/operations/ports/notifier.ts";
+import { isUnderWay } from "../../src/report/operation/command-status.ts";
 import {
   type NoticeOptions,
   type NoticeScene,
@@ -15,6 +17,8 @@ interface Ending extends NoticeOptions {
   /** It can go on until the operation has started. */
   readonly cause: (scene: NoticeScene) => unknown;
   readonly event?: Notice["event"];
+  /** The code of the notice that a workflow sends. */
+  readonly code?: string;
   readonly says?: RegExp;
   readonly outcome: string;
 }
@@ -34,13 +38,15 @@ const endings: readonly Ending[] = [
     ...shortWait,
     cause: ({ node }) => node.machine.faults.set({ kind: "never-returns" }),
     event: "failed",
-    says: /talos-m02 stays cordoned/,
+    code: "node_timeout",
+    says: /\n\n.*talos-m02/,
     outcome: "failed",
   },
   {
     name: "is rolled back",
     cause: ({ node }) => node.machine.faults.set({ kind: "rolled-back" }),
     event: "failed",
+    code: "node_rolled_back",
     says: /v1\.11\.4/,
     outcome: "failed",
   },
@@ -49,6 +55,7 @@ const endings: readonly Ending[] = [
     settings: [check("1s")],
     cause: () => undefined,
     event: "paused",
+    code: "waiting",
     says: /backup/,
     outcome: "paused",
   },
@@ -62,14 +69,14 @@ const endings: readonly Ending[] = [
     name: "is killed",
     cause: (scene) => killAtUpgrade(scene, "process"),
     event: "failed",
-    says: /was interrupted/,
+    code: "interrupted",
     outcome: "interrupted",
   },
   {
     name: "loses its runner",
     cause: (scene) => killAtUpgrade(scene, "runner"),
     event: "failed",
-    says: /without a result/,
+    code: "runner_lost",
     outcome: "interrupted",
   },
 ];
@@ -77,7 +84,8 @@ const endings: readonly Ending[] = [
 /** Renovate's pull request is merged by bob, who also approves alice's commands. */
 const people = { comment: "@alice @bob", label: "@alice @bob", merge: "@bob", schedule: "@bob" } as const;
 
-describe.concurrent.each(endings)("an operation that $name", ({ cause, event, says = /^/, outcome, ...options }) => {
+describe.concurrent.each(endings)("an operation that $name", (ending) => {
+  const { cause, event, code, says = /\*\*/, outcome, ...options } = ending;
   const expected = event === undefined ? [] : [expect.objectContaining({ event, cluster: "main" })];
 
   it.each(sources.filter((source) => source !== "terminal"))("from a %s", async (source) => {
@@ -86,9 +94,8 @@ describe.concurrent.each(endings)("an operation that $name", ({ cause, event, sa
 
     const mention = expect.stringMatching(new RegExp(`${people[source]} \\*\\*.*${says.source}`, "s"));
     expect(scene.mentions()).toEqual(event === undefined ? [] : [mention]);
-    expect(scene.messages()).toEqual(expected);
-    const headings = scene.pull.issue.comments.flatMap(({ body }) => /^## .*/m.exec(body) ?? []);
-    expect(headings.join("\n")).not.toMatch(/running|starts now|queued|needs approval/);
+    expect(scene.messages()).toMatchObject(event === undefined ? [] : [{ event, code, cluster: "main" }]);
+    expect(scene.pull.issue.comments.filter(({ body }) => isUnderWay(body, { cluster: "main" }))).toEqual([]);
 
     scene.expireLock();
     const { operations } = JSON.parse((await scene.cli("history", "--json")).stdout);

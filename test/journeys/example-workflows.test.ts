@@ -7,6 +7,7 @@ import { readMasks } from "../../simulators/runner/workflow-commands.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type Answer, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy, statesIn } from "../support/comment-facts.ts";
 
 const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${state}`);
 const example = (name: string) => readFileSync(`examples/workflows/${name}.yaml`, "utf8");
@@ -71,8 +72,9 @@ describe.concurrent("examples/workflows", () => {
     setLockHolder(scene, "ann@laptop");
     const comment = scene.say("/talos apply talos-m02");
     const running = scene.answer(comment);
-    const queued = "queued, approved by **bob**\n\nThe command was queued behind the operation of `ann@laptop`";
-    await expect.poll(() => comments.some(({ body }) => body.includes(queued))).toBe(true);
+    const queued = () => comments.find(({ body }) => statesIn(body).includes("waiting"))?.body ?? "";
+    await expect.poll(queued).toContain("`ann@laptop`");
+    expect(queued()).toContain(approvalBy("bob"));
     comments.splice(comments.indexOf(comment), deleted);
     setLockHolder(scene, "");
     expect(JSON.parse((await running).jobs.at(-1)?.step?.outputs["result"] ?? "")).toMatchObject(result);

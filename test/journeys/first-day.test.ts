@@ -1,22 +1,28 @@
 /** From an untouched repository to the first upgrade, in each set-up. Then a writer tries to get the credentials. */
+
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { livePlanFooter } from "../support/comment-facts.ts";
 import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+import { listsIn, severitiesIn } from "../support/shown-steps.ts";
 
 const upgrade = "/talos upgrade talos-m02";
 const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\n");
 
 async function setUp(day: FirstDay, flags: string): Promise<void> {
   const text = await day.setup(`${flags} --yes`, storeEnvironment);
-  expect(text).toContain("doctor, after the merge: no errors");
+  expect(severitiesIn(text)).toContain("ok");
+  expect(severitiesIn(text)).not.toContain("error");
 
-  const todo = text.split("Left for you:")[1]?.match(/(?<=^ +\d\. )(?!Start a runner).*/gm);
-  expect(todo).toEqual(["Review and merge the pull request"]);
+  const todo = listsIn(text)
+    .at(-1)
+    ?.filter((step) => !step.includes("docs/guides/runners.md"));
+  expect(todo).toEqual([expect.stringMatching(/\/pull\/\d+$/)]);
   expect(await Promise.all([...day.repository.issues.values()].map(day.check))).toEqual([["diff done"]]);
   day.merge();
 }
@@ -131,7 +137,7 @@ test("the live diff replaces the offline one, a merge syncs it, and the night br
   expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
   expect(issue.comments).toHaveLength(1);
   expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
-  expect(textOf(issue)).not.toContain("Compared with the base");
+  expect(textOf(issue)).toMatch(livePlanFooter);
 
   const before = repository.branches.get("main") ?? "";
   world.mergePullRequest(issue, "alice");
@@ -152,7 +158,9 @@ test("forks, strangers and mentions of Talos start no job on the self-hosted run
   expect(await day.say(issue, "See siderolabs/talos")).toEqual(["admit done"]);
 
   // The action doesn't rely on the workflow's condition.
-  expect((await day.run(workflowRunEvent(day.from, issue))).log).toContain("no open pull request");
+  const comments = textOf(issue);
+  expect(await day.run(workflowRunEvent(day.from, issue))).toMatchObject({ exitCode: 0, summary: "" });
+  expect(textOf(issue)).toBe(comments);
   expect(calls(day)).toBe(before);
 });
 

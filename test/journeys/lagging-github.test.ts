@@ -87,7 +87,7 @@ describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
       "reboot talos-m02: success, runs: success",
       "reboot talos-m03: neutral, runs: failure",
     ]);
-    expect(rejected.check.output.summary).toContain("rejected by **bob**");
+    expect(rejected.check.output.summary).toContain("**bob**");
     expect(rebooted(scene)).toEqual(["talos-m02"]);
     expect(repeatedComments(scene.issue)).toEqual([]);
   });

@@ -5,13 +5,19 @@ import { commentEvent, pushEvent, workflowRunEvent } from "../../simulators/gith
 import type { Issue } from "../../simulators/github/state.ts";
 import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
+import { settingsChanged } from "../../src/operations/on-merge/read-approval.ts";
 import { type AnswerOptions, isNotice, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy, forecastOf, leadOf, statesIn } from "../support/comment-facts.ts";
 import { settings } from "../support/drive-action.ts";
 import { calm } from "../support/github.ts";
 
 const template = "talos/machineconfig.yaml.j2";
 const rules = "    onMerge: sync\n    permissions: [{ commands: [sync], users: [bob] }, { role: write }]\n";
 const last = (issue: Issue) => issue.comments.findLast(({ body }) => !isNotice(body))?.body;
+
+const rejectedByBob = /^## .*🛑 .*\*\*bob\*\*/m;
+/** Only the reason that no reviewer has approved the merge names the environment. */
+const namesReviewers = expect.stringMatching(/talos\W+main/);
 
 async function start(more = rules) {
   const scene = await startChatops({ settings: (text) => `${text}${more}` });
@@ -57,21 +63,24 @@ describe("a merge", () => {
     const { open, label, merge, rejects, cluster } = await start();
     const bad = await open(label());
     await merge(bad, "carol", rejects);
-    expect(last(bad)).toContain("rejected by **bob**");
-    expect(last(bad)).not.toContain("needs approval");
+    expect(last(bad)).toMatch(rejectedByBob);
+    expect(statesIn(last(bad))).toEqual(["stopped"]);
 
     const docs = await open({ "talos/README.md": "A typo less.\n" });
     await merge(docs, "bob");
-    expect(last(docs)).toMatch(/needs approval.*The sync would also make changes/s);
+    expect(statesIn(last(docs))).toEqual(["needs-approval"]);
+    expect(leadOf(last(docs)), "the nodes with changes that no merge approves").toContain(
+      "talos-m01, talos-m02, talos-m03",
+    );
     expect(cluster.writes()).toEqual([]);
   });
 
   it("doesn't grant its own permission", async () => {
     const { open, label, merge, read, cluster } = await start();
     const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });
-    expect(last(pull)).toContain("Merging requests approval");
+    expect(last(pull)).toContain(forecastOf("ask"));
     await merge(pull, "carol");
-    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("settings have changed"), []]);
+    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining(settingsChanged), []]);
   });
 
   it("approves the plan in the job summary, whatever a writer does to the comment", async () => {
@@ -79,11 +88,11 @@ describe("a merge", () => {
     const pull = await open(label());
     const { jobs, run } = await plan(pull);
     expect(jobs[0]?.step?.summary).toContain("a: planted");
-    expect(last(pull)).toMatch(new RegExp(`\\[the job summary\\]\\(\\S+/runs/${run.id}\\)`));
+    expect(last(pull)).toMatch(new RegExp(`talos-main.*\\]\\(\\S+/runs/${run.id}\\)`));
 
     for (const comment of pull.comments) world.editComment(comment, "No changes", { person: "carol" });
     await merge(pull, "bob");
-    expect(last(pull)).toContain("done, 3 of 3 nodes");
+    expect(statesIn(last(pull))).toEqual(["done 3/3"]);
   });
 
   it("doesn't approve a plan that a writer has made up", async () => {
@@ -94,7 +103,7 @@ describe("a merge", () => {
     Object.assign(real?.output ?? {}, { summary });
 
     await merge(pull, "bob");
-    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("needs approval"), []]);
+    expect([statesIn(last(pull)), cluster.writes()]).toEqual([["needs-approval"], []]);
   });
 
   it("is synced although a branch's workflow has forged its outcome", async () => {
@@ -106,7 +115,7 @@ describe("a merge", () => {
     await recordCheckRun(github, { ...forged, sha: pull.pull?.headSha ?? "", conclusion: "success" }, calm);
 
     await merge(pull, "bob");
-    expect(last(pull)).toContain("done, 3 of 3 nodes");
+    expect(statesIn(last(pull))).toEqual(["done 3/3"]);
   });
 
   it("doesn't approve a plan that was cut off", async () => {
@@ -114,7 +123,7 @@ describe("a merge", () => {
     const padding =
       '  sysfs:\n{% for i in range(1100) %}\n    note{{ i }}: {{ "some words " * 80 }}end\n{% endfor %}\n';
     const pull = await open(label(padding));
-    expect(pull.comments.map(({ body }) => body).join()).not.toMatch(/Merging approves/);
+    expect(pull.comments.map(({ body }) => body).join()).not.toContain(forecastOf("sync"));
     await merge(pull, "bob");
     expect(cluster.writes()).toEqual([]);
   });
@@ -125,7 +134,7 @@ describe("a merge", () => {
     world.mergePullRequest(pull, "bob");
     await command(issue, "/talos abort");
     const notice = last(pull);
-    expect(notice).toContain("bob has aborted it");
+    expect([statesIn(notice), leadOf(notice)]).toEqual([["stopped"], expect.stringContaining("bob")]);
 
     repository.checkRuns.clear();
     await dispatch({});
@@ -142,7 +151,7 @@ describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
     world.reviewPullRequest(pull, { author: "second-account", state: "APPROVED" });
 
     await merge(pull, "carol");
-    expect(last(pull)).toMatch(/needs approval.*No reviewer of talos.*main has approved or merged/s);
+    expect([statesIn(last(pull)), leadOf(last(pull))]).toEqual([["needs-approval"], namesReviewers]);
     expect(cluster.writes()).toEqual([]);
   });
 
@@ -154,7 +163,7 @@ describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
     await plan(pull);
 
     await merge(pull, "carol");
-    expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining("No reviewer"), []]);
+    expect([leadOf(last(pull)), cluster.writes()]).toEqual([namesReviewers, []]);
   });
 
   it("is synced after the reviewer has approved its last commit", async () => {
@@ -163,7 +172,8 @@ describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
     world.reviewPullRequest(pull, { author: "bob", state: "APPROVED" });
 
     await merge(pull, "carol");
-    expect(last(pull)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
+    expect(statesIn(last(pull))).toEqual(["done 3/3"]);
+    expect(last(pull)).toContain(approvalBy("bob"));
   });
 });
 
@@ -173,13 +183,13 @@ describe("a command", () => {
     const change = label();
     world.push(repository, "main", { ...change, "talos/README.md": "Not a config" });
     await plan(issue);
-    expect(last(issue)).toContain("behind the default branch");
+    expect(last(issue), "a refusal replaces the forecast").toMatch(/^⛔ \*\*/m);
     await command(issue, "/talos sync");
-    expect(last(issue)).toMatch(/machineconfig.*Update branch/s);
+    expect(last(issue)).toMatch(/machineconfig.*branch_outdated/s);
 
     world.push(repository, issue.pull?.headRef ?? "", change);
     await command(issue, "/talos sync", rejects);
-    expect([last(issue), cluster.writes()]).toEqual([expect.stringContaining("rejected by **bob**"), []]);
+    expect([last(issue), cluster.writes()]).toEqual([expect.stringMatching(rejectedByBob), []]);
   });
 
   it.each([

@@ -1,7 +1,9 @@
 /** From Renovate's pull request to a changed cluster, through the example workflows and the built bundles. */
+
 import { describe, expect, it } from "vitest";
 import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workflow.ts";
 import { bundles } from "../support/bundles.ts";
+import { approvalBy, forecastOf, leadOf, operationId, statesIn } from "../support/comment-facts.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -39,24 +41,26 @@ describe.concurrent("Renovate's pull request", () => {
     const { scene, pull, lastComment, versions } = await start(window);
     await pull.plan();
     expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
-    expect(lastComment()).toMatch(
-      /Merging approves a sync of this plan\*\*: 3 reboots, 3 nodes in the order .* → `talos-m01`, about 12 min/,
-    );
+    expect(lastComment()).toContain(forecastOf("sync"));
+    expect(lastComment()).toMatch(/\*\*: 3 \D+3 .* → `talos-m01`\D+12 min/);
 
     expect(states(await pull.merge("squash", beforeWindow))).toEqual(["plan done", "operate done"]);
-    expect(lastComment()).toContain("next maintenance window");
+    expect(lastComment()).toContain("`outside_window`");
     expect(scene.cluster.writes()).toEqual([]);
 
     scene.world.mergePullRequest(scene.openPull("docs", { "README.md": "Unrelated" }), "mallory");
     expect(states(await pull.schedule()).slice(-2)).toEqual(["plan done", "operate done"]);
     expect(versions()).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-    expect(lastComment()).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
+    expect(statesIn(lastComment())).toEqual(["done 3/3"]);
+    expect(lastComment()).toContain(approvalBy("bob"));
     expect(pull.issue.comments).toHaveLength(2);
     expect([...scene.repository.checkRuns.values()]).toContainEqual(
       expect.objectContaining({ name: "talos sync / main", conclusion: "success" }),
     );
 
-    expect(await scene.answered(scene.say("/talos diff", { on: pull.issue }))).toMatch(/no changes/i);
+    await scene.answered(scene.say("/talos diff", { on: pull.issue }));
+    const outputs = scene.runner.finished.map(({ step }) => step?.outputs["changed"]);
+    expect(outputs.filter(Boolean).at(-1)).toBe("false");
     scene.expectNoSecrets();
   });
 
@@ -68,7 +72,8 @@ describe.concurrent("Renovate's pull request", () => {
       "rebase",
       {
         async review(...waiting) {
-          expect(lastComment()).toMatch(/needs approval.*@alice.*No reviewer of talos.*main has approved or merged/s);
+          expect(statesIn(lastComment())).toEqual(["needs-approval"]);
+          expect(leadOf(lastComment()), "no reviewer of the environment has merged it").toMatch(/@alice.*talos\W+main/);
           expect(scene.cluster.writes()).toEqual([]);
           await review(...waiting);
         },
@@ -76,8 +81,8 @@ describe.concurrent("Renovate's pull request", () => {
       "alice",
     );
     expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "failed" });
-    expect(lastComment()).toMatch(/@alice @bob .*sync failed in cluster main/s);
-    expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("needs approval");
+    expect(lastComment()).toMatch(/❌ @alice @bob \*\*.*sync .*main/);
+    expect(statesIn(pull.issue.comments.map(({ body }) => body))).not.toContain("needs-approval");
     const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-chatops"));
     expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
   });
@@ -88,7 +93,8 @@ describe.concurrent("Renovate's pull request", () => {
     scene.world.reviewPullRequest(pull.issue, { author: "alice", state: "APPROVED" });
     await pull.merge("squash", beforeWindow, "renovate[bot]");
     const waiting = pull.issue.comments.at(-1);
-    expect(waiting?.body).toMatch(/paused.*approved by \*\*alice/s);
+    expect(statesIn(waiting?.body)).toEqual(["paused 0/3"]);
+    expect(waiting?.body).toContain(approvalBy("alice"));
 
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
     const request = await scene.requestOf(scene.say("/talos sync --now", { on: pull.issue }));
@@ -100,9 +106,10 @@ describe.concurrent("Renovate's pull request", () => {
     scene.world.mergePullRequest(scene.openPull("newer", { "talos/notes.md": "Newer" }), "alice");
 
     expect(await scene.concluded(request)).toBe("neutral");
-    expect(own?.body).toMatch(/paused.*approved by \*\*bob.*merged in the meantime/s);
+    expect(own?.body).toMatch(/^## [^\n]*⏸️.*`superseded`/ms);
+    expect(own?.body).toContain(approvalBy("bob"));
     expect(versions()).toContain("v1.11.4");
-    expect(waiting?.body).toMatch(/stopped.*has replaced this one/s);
+    expect(statesIn(waiting?.body)).toEqual(["stopped"]);
   });
 
   it("takes commands after its merge, without the bot", async () => {
@@ -113,11 +120,12 @@ describe.concurrent("Renovate's pull request", () => {
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
     await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
     await pull.say("/talos abort\n/talos status");
-    expect(lastComment()).toMatch(/won't be resumed.*v1\.11\.4/s);
-    expect(pull.issue.comments.map(({ body }) => body).join()).not.toContain("paused");
+    expect(lastComment()).toMatch(new RegExp(`${operationId.source}.*v1\\.11\\.4`, "s"));
+    expect(statesIn(pull.issue.comments.map(({ body }) => body))).toEqual(["stopped"]);
     await pull.say("/talos continue", { ...afterWindow, review });
     expect(scene.cluster.writes()).toEqual([]);
     await pull.schedule();
-    expect(pull.issue.comments.map(({ body }) => body).join()).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
+    const done = pull.issue.comments.find(({ body }) => statesIn(body).includes("done 1/1"));
+    expect(done?.body).toContain(approvalBy("bob"));
   });
 });

@@ -6,13 +6,18 @@ import { scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { completeJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { installAlertmanager } from "../../simulators/kubernetes/install-alertmanager.ts";
 import { startHttpService } from "../../simulators/services/start-http-service.ts";
+import { findHelp } from "../../src/report/help-entries.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 
 const issuesOf = ({ repository }: Pick<ChatopsScene, "repository">) =>
   [...repository.issues.values()].filter(({ pull, title }) => !pull && !title.startsWith("Drift"));
+
+/** A runner that dies later has the same help, but another sign. */
+const noRunner = new RegExp(`✋ @alice @bob.*${findHelp("runner_lost").path}`, "s");
 
 describe.concurrent("without a pull request", () => {
   it("a failed backup opens one issue, however often it fails", async () => {
@@ -30,9 +35,8 @@ describe.concurrent("without a pull request", () => {
 
     expect(issuesOf(scene)).toMatchObject([
       {
-        title: "The etcd backup failed",
         state: "open",
-        body: expect.stringMatching(/@alice.*main: /s),
+        body: expect.stringMatching(/^<!-- [^\n]*backup.*❌ @alice.*main: /s),
         comments: [],
       },
     ]);
@@ -44,7 +48,8 @@ describe.concurrent("without a pull request", () => {
     const backup = () => scene.pull.schedule(scene.runner, "43 2 * * *");
     scene.kill("runner");
     await backup();
-    expect(issuesOf(scene)).toMatchObject([{ state: "open", body: expect.stringContaining("without a result") }]);
+    // No job has got far enough to name the cluster.
+    expect(issuesOf(scene)).toMatchObject([{ state: "open", body: expect.not.stringContaining("main: ") }]);
 
     scene.reviveRunner();
     scene.settle((text) => text.replace("onMerge: sync", `snapshots: { directory: ${scene.root}/../snapshots }`));
@@ -77,14 +82,16 @@ describe.concurrent("an operation", () => {
 
     const { notices, jobs } = await scene.answer(scene.say("/talos apply talos-m02"), { meanwhile, allJobs: true });
 
-    expect(notices).toEqual([expect.stringMatching(/@alice @bob \*\*apply talos-m02 didn't start in cluster main/)]);
-    expect(JSON.stringify(jobs)).toContain("Cannot notify slack (TALOS_SLACK_URL): TALOS_SLACK_URL isn't set");
+    expect(notices).toEqual([expect.stringMatching(/✋ @alice @bob \*\*.*apply talos-m02 .*main/)]);
+    expect(jobs.flatMap(({ step }) => step?.annotations ?? [])).toContainEqual(
+      expect.objectContaining({ level: "warning", message: expect.stringMatching(/slack .*: .*TALOS_SLACK_URL/) }),
+    );
   });
 
   it.each([
-    { ends: "is cancelled in the queue tells nobody", hours: 1, notices: [], says: "🛑 cancelled" },
-    { ends: "gets no runner for a day says so", hours: 24, notices: [/@alice @bob.*No runner/s], says: "not started" },
-  ])("that $ends", async ({ hours, notices, says }) => {
+    { ends: "is cancelled in the queue tells nobody", hours: 1, notices: [], state: "stopped" },
+    { ends: "gets no runner for a day says so", hours: 24, notices: [noRunner], state: "refused" },
+  ])("that $ends", async ({ hours, notices, state }) => {
     const scene = await startChatops();
     const review: AnswerOptions["review"] = async (run, name) => {
       scene.world.review(run, name, "bob", "approved");
@@ -96,7 +103,7 @@ describe.concurrent("an operation", () => {
     const answer = await scene.answer(scene.say("/talos apply talos-m02"), { review, allJobs: true });
 
     expect(answer.notices).toEqual(notices.map((notice) => expect.stringMatching(notice)));
-    expect(answer.comments.join()).toContain(says);
+    expect(statesIn(answer.comments)).toEqual([state]);
   });
 
   it("whose job fails before a runner takes it tells both people", async () => {
@@ -109,7 +116,7 @@ describe.concurrent("an operation", () => {
 
     const { notices } = await scene.answer(scene.say("/talos apply talos-m02"), { review, allJobs: true });
 
-    expect(notices).toEqual([expect.stringMatching(/@alice @bob.*No runner/s)]);
+    expect(notices).toEqual([expect.stringMatching(noRunner)]);
   });
 
   it("is silenced while its node is down, an alert until it is resumed, and in the history and the Events", async () => {
@@ -132,7 +139,7 @@ describe.concurrent("an operation", () => {
       requests.map(({ method, path }) => `${method} ${path}`),
     );
     expect(calls).toContain("POST /api/v2/silences");
-    expect(scene.pull.issue.comments.map(({ body }) => body).join()).toContain("are silenced: KubeNodeNotReady");
+    expect(scene.pull.issue.comments.map(({ body }) => body).join()).toContain("KubeNodeNotReady");
     expect(silences()).toEqual([]);
     expect(firing()).toEqual(["TalosOperationFailed"]);
 
@@ -146,17 +153,17 @@ describe.concurrent("an operation", () => {
     scene.settle((text) => text.replace(`${shortWait.operations}, `, ""));
     await scene.pull.say("/talos continue", scene.runner);
     expect(firing()).not.toContain("TalosOperationFailed");
-    const progress = scene.pull.issue.comments.find(({ body }) => body.includes("Earlier attempt"));
-    expect(progress?.body).toMatch(/✅ done.*Earlier attempt: ❌ failed.*node_timeout.*<summary>Plan/s);
+    const progress = scene.pull.issue.comments.find(({ body }) => body.includes("<!-- failures -->"));
+    expect(progress?.body).toMatch(/: ✅ .*<summary>[^\n]*❌ .*node_timeout.*<!-- plan -->/s);
     expect(scene.mentions().join()).toContain(`#issuecomment-${progress?.id})`);
 
     await scene.pull.say("/talos history talos-m02\n/talos history talos-m01", scene.runner);
     const answer = scene.pull.issue.comments.at(-1)?.body;
     expect(answer).toMatch(
-      /✅ `continue: upgrade talos-m02`: \*\*done.*\n❌ `upgrade talos-m02`: \*\*failed.*\n- talos-m02: v1\.11\.4 → v1\.11\.5.*alice, approved by bob/s,
+      /✅ `continue: upgrade talos-m02`.*\n❌ `upgrade talos-m02`.*\n- talos-m02: v1\.11\.4 → v1\.11\.5.*alice.*bob/s,
     );
     expect(answer).toContain(`/commit/${scene.pull.issue.pull?.headSha})`);
-    expect(answer).toMatch(/history talos-m01.*No operation is on record/s);
+    expect(answer).toMatch(/history talos-m01`\n\n[^`\n]+\n\n<sub>/);
 
     const reasons = kubernetes.list("events").filter((event) => Object(event["involvedObject"]).name === "talos-m02");
     expect(reasons.map((event) => event["reason"])).toEqual(

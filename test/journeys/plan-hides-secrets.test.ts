@@ -274,7 +274,7 @@ describe("planChanges() offline", () => {
     const cluster = chooseCluster(await readSettings(files), { selectors: [] });
     const request = { cluster, files, base: repository(""), selectors: ["all"], command: "diff all" };
     const { safe } = await planChanges(request, {}, { signal: new AbortController().signal });
-    return renderComment(safe, {}).join("\n");
+    return [...renderComment(safe, {}), JSON.stringify(resultJson(safe))].join("\n");
   }
 
   it.each(["{{ op://v/i/f }}", "ref+op://kubernetes/talos/MACHINE_TOKEN"])(
@@ -282,11 +282,11 @@ describe("planChanges() offline", () => {
     async (reference) => {
       const published = await publishOffline(`  token: ${reference}\n`);
       expect(published).toContain(reference);
-      expect(published).not.toContain("Cannot resolve");
+      expect(published).not.toContain("secret_unresolvable");
     },
   );
 
   it("reports a reference without a store", async () => {
-    expect(await publishOffline("  token: vault://talos/token\n")).toContain("Cannot resolve the vault");
+    expect(await publishOffline("  token: vault://talos/token\n")).toMatch(/vault.*secret_unresolvable/s);
   });
 });

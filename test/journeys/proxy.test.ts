@@ -1,4 +1,5 @@
 /** The built programs can connect only to loopback here, so any other address works only through the proxy. */
+
 import { once } from "node:events";
 import { createServer } from "node:https";
 import { type AddressInfo, connect as connectTcp, createServer as createTcpServer, type Server } from "node:net";
@@ -10,6 +11,7 @@ import { parse, stringify } from "yaml";
 import { createAuthority } from "../../simulators/certificates/authority.ts";
 import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { connectTalos } from "../../src/adapters/talos/connect-talos.ts";
+import { loginRefused } from "../../src/shared/proxy/open-tunnel.ts";
 import { atEnd } from "../support/at-end.ts";
 import { bundles } from "../support/bundles.ts";
 import { nodeOf } from "../support/connect-nodes.ts";
@@ -31,7 +33,7 @@ const trust = async () => ({
 
 const passwords = new RegExp(proxyPassword.slice(3));
 const withWrongLogin = (url: string) => url.replace("alice", "mallory");
-const needsLogin = (label: string) => `the proxy ${label} needs a valid user name and password`;
+const needsLogin = (label: string) => `${label} ${loginRefused}`;
 
 function withProxyUrl(talosconfig: string, url: string | undefined): string {
   const file = parse(talosconfig);
@@ -133,11 +135,11 @@ describe("the CLI's requests to the Image Factory", () => {
   });
 
   test.each([
-    { url: "http://alice:secret@127.0.0.1:1", reason: "the proxy 127.0.0.1:1 failed with ECONNREFUSED" },
-    { url: "http://alice:secret#@127.0.0.1:1", reason: "the proxy's address isn't a valid" },
+    { url: "http://alice:secret@127.0.0.1:1", reason: /127\.0\.0\.1:1 .*ECONNREFUSED/ },
+    { url: "http://alice:secret#@127.0.0.1:1", reason: /socks5/ },
   ])("fail with: $reason", async ({ url, reason }) => {
     const { stderr } = await download({ HTTPS_PROXY: url });
-    expect(stderr).toContain(reason);
+    expect(stderr).toMatch(reason);
     expect(stderr).not.toContain("secret");
   });
 });
@@ -201,7 +203,7 @@ describe("the CLI's connections to a cluster", () => {
     const { proxy, address, run, routes } = await startBehindProxy();
     delete routes[`${address}:6443`];
 
-    expect((await run("kubeconfig -o -", proxy.url)).stderr).toContain(`the proxy ${proxy.label} responded with 502`);
+    expect((await run("kubeconfig -o -", proxy.url)).stderr).toMatch(new RegExp(`${proxy.label} .*502`));
   });
 
   test("keep proxy-url in a new talosconfig, without its login", async () => {
@@ -254,7 +256,7 @@ describe("connectTalos() with a proxy-url", () => {
   test("names a proxy that stays silent", async () => {
     const label = await listen(createTcpServer((client) => client.resume()));
     const { read, inspect } = await connect(`http://${label}`, { dialMs: 200 });
-    const message = expect.stringContaining(`the proxy ${label} didn't open a connection`);
+    const message = expect.stringMatching(new RegExp(`${label} .* 0\\.2 s`));
 
     expect(await read()).toMatchObject({ problem: { kind: "unreachable", message } });
     expect(await inspect()).toEqual({ kind: "unreachable", message });

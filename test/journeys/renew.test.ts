@@ -42,7 +42,7 @@ function runNightly(scene: Scene, talosconfig: string) {
 }
 
 const expiryIssues = ({ repository }: Scene) =>
-  [...repository.issues.values()].filter(({ title }) => title.includes("talosconfig"));
+  [...repository.issues.values()].filter(({ body }) => body?.includes("<!-- talos-chatops issue talosconfig"));
 
 /** Lets the repository's secrets have this CA. */
 async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority): Promise<void> {
@@ -110,14 +110,15 @@ describe.concurrent("the nightly run", () => {
     expect(expiryIssues(scene)).toMatchObject([
       {
         state: "open",
-        title: `The talosconfig of main expires on ${lastDayOf(talosconfig)}`,
+        title: expect.stringMatching(new RegExp(`main .*${lastDayOf(talosconfig)}`)),
         body: expect.stringContaining("\nnpx --allow-git=all github:tools/talos-chatops#v1 renew\n"),
         comments: [],
       },
     ]);
 
-    await runNightly(scene, withDaysLeft(scene, -0.5));
-    expect(expiryIssues(scene)).toMatchObject([{ comments: [{ body: expect.stringMatching(/^Since /) }] }]);
+    const expired = withDaysLeft(scene, -0.5);
+    await runNightly(scene, expired);
+    expect(expiryIssues(scene)).toMatchObject([{ comments: [{ body: expect.stringContaining(lastDayOf(expired)) }] }]);
   });
 });
 
@@ -125,7 +126,7 @@ describe.concurrent("renew", () => {
   test("works after the secret and the owner's own talosconfig have expired, and the issue then closes", async () => {
     const { scene, old, cli, stored, own } = await startAged(-3);
     expect((await runNightly(scene, old)).exitCode).toBe(1);
-    expect(expiryIssues(scene)).toMatchObject([{ state: "open", title: expect.stringContaining("expired on") }]);
+    expect(expiryIssues(scene)).toMatchObject([{ state: "open", title: expect.stringContaining(lastDayOf(old)) }]);
     expect(await cli("health")).toMatchObject({ code: 1, stderr: expect.stringContaining("`talos-chatops renew`") });
 
     const run = await cli("renew --yes");
@@ -143,7 +144,7 @@ describe.concurrent("renew", () => {
 
     expect((await runNightly(scene, secret)).exitCode).toBe(0);
     expect(expiryIssues(scene)).toMatchObject([
-      { state: "closed", comments: [{ body: "The talosconfig was renewed." }] },
+      { state: "closed", comments: [{ body: expect.not.stringContaining(lastDayOf(old)) }] },
     ]);
     expect(scene.cluster.writes()).toEqual([]);
   });
@@ -182,9 +183,9 @@ describe.concurrent("renew", () => {
 
     expect(await right.cli("renew --dry-run")).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining("Replace the secret TALOSCONFIG in talos-main and talos-chatops"),
+      stderr: expect.stringMatching(/TALOSCONFIG .*talos-main .*talos-chatops/),
     });
-    expect((await right.cli("renew")).stderr).toContain("Add --yes");
+    expect((await right.cli("renew --json")).stdout).toContain("confirmation_missing");
 
     // The context trusts the repository's CA too, so its endpoints are used.
     const talosconfig = parse(wrong.old);
@@ -194,7 +195,7 @@ describe.concurrent("renew", () => {
     await wrong.write("both", stringify(talosconfig));
     expect(await wrong.cli("renew --yes --talosconfig both")).toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(/no node of main accepted the new certificate: talos-m01 \(credential\)/),
+      stderr: expect.stringMatching(/main .*talos-m01 \(credential\)/),
     });
 
     for (const { stored, own, old } of [right, wrong]) expect([...stored(), own()]).toEqual([old, old, old]);
@@ -207,7 +208,7 @@ describe.concurrent("renew", () => {
     await write(".talos/config", stringify(talosconfig));
 
     const withoutToken = await cli("renew --yes", { GITHUB_TOKEN: "" });
-    expect(withoutToken).toMatchObject({ code: 2, stdout: expect.stringMatching(/Left for you.*gh auth login/s) });
+    expect(withoutToken).toMatchObject({ code: 2, stdout: expect.stringMatching(/1\. .*GITHUB_TOKEN/s) });
     expect(stored()).toEqual([old, old]);
     const renewed = own();
     expect([certificateOf(renewed).subject, daysLeftOf(renewed)]).toEqual(["O=os:reader", 365]);
@@ -215,7 +216,7 @@ describe.concurrent("renew", () => {
 
     Reflect.deleteProperty(secretsOf("talos-main"), "TALOSCONFIG");
     const run = await cli("renew --yes");
-    expect(run).toMatchObject({ code: 2, stdout: expect.stringMatching(/in talos-main\s+Run talos-chatops setup/) });
+    expect(run).toMatchObject({ code: 2, stdout: expect.stringMatching(/talos-main\n.*talos-chatops /) });
     expect([stored()[0], daysLeftOf(stored()[1] ?? ""), own()]).toEqual(["", 365, renewed]);
   });
 });

@@ -1,7 +1,9 @@
 /** Repairs simulated machines on which no API server runs, through the example workflows and the built bundles. */
+
 import { describe, expect, it, vi } from "vitest";
 import { bundles } from "../support/bundles.ts";
 import { startChatops } from "../support/chatops-scene.ts";
+import { statesIn } from "../support/comment-facts.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -40,9 +42,11 @@ describe.concurrent("while the Kubernetes API is down", { timeout: 600_000 }, ()
     const pull = await openRenovatePull(scene, bundles, addBadLabel);
 
     await pull.plan();
-    expect(pull.issue.comments.at(-1)?.body).toContain("Nothing blocks it now");
+    // If something blocked it, the plan would offer a dry run instead.
+    expect(pull.issue.comments.at(-1)?.body).toMatch(/^\/talos sync$/m);
+    expect(pull.issue.comments.at(-1)?.body).not.toContain("⏳");
     await pull.merge("squash");
-    expect(pull.issue.comments.at(-1)?.body).toContain("done, 3 of 3 nodes");
+    expect(statesIn(pull.issue.comments.at(-1)?.body)).toEqual(["done 3/3"]);
     expect(scene.cluster.kubernetes.canWrite).toBe(true);
   });
 });

@@ -1,7 +1,9 @@
 /** The shipped workflow and the built action execute the bot's requests and report back. */
+
 import { describe, expect, it } from "vitest";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { type RequestResult, startBotScene } from "../support/bot-scene.ts";
+import { approvalBy, statesIn } from "../support/comment-facts.ts";
 import { expectNoSecrets, postedStates } from "../support/drive-action.ts";
 import { byComment, digest, letBobWrite, shown, states } from "../support/request-results.ts";
 
@@ -12,11 +14,11 @@ describe.concurrent("the bot's requests", () => {
     expect(states(answer)).toEqual(["plan done", "operate done"]);
     const [live = "", ...more] = answer.comments;
     expect(more).toEqual([]);
-    expect(postedStates(scene)).toEqual(["needs approval", "starts now, approved by **bob**", "running", "done"]);
-    expect(live).not.toMatch(/needs approval|To approve/);
-    expect(live).toContain("✅ done, 1 of 1 node");
-    expect(live).toContain("Requested by **alice**");
-    expect(live).toContain("approved by **bob**");
+    expect(postedStates(scene)).toEqual(["needs-approval", "starts **bob**", "running", "done"]);
+    expect(statesIn(live)).toEqual(["done 1/1"]);
+    expect(live, "the request for approval is gone").not.toContain("[!IMPORTANT]");
+    expect(live).toContain("**alice**");
+    expect(live).toContain(approvalBy("bob"));
     // Only the bot adds reactions.
     expect(answer.comment?.reactions).toEqual([]);
     const request = answer.request.id;
@@ -48,15 +50,15 @@ describe.concurrent("the bot's requests", () => {
     const first = await scene.request("/talos apply talos-m02");
     expect(states(first)).toEqual(["plan done", "operate skipped"]);
     expect(first.notes).toMatchObject([{ outcome: "planned", approval: "comment", digest }]);
-    expect(shown(first)).toContain("reads the plan in [the bot's check](");
+    expect(shown(first)).toContain(`](${first.request.url})`);
     expect(shown(first)).toMatch(/^\+\s*mtu: "?1400/m);
     await scene.approve(first.request, first.notes[0]);
     const second = await scene.runNext(first.request);
     expect(states(second)).toEqual(["plan done", "operate done"]);
     expect(scene.issue.comments.filter(({ user }) => user.type === "Bot")).toHaveLength(1);
-    expect(postedStates(scene)).toEqual(["needs approval", "starts now, approved by **bob**", "running", "done"]);
-    expect(shown(second)).toMatch(/<summary>Plan.*^\+\s*mtu: "?1400/ms);
-    expect(shown(second)).toContain("approved by **bob**");
+    expect(postedStates(scene)).toEqual(["needs-approval", "starts **bob**", "running", "done"]);
+    expect(shown(second)).toMatch(/<!-- plan -->.*^\+\s*mtu: "?1400/ms);
+    expect(shown(second)).toContain(approvalBy("bob"));
     expect(second.notes).toMatchObject([
       { phase: "plan", outcome: "planned", approval: "none", digest: first.notes[0]?.digest },
       { phase: "operate", outcome: "succeeded", digest: first.notes[0]?.digest },
@@ -70,7 +72,7 @@ describe.concurrent("the bot's requests", () => {
     expect(locked.notes).toMatchObject([{ outcome: "answered" }]);
     const first = await scene.request("/talos unlock");
     expect(first.notes).toMatchObject([{ outcome: "planned", approval: "comment", digest }]);
-    expect(shown(first)).toContain("reads the plan in [the bot's check](");
+    expect(shown(first)).toContain(`](${first.request.url})`);
     await scene.approve(first.request, first.notes[0]);
     const second = await scene.runNext(first.request);
     expect(states(second)).toEqual(["plan done", "operate done"]);

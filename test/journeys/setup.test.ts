@@ -10,6 +10,7 @@ import { defaultInputs, storeEnvironment } from "../support/action-scene.ts";
 import { calls, drifted, main, openPull, post, type Scene, settings, shows, start } from "../support/drive-action.ts";
 import { runCli } from "../support/run-cli.ts";
 import { cloneForSetup, textsOf } from "../support/setup-scene.ts";
+import { severitiesIn } from "../support/shown-steps.ts";
 
 async function trigger({ world, repository, from }: Scene, name: string, event: EventPayload, environment = {}) {
   const path = `.github/workflows/${name}.yaml`;
@@ -58,7 +59,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
     directory: root,
     environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
   });
-  expect(run).toMatchObject({ code: 0, stdout: expect.stringContaining("doctor, after the merge: no errors") });
+  expect([run.code, severitiesIn(run.stdout)]).toEqual([0, expect.arrayContaining(["ok"])]);
   const [, key = ""] =
     /"key":"(.+?)"/.exec(repository.environments.get("talos-main")?.secrets?.["TALOSCONFIG"] ?? "") ?? [];
   expect(cluster.talosconfig).not.toContain(key);
@@ -87,14 +88,16 @@ test("with approval: a command that waits for its reviewer; then alone", async (
   world.setRole(repository, "alice", "admin");
   await say("/talos reset talos-m02 --confirm talos-m02");
   expect(await say("/talos etcd snapshot")).toEqual(["plan done", "operate done"]);
-  expect(issue.comments.map(({ body }) => body).join()).toContain("only from the CLI");
+  const refusal = issue.comments.find(({ body }) => body.includes("approval_unavailable"));
+  expect(refusal?.body, "no other way of approval is offered").not.toContain("approvals:");
+  expect(refusal?.body).toContain("/talos reset");
 });
 
 test("diffs only: setup finds the layout, and needs no secret", async () => {
   const scene = await start();
   removeSettings(scene);
   const { setup, merge } = await cloneForSetup(scene);
-  expect(await setup("--yes", storeEnvironment)).toContain("doctor, after the merge: no errors\n");
+  expect(severitiesIn(await setup("--yes", storeEnvironment))).toEqual(["ok"]);
   expect(Object.keys(merge()).filter((path) => path.startsWith(".github"))).toEqual([
     settings,
     ".github/workflows/talos-diff.yaml",
@@ -117,7 +120,7 @@ test("diffs only: a fork's new node is detected in the fork's own files", async 
     change,
   });
   await trigger(scene, "talos-diff", pullRequestEvent(scene.from, { issue, action: "opened" }));
-  expect(issue.comments[0]?.body).toContain("1 node added");
+  expect(issue.comments[0]?.body).toMatch(/^## [^\n]*: 1 .*`talos-w09`/ms);
   expect(calls(scene)).toBe(0);
 });
 

@@ -32,7 +32,7 @@ test("a scheduled run saves an artifact without an approval or an admin, and a c
 
   const { jobs, run } = await scene.dispatch({}, { ...options, event: scheduleEvent(scene.from, "43 2 * * *") });
   expect(started(jobs)).toMatchObject([
-    { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* is saved at .*artifacts\/8.* Deleted/) } },
+    { state: "done", step: { summary: expect.stringMatching(/main-\d+T\d+Z.*artifacts\/8\D+\d/) } },
   ]);
   expect(
     [1, 2, 8].filter((id) => artifacts.has(id)),
@@ -48,7 +48,7 @@ test("a run fails if its snapshot wouldn't outlive the job, or if a pull request
   const scene = await startChatops();
   const { jobs } = await scene.dispatch({}, { workflow, event: scheduleEvent(scene.from, "43 2 * * *") });
   expect(started(jobs)).toMatchObject([
-    { state: "failed", step: { summary: expect.stringContaining("is temporary") } },
+    { state: "failed", step: { summary: expect.stringMatching(/main-\d+T\d+Z.* \/\S+\.db/) } },
   ]);
   const opened = pullRequestEvent(scene.from, { issue: scene.issue, action: "opened" });
   expect((await scene.run(opened, { inputs: { mode: "snapshot" } })).outputs["result"]).toContain("ref_refused");

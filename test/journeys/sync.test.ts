@@ -28,7 +28,7 @@ it("the CLI syncs Talos, config and Kubernetes with one reboot per node, and dif
   const rebooted = cluster.writes().flatMap(({ method, node }) => (method === "Reboot" ? [node] : []));
   expect(rebooted.sort()).toEqual(cluster.nodes.map(({ name }) => name).sort());
   expect(await run("diff")).toMatchObject({ code: 0 });
-  expect((await run("sync")).stdout).toContain("nothing to do");
+  expect(JSON.parse((await run("sync", "--json")).stdout)).toMatchObject({ changed: false });
 });
 
 it("/talos sync pauses outside a window without failing the job, and --now doesn't wait", async () => {

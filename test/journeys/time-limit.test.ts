@@ -1,10 +1,15 @@
 /** Operations that need more time than a job has. Under these limits, each job changes one node. */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dispatchEvent } from "../../simulators/github/event-payloads.ts";
 import type { WorkflowRun } from "../../simulators/github/state.ts";
+import { notNextRun } from "../../src/action/command/earlier-approval.ts";
+import { rulesChanged } from "../../src/operations/on-merge/read-approval.ts";
+import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
 import { bundles } from "../support/bundles.ts";
 import { type Answer, type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy, isProgress, operationId, statesIn } from "../support/comment-facts.ts";
 import { settings } from "../support/drive-action.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
@@ -17,12 +22,16 @@ const states = ({ jobs }: Answer) => jobs.map(({ job, state }) => `${job} ${stat
 const outcomeOf = ({ jobs }: Answer) => jobs.at(-1)?.step?.outputs["outcome"];
 const reboots = ({ cluster }: Pick<ChatopsScene, "cluster">) =>
   cluster.writes().filter(({ method }) => method.includes("Reboot")).length;
-const progressOf = ({ issue }: ChatopsScene) => issue.comments.find(({ body }) => body.includes("Operation `"))?.body;
+const progressOf = ({ issue }: ChatopsScene) => issue.comments.find(({ body }) => isProgress(body))?.body;
 const daysLater = (days: number) => ({
   environment: {
     NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${days * 86_400_000}`,
   },
 });
+
+/** The number of jobs follows the estimated time. */
+const needsThreeJobs = /\d min\b[^\d\n]*\b3\b/;
+const hasExpired = /\b14 .*approval_missing/s;
 
 function latestRun({ repository }: Pick<ChatopsScene, "repository">): WorkflowRun {
   const run = [...repository.runs.values()].at(-1);
@@ -49,23 +58,25 @@ async function startPaused() {
   return { scene, first, next: latestRun(scene) };
 }
 
-async function expectRefused(answering: Promise<Answer>, reason: string) {
+async function expectRefused(answering: Promise<Answer>, reason: string | RegExp) {
   const answer = await answering;
   expect(states(answer).at(-1)).toBe("operate skipped");
-  expect(answer.comments.join()).toContain(reason);
+  expect(answer.comments.join()).toMatch(reason);
 }
 
 describe.concurrent("a command that needs several jobs", () => {
   it("continues under the first approval", async () => {
     const { scene, first, next } = await startPaused();
     expect(states(first)).toEqual(["plan done", "operate done"]);
-    expect(first.jobs[0]?.step?.summary).toContain("It needs about 3 jobs");
-    expect(progressOf(scene)).toMatch(/paused, 1 of 3 nodes.*Paused before the job's time limit/s);
-    expect(progressOf(scene)).toMatch(new RegExp(`\\[the next run\\]\\(\\S+/runs/${next.id}\\)`));
+    expect(first.jobs[0]?.step?.summary).toMatch(needsThreeJobs);
+    expect(statesIn(progressOf(scene))).toEqual(["paused 1/3"]);
+    expect(progressOf(scene)).toContain("`time_limit`");
+    expect(progressOf(scene)).toContain(`/runs/${next.id})`);
 
     expect(outcomeOf(await runNext(scene, next))).toBe("paused");
     expect(outcomeOf(await runNext(scene))).toBe("succeeded");
-    expect(progressOf(scene)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
+    expect(statesIn(progressOf(scene))).toEqual(["done 3/3"]);
+    expect(progressOf(scene)).toContain(approvalBy("bob"));
     expect(reboots(scene)).toBe(3);
   });
 
@@ -75,7 +86,8 @@ describe.concurrent("a command that needs several jobs", () => {
     await expectRefused(runAsBot(scene, { ...next.inputs, command: "reboot talos-m01" }), "permission_denied");
 
     const byHand = await scene.dispatch(next.inputs, { approver: undefined, ...daysLater(15) });
-    expect(byHand.comments.join()).toMatch(/needs approval.*has expired after 14 days, so the rest needs a new/s);
+    expect(statesIn(byHand.comments)).toEqual(["needs-approval"]);
+    expect(byHand.comments.join(), "the approval has lasted 14 days").toMatch(/^> .* 14 /m);
     expect(reboots(scene)).toBe(1);
   });
 
@@ -86,12 +98,14 @@ describe.concurrent("a command that needs several jobs", () => {
       { workflow, approver: undefined, ...daysLater(10) },
     );
     expect(outcomeOf(continued)).toBe("paused");
-    expect(progressOf(scene)).toMatch(/paused, 2 of 3 nodes.*approved by \*\*bob\*\*/s);
+    expect(statesIn(progressOf(scene))).toEqual(["paused 2/3"]);
+    expect(progressOf(scene)).toContain(approvalBy("bob"));
 
     const last = latestRun(scene);
-    await expectRefused(runAsBot(scene, last.inputs, daysLater(15)), "The approval has expired");
+    await expectRefused(runAsBot(scene, last.inputs, daysLater(15)), hasExpired);
     expect(outcomeOf(await runNext(scene, last))).toBe("succeeded");
-    expect(progressOf(scene)).toMatch(/done, 3 of 3 nodes.*approved by \*\*bob\*\*/s);
+    expect(statesIn(progressOf(scene))).toEqual(["done 3/3"]);
+    expect(progressOf(scene)).toContain(approvalBy("bob"));
   });
 
   it("can't be moved to another pull request or a later day by a writer's workflow", async () => {
@@ -99,40 +113,40 @@ describe.concurrent("a command that needs several jobs", () => {
     const { "pull-request": _, ...elsewhere } = next.inputs;
     const moved = await runAsBot(scene, elsewhere);
     expect(states(moved).at(-1)).toBe("operate skipped");
-    expect(moved.jobs[0]?.step?.log).toContain("The operation didn't start this run");
+    expect(moved.jobs[0]?.step?.log).toContain(notNextRun);
 
     Object.assign(next, { createdAt: new Date(Date.now() + 86_400_000).toISOString() });
-    await expectRefused(runNext(scene, next), "start this run");
+    await expectRefused(runNext(scene, next), escapeMarkdown(notNextRun));
     expect(reboots(scene)).toBe(1);
   });
 
   it("doesn't continue without the approval's conditions, under a lock, or after an abort", async () => {
     const { scene, next } = await startPaused();
     const { repository, world } = scene;
-    await expectRefused(runAsBot(scene, next.inputs, daysLater(15)), "The approval has expired");
+    await expectRefused(runAsBot(scene, next.inputs, daysLater(15)), hasExpired);
 
     world.setRole(repository, "alice", "read");
-    await expectRefused(runAsBot(scene, next.inputs), "alice no longer has permission");
+    await expectRefused(runAsBot(scene, next.inputs), /\balice .*approval_missing/s);
     world.setRole(repository, "alice", "write");
 
     const text = repository.objects.files(repository.branches.get("main") ?? "")[settings]?.content.toString() ?? "";
     world.push(repository, "main", { [settings]: text.replace("talos-main", "stricter") });
-    await expectRefused(runAsBot(scene, next.inputs), "The settings for approvals have changed");
+    await expectRefused(runAsBot(scene, next.inputs), rulesChanged);
     world.push(repository, "main", { [settings]: text });
 
-    expect((await scene.answer(scene.say("/talos abort"))).comments.join()).toContain("won't be resumed");
-    expect(progressOf(scene)).toContain("🛑 stopped");
-    await expectRefused(runAsBot(scene, next.inputs), "the operation was stopped");
+    expect((await scene.answer(scene.say("/talos abort"))).comments.join()).toMatch(operationId);
+    expect(statesIn(progressOf(scene))).toEqual(["stopped"]);
+    await expectRefused(runAsBot(scene, next.inputs), "`cancelled`");
 
     await scene.answer(scene.say("/talos lock --reason maintenance"));
-    await expectRefused(runAsBot(scene, next.inputs), "alice has locked the cluster");
+    await expectRefused(runAsBot(scene, next.inputs), /\balice .*lock_held/s);
     expect(reboots(scene)).toBe(1);
   });
 
   it("calls a person if the next run can't go on, unless a person has stopped the operation", async () => {
     const { scene, next } = await startPaused();
     const expired = await runNext(scene, next, { allJobs: true, ...daysLater(15) });
-    expect(expired.notices).toEqual([expect.stringMatching(/@.*is paused in cluster main.*`\/talos continue`/s)]);
+    expect(expired.notices).toEqual([expect.stringMatching(/⏸️ @.*main.*`\/talos continue`/s)]);
 
     const stopped = await startPaused();
     await stopped.scene.answer(stopped.scene.say("/talos abort"));
@@ -149,7 +163,8 @@ describe.concurrent("a command that needs several jobs", () => {
     scene.server.faults.add({ path: /dispatches/, fault: { kind: "status", status: 404 } });
 
     expect(states(await scene.answer(scene.say("/talos reboot all")))).toEqual(["plan done", "operate failed"]);
-    expect(progressOf(scene)).toMatch(/paused, 1 of 3 nodes.*next_run_missing.*Run `.*continue`/s);
+    expect(statesIn(progressOf(scene))).toEqual(["paused 1/3"]);
+    expect(progressOf(scene)).toMatch(/next_run_missing.*`.*continue`/s);
   });
 });
 
@@ -185,9 +200,10 @@ it("the sync of a merge continues in new runs, and gets its outcome from the las
   const pull = await openRenovatePull(scene, bundles);
   const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
   await pull.plan();
-  expect(pull.issue.comments.at(-1)?.body).toContain("in about 3 jobs");
+  expect(pull.issue.comments.at(-1)?.body).toMatch(needsThreeJobs);
   await pull.merge("squash");
-  expect(pull.issue.comments.at(-1)?.body).toMatch(/paused, 1 of 3 nodes.*\[the next run\]/s);
+  expect(statesIn(pull.issue.comments.at(-1)?.body)).toEqual(["paused 1/3"]);
+  expect(pull.issue.comments.at(-1)?.body).toContain(`/runs/${latestRun(scene).id})`);
   expect(outcomes()).toEqual([]);
 
   await scene.until(() => outcomes().length > 0);

@@ -82,8 +82,9 @@ labels: { a: x{{ .Data.registryPassword }}, b: "ref+sops://new.sops.yaml#/regist
       "talos/node/worker-1/10-labels.yaml": "",
     });
     const diff = () => run("diff worker-1");
+    const notes = () => run("diff worker-1 --json");
     await editFile(at("talos/topf.yaml"), (text) => text.replace("v1.13.9", "v1.14.1"));
-    expect(await diff()).toMatchObject(ending(2, "don't fit the Talos version in Git"));
+    expect(await notes()).toMatchObject(ending(2, "patches_outdated"));
     await editFile(
       at(install),
       (old) =>
@@ -91,9 +92,9 @@ labels: { a: x{{ .Data.registryPassword }}, b: "ref+sops://new.sops.yaml#/regist
     );
     expect(await diff()).toMatchObject({ code: 2, stdout: expect.not.stringContaining("KubeletConfig") });
     await editFile(at(install), () => example[install] ?? "");
-    expect(await diff()).toMatchObject(ending(2, "It upgrades the node first"));
+    expect(await notes()).toMatchObject(ending(2, "patches_need_upgrade"));
     await appendFile(at(settings), "    onMerge: sync");
-    expect(await diff()).toMatchObject({ code: 2, stdout: expect.not.stringContaining("It upgrades the node first") });
+    expect(await notes()).toMatchObject({ code: 2, stdout: expect.not.stringContaining("patches_need_upgrade") });
     expect(await run("apply worker-1 --yes")).toMatchObject({ code: 1 });
     expect(await run("sync worker-1 --yes")).toMatchObject(ending(0, "KubeletConfig"));
     expect(await diff()).toMatchObject({ code: 0 });

@@ -1,4 +1,5 @@
-/** Follows docs/tutorial.md. The commands, files and comments come from the page, and its output must be the real one. */
+/** Follows docs/tutorial.md. The commands, files and comments come from the page, and its output must have the real names and numbers. */
+
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -16,6 +17,7 @@ import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 import { textsOf } from "../support/setup-scene.ts";
+import { namesIn } from "../support/shown-steps.ts";
 
 const page = readFileSync("docs/tutorial.md", "utf8");
 const template = "talos/machineconfig.yaml.j2";
@@ -99,12 +101,18 @@ function commandOf(block: string): string {
   return /^\$ talos-chatops (.+)/.exec(block)?.[1] ?? expect.fail(`There is no command in: ${block}`);
 }
 
-/** Each line of the block must be in the output, in the same order. `…` stands for lines that the page leaves out. */
+/**
+ * Each line of the block must be in the output, in the same order. `…` stands for lines that the page leaves out.
+ *
+ * Of a sentence, only names and numbers count. test/contract/tutorial-output.test.ts checks its wording.
+ */
 function expectShown(block: string, output: string): void {
   let rest = stripVTControlCharacters(output);
   for (const line of block.split("\n").filter((one) => !/^(\$ |…$)/.test(one))) {
-    expect(rest).toContain(line);
-    rest = rest.slice(rest.indexOf(line) + line.length);
+    const parts = line.trim().split(/ +/).length < 3 ? [line] : namesIn(line);
+    const pattern = new RegExp(parts.map((part) => part.replace(/[^\w ]/g, "\\$&")).join(".*"));
+    expect(rest).toMatch(pattern);
+    rest = rest.slice(rest.search(pattern)).replace(pattern, "");
   }
 }
 

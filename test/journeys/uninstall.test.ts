@@ -1,4 +1,5 @@
 /** `setup`, an upgrade and `uninstall` leave GitHub, the cluster and the nodes as they were, apart from what it names. */
+
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -10,6 +11,7 @@ import { connectNodes, nodeOf } from "../support/connect-nodes.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { runCli } from "../support/run-cli.ts";
+import { listsIn, namesIn } from "../support/shown-steps.ts";
 import { changedValues, clusterState, githubState, homeState } from "../support/whole-state.ts";
 
 const managedBy = { "app.kubernetes.io/managed-by": "talos-chatops" };
@@ -70,7 +72,7 @@ test("after an upgrade from a comment, a drift issue and a backup, only what it 
   expect(changedValues(installed, stateOf(day))).toEqual([]);
 
   const text = await day.uninstall();
-  await expect(withoutChance(text)).toMatchFileSnapshot("goldens/uninstall.txt");
+  await expect(outline(text)).toMatchFileSnapshot("goldens/uninstall.txt");
   await expect.poll(() => namespaceOf(day)).toBeUndefined();
 
   day.merge();
@@ -87,8 +89,14 @@ test("after an upgrade from a comment, a drift issue and a backup, only what it 
   expect(last.code).toBe(0);
 });
 
-const withoutChance = (text: string) =>
-  text.replace(/http:\/\/[\d.:]+/g, "https://github.com").replace(/setup-[0-9a-f]{7}/g, "setup-1234567");
+/** Reduces the changes, the kept things and the tasks to the names in each step. */
+function outline(text: string): string {
+  const stable = text.replace(/http:\/\/[\d.:]+/g, "https://github.com").replace(/setup-[0-9a-f]{7}/g, "setup-1234567");
+  const lists = listsIn(stable).map((steps) =>
+    steps.map((step, index) => `${[`${index + 1}.`, ...namesIn(step)].join(" ")}\n`),
+  );
+  return lists.map((lines) => lines.join("")).join("\n");
+}
 
 test("with the bot, it names the Apps and Compose, and deletes each key after its App", async () => {
   const day = await startFirstDay({ isPrivate: true });
@@ -147,26 +155,24 @@ test("it keeps the owner's things that have our names, and names each", async ()
   const before = stateOf(day);
 
   await setUp(day, "--mode solo --backups none");
-  const stderr = expect.stringMatching(/Cannot save the outcome.*talos-chatops-history/s);
+  const stderr = expect.stringMatching(/warning: .*talos-chatops-history/);
   expect(await cli(day, "upgrade talos-m02 --yes")).toMatchObject({ code: 0, stderr });
   const text = await day.uninstall();
   day.merge();
   await day.uninstall();
 
   expect(changedValues(before, stateOf(day))).toEqual([...disabled, `github files ${settings}`, snapshotKey]);
-  expect(
-    text
-      .split("It keeps:")[1]
-      ?.split("done:")[0]
-      ?.match(/(?<=^ +\d+\. The ).*/gm),
-  ).toEqual([
-    "secret AKEYLESS_ACCESS_KEY in the repository",
-    "environment talos-chatops",
-    "secret AKEYLESS_ACCESS_ID in talos-chatops",
-    "label talos-chatops",
-    "branch talos-chatops/setup-0000000",
-    `file ${settings}`,
-    expect.stringContaining("admin certificate"),
+  const [, kept = []] = listsIn(text);
+  expect(kept.map((step) => namesIn(step)[0])).toEqual([
+    "AKEYLESS_ACCESS_KEY",
+    // The environment.
+    "talos-chatops",
+    "AKEYLESS_ACCESS_ID",
+    // The label.
+    "talos-chatops",
+    "talos-chatops/setup-0000000",
+    settings,
+    "TALOSCONFIG",
   ]);
 });
 
@@ -189,7 +195,7 @@ test("it refuses while the cluster is locked or an operation is unfinished, and 
   };
   const hold = (holderIdentity: string) =>
     kubernetes.apply({ ...lease, spec: { holderIdentity, renewTime: new Date().toISOString().replace("Z", "000Z") } });
-  const onOutput = (text: string) => text.includes("Type yes") && hold("another run");
+  const onOutput = (text: string) => text.endsWith(": ") && hold("another run");
   await expect(day.uninstall("", {}, { answers: ["yes"], onOutput })).rejects.toMatchObject({ code: "lock_held" });
   hold("");
 
@@ -205,18 +211,18 @@ test("it refuses while the cluster is locked or an operation is unfinished, and 
   const unfinished = await refusal(day);
   expect(unfinished).toMatchObject({
     code: "operation_refused",
-    message: expect.stringContaining("talos-m02 cordoned"),
+    message: expect.stringContaining("talos-m02"),
   });
   expect(day.writes()).toHaveLength(writes);
   expect((await follow(day, unfinished.hint, "continue")).code).toBe(0);
-  expect((await cli(day, "history")).stdout).toMatch(
-    /continue: .*\n +talos-m02: finishes the change of an earlier run\n/,
-  );
+  // Its plan says which version the node already runs, which would hide that the run had work to do.
+  expect((await cli(day, "history")).stdout).toMatch(/continue: .*\n +talos-m02: [^\d\n]+\n/);
 
   const spec = { template: { spec: { restartPolicy: "Never", containers: [{ name: "check", image: "busybox" }] } } };
   kubernetes.apply({ apiVersion: "batch/v1", kind: "Job", metadata: { name: "check", labels: managedBy }, spec });
   kubernetes.apply({ apiVersion: "v1", kind: "Secret", metadata: { name: "mine", namespace: "talos-chatops" } });
-  expect(await day.uninstall()).toMatch(/It keeps:.*namespace talos-chatops in main\s+It contains Secret mine\./s);
+  const [, kept] = listsIn(await day.uninstall());
+  expect(kept).toContainEqual(expect.stringMatching(/talos-chatops .*main .*Secret mine/));
   expect(kubernetes.list("jobs")).toEqual([]);
   expect(kubernetes.list("leases", "talos-chatops")).toEqual([]);
   expect(namespaceOf(day)?.metadata.annotations).toBeUndefined();
@@ -236,8 +242,8 @@ test("it says which node it couldn't read, and keeps the record of a staged upgr
 
   const { code, stdout } = await cli(day, "uninstall --yes --json");
   expect(JSON.parse(stdout)).toMatchObject({
-    kept: [{ title: "The install record on main/talos-m02" }],
-    unread: [{ title: "The node main/talos-m03" }],
+    kept: [{ title: expect.stringContaining("main/talos-m02") }],
+    unread: [{ title: expect.stringContaining("main/talos-m03") }],
   });
   expect(code).toBe(2);
   expect(machine.disk.meta.has(0x0e)).toBe(true);

@@ -1,8 +1,11 @@
 /** A backup outlasts the timeout of its check, through the example workflows and the built bundles. */
+
 import { describe, expect, it } from "vitest";
 import { letTimePass } from "../../playground/playground-repository.ts";
+import { describeOutlook } from "../../src/report/operation/describe-outlook.ts";
 import { bundles } from "../support/bundles.ts";
 import { isNotice, startChatops } from "../support/chatops-scene.ts";
+import { approvalBy, operationId, statesIn } from "../support/comment-facts.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -33,16 +36,25 @@ async function mergeDuringBackup() {
   return { scene, pull, setBackup, progress, outcomes };
 }
 
+/** Reads until when the approval of a paused operation is valid, in Unix milliseconds. */
+function deadlineIn(comment = ""): number {
+  const [time] = /\d{4}-\d\d-\d\d \d\d:\d\d UTC/.exec(comment) ?? expect.fail(`There is no deadline in: ${comment}`);
+  return Date.parse(time);
+}
+
 describe.concurrent("a merge that pauses for a check", () => {
   it("keeps one comment up to date, and is finished by a scheduled run", async () => {
     const { scene, pull, setBackup, progress, outcomes } = await mergeDuringBackup();
     await pull.schedule();
-    expect(progress?.body).toMatch(/paused.*backup.*The next scheduled run tries again/s);
+    expect(statesIn(progress?.body)).toEqual(["paused 0/1"]);
+    expect(progress?.body).toContain("backup");
+    expect(progress?.body).toContain(describeOutlook({ kind: "scheduled", approvedUntil: deadlineIn(progress?.body) }));
     expect(outcomes()).toEqual([]);
 
     setBackup("idle");
     await pull.schedule();
-    expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
+    expect(statesIn(progress?.body)).toEqual(["done 1/1"]);
+    expect(progress?.body).toContain(approvalBy("bob"));
     expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
     // The plan, the progress, and one notice for both pauses.
     expect(pull.issue.comments.map(({ body }) => isNotice(body))).toEqual([false, false, true]);
@@ -51,18 +63,19 @@ describe.concurrent("a merge that pauses for a check", () => {
 
   it("is finished by continue through the bot, without a new approval", async () => {
     const { scene, pull, setBackup, progress, outcomes } = await mergeDuringBackup();
-    const deadline = progress?.body.match(/valid until [^.]+/)?.[0];
+    const deadline = deadlineIn(progress?.body);
     const resume = () => scene.requestOf(scene.say("/talos continue", { on: pull.issue, author: "carol" }));
     letTimePass(scene.repository);
 
     const early = await resume();
     expect(await scene.concluded(early)).toBe("neutral");
-    expect(early.check.output.title).toBe("Paused: the cluster isn't ready to go on");
-    expect(progress?.body).toContain(deadline);
+    expect((await scene.notesOf(early)).at(-1)).toMatchObject({ code: "waiting" });
+    expect(deadlineIn(progress?.body)).toBe(deadline);
 
     setBackup("idle");
     expect(await scene.concluded(await resume())).toBe("success");
-    expect(progress?.body).toMatch(/done, 1 of 1 node.*approved by \*\*bob\*\*/s);
+    expect(statesIn(progress?.body)).toEqual(["done 1/1"]);
+    expect(progress?.body).toContain(approvalBy("bob"));
     expect(outcomes()).toMatchObject([{ conclusion: "success" }]);
   });
 });
@@ -70,11 +83,13 @@ describe.concurrent("a merge that pauses for a check", () => {
 it("abort cancels a command that has paused for a check", async () => {
   const scene = await startChatops({ speed: 200, settings: (text) => `${text}    checks: [${check}]\n` });
   const paused = await scene.answer(scene.say("/talos reboot talos-m02"));
-  expect(paused.comments.join()).toContain("doesn't resume by itself");
+  const progress = paused.comments.join();
+  expect(progress).toContain(describeOutlook({ kind: "by-command", approvedUntil: deadlineIn(progress) }));
 
   const aborted = await scene.answer(scene.say("/talos abort"));
-  expect(aborted.comments.join()).toMatch(/🛑 stopped.*won't be resumed/s);
+  expect(statesIn(aborted.comments)).toEqual(["stopped"]);
+  expect(aborted.comments.at(-1)).toMatch(operationId);
 
   const resumed = await scene.answer(scene.say("/talos continue"), { approver: undefined });
-  expect(resumed.comments.join()).toMatch(/needs approval.*was stopped/s);
+  expect(statesIn(resumed.comments)).toEqual(["needs-approval"]);
 });

@@ -35,7 +35,7 @@ export async function runSetup(trial: Trial, flags: readonly string[]): Promise<
   const args = ["setup", `--repository=${name}`, `--action=${action}`, "--yes", "--json", ...flags];
   const child = start(trial, "cli", { args, variables: { ...playgroundStore, GITHUB_TOKEN: token } });
   createInterface(child.stderr).on("line", (line) => {
-    if (/^(Open http|Waiting until you install)/.test(line)) say(`         ${line}`);
+    if (/http:\/\/localhost:\d+\/\s|\/installations\/new/.test(line)) say(`         ${line}`);
     made.appPage ??= /https?:\S+\/apps\/[\w-]+/.exec(line)?.[0];
   });
 

@@ -1,8 +1,10 @@
 /** The main path, in the order of a user's first day. One person asks, approves and merges. */
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readFiles } from "../../playground/playground-repository.ts";
 import { sealSecret } from "../../src/adapters/github/seal-secret.ts";
+import { livePlanFooter } from "../support/comment-facts.ts";
 import { labWorkflow, versions } from "./lab.ts";
 import { cloneOf, createClone, runSetup, startBot } from "./programs.ts";
 import { comment, createRepository, merge, propose, waitForReply } from "./repository.ts";
@@ -67,13 +69,13 @@ async function getOfflineDiff(trial: Trial): Promise<void> {
 
 /** It replaces the offline diff, in the same comment. */
 function getLiveDiff(trial: Trial): Promise<void> {
-  return waitForReply(trial, new RegExp(`^(?!.*Compared with the base).*${secondVersion}`, "s"));
+  return waitForReply(trial, new RegExp(`${secondVersion}.*${livePlanFooter.source}`, "s"));
 }
 
 async function reject(trial: Trial): Promise<void> {
   await comment(trial, upgrade);
   await review(trial, "rejected");
-  await waitForReply(trial, /rejected by/);
+  await waitForReply(trial, /🛑 .*\*\*/);
 }
 
 async function cancel(trial: Trial): Promise<void> {
@@ -91,7 +93,7 @@ async function approve(trial: Trial): Promise<void> {
 async function mergeAndSync(trial: Trial): Promise<void> {
   await merge(trial, trial.pull.number);
   await waitForEvent(trial, "push", trial.main.sha);
-  await waitForReply(trial, /\/talos sync.*✅ done/);
+  await waitForReply(trial, /\/talos sync.*: ✅ .*\d/);
 }
 
 async function saveSnapshot(trial: Trial): Promise<void> {
@@ -129,7 +131,7 @@ async function upgradeByBot(trial: Trial): Promise<void> {
 
 async function approveUpgrade(trial: Trial, node: string): Promise<void> {
   await review(trial, "approved");
-  await waitForReply(trial, new RegExp(`upgrade ${node}.*✅ done, 1 of 1 node`));
+  await waitForReply(trial, new RegExp(`upgrade ${node}.*: ✅ \\D+1\\D+1`));
 }
 
 async function waitForRequest({ api, repo, pull, signal }: Trial, node: string): Promise<void> {

@@ -111,7 +111,7 @@ test("fetch() refuses a snapshot that was replaced after it was signed", async (
 test("list() doesn't take a missing bucket for an empty one", async () => {
   const { days } = await openByDay({ s3: { url: `http://${address}/typo` } });
 
-  await expect(days()).rejects.toThrow("the bucket doesn't exist");
+  await expect(days()).rejects.toMatchObject({ code: "snapshot_store_failed" });
 });
 
 test.for([

@@ -70,14 +70,31 @@ describe("bootstrap resources, with the real kubectl", () => {
   });
 
   test.for([
-    ["failed", { [login]: "kind: Secret\nstringData: { password: hunter2 }" }],
-    ["template variable", { [login]: secret("{{ ENV.PASSWORD }}") }],
-    ["reference in base64", { [root]: 'secretGenerator: [{ name: a, literals: ["b=env://PASSWORD"] }]' }],
-    ["SOPS-encrypted", { [root]: 'secretGenerator: [{ name: a, literals: ["b=ENC[AES256_GCM,data:eA==]"] }]' }],
-  ] as const)("stops in the plan: %s", async ([reason, changes]) => {
+    {
+      name: "kustomize fails",
+      changes: { [login]: "kind: Secret\nstringData: { password: hunter2 }" },
+      hint: expect.stringContaining("bootstrap.include"),
+    },
+    {
+      name: "a template variable",
+      changes: { [login]: secret("{{ ENV.PASSWORD }}") },
+      hint: expect.not.stringMatching(/bootstrap\.include|stringData/),
+    },
+    {
+      name: "a reference in base64",
+      changes: { [root]: 'secretGenerator: [{ name: a, literals: ["b=env://PASSWORD"] }]' },
+      hint: expect.stringContaining("secretGenerator"),
+    },
+    {
+      name: "a SOPS-encrypted value in base64",
+      changes: { [root]: 'secretGenerator: [{ name: a, literals: ["b=ENC[AES256_GCM,data:eA==]"] }]' },
+      hint: expect.stringContaining("ref+sops"),
+    },
+  ])("stops in the plan: $name", async ({ changes, hint }) => {
     const { plan } = await startApps({ ...site, ...changes }, { bootstrap, path });
     const error: unknown = await plan("resources").catch((thrown: unknown) => thrown);
-    expect(error).toMatchObject({ code: "config_invalid", message: expect.stringContaining(reason) });
+
+    expect(error).toMatchObject({ code: "config_invalid", hint });
     expect(String(error)).not.toContain("hunter2");
   });
 });

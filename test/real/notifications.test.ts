@@ -78,7 +78,7 @@ describe("Notifier.send() to ntfy", () => {
   });
 
   test("reports a wrong password, and a URL without a topic", async () => {
-    expect(await problemsOf(notifierAt("alice:wrong", "talos").send(failed))).toEqual(["it responded with 401"]);
-    expect(await problemsOf(notifierAt(`:${token}`, "").send(failed))).toEqual(["it responded with 400"]);
+    expect(await problemsOf(notifierAt("alice:wrong", "talos").send(failed))).toEqual([expect.stringContaining("401")]);
+    expect(await problemsOf(notifierAt(`:${token}`, "").send(failed))).toEqual([expect.stringContaining("400")]);
   });
 });

@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { localChart } from "../../simulators/helm/programs.ts";
 import { stageNames } from "../../src/chatops/command.ts";
+import type { GateFinding } from "../../src/health/gate.ts";
 import { files, type MachinesScene, startMachinesScene } from "./support/machines/machines-scene.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03"];
@@ -32,19 +33,21 @@ test("the CLI builds, changes, upgrades and restores a cluster with real kubelet
 async function bootstrap(scene: MachinesScene): Promise<void> {
   const { cli, machines, secretValues } = scene;
   const running = cli("bootstrap --yes --confirm main");
-  await running.shows("flux: Flux has no Kustomization yet");
+  // The stage's second line says that it waits.
+  await running.shows(/^flux: .*\nflux: /m);
   await actAsFlux(scene);
   const output = await running.exits();
 
   expect(output.match(/^\w+(?=: done after)/gm)).toEqual(stageNames);
-  expect(output).toContain(`${names.join(", ")}: registered, no CNI yet`);
+  expect(output).toMatch(new RegExp(`${names.join(", ")}: .*CNI`));
   expect(secretValues.filter((secret) => output.includes(secret))).toEqual([]);
   const { writes } = await machines.state();
   expect(writes).toEqual([...names.map((name) => `ApplyConfiguration ${name}`), "Bootstrap talos-m01"]);
 
   await expectComplete(scene);
   await expect.poll(() => cli("health").exits()).toBeTruthy();
-  expect(await cli("bootstrap --dry-run").exits()).toContain("nothing to do");
+  // With anything left to do, it would exit with 2.
+  await cli("bootstrap --dry-run").exits(0);
 }
 
 async function actAsFlux({ kubectl }: MachinesScene): Promise<void> {
@@ -102,7 +105,7 @@ async function runJobs(scene: MachinesScene, command: string): Promise<void> {
 
   const failed = await cli(command).exits(1);
 
-  expect(failed).toContain("The Job default/before before the operation has failed (exit code 3)");
+  expect(failed).toMatch(/default\/before .*\b3\)/);
   expect(failed).toMatch(/\| no access with <\w+>/);
   expect(failed).toMatch(/job-after done.*: default\/after: flag unset/);
   expect((await machines.state()).machines).toEqual(before.machines);
@@ -133,22 +136,23 @@ async function drainNextToKubectl(scene: MachinesScene): Promise<void> {
   const drain = "drain talos-m03 --dry-run=server --ignore-daemonsets";
 
   const refusal = await kubectl(drain).exits(1);
-  const plan = await cli("upgrade talos-m03 --dry-run").exits(2);
+  const output = await cli("upgrade talos-m03 --dry-run --json").exits(2);
+  const [plan = ""] = /^\{.*^\}/ms.exec(output) ?? [];
   const bare = podsAfter("declare no controller", refusal);
   const withData = podsAfter("with local storage", refusal);
   expect([bare, withData]).toEqual([["bare"], [expect.stringMatching(/^scratch-/)]]);
-  expect(podsAfter("no controller, so not recreated", plan)).toEqual(bare);
-  expect(podsAfter("emptyDir data is lost", plan)).toEqual(withData);
+  const losses = JSON.parse(plan).findings.find(({ code }: GateFinding) => code === "drain_loses_data");
+  expect(losses.evidence.map((line: string) => podsAfter("", line))).toEqual([bare, withData]);
 
   const theirs = kubectl(`${drain} --force --delete-emptydir-data`);
   await theirs.shows("would violate the pod's disruption budget");
   const ours = cli("upgrade talos-m03 --yes");
-  await ours.shows("is blocked by the disruption budget guarded");
+  await ours.shows(/^talos-m03: drain: .*\/guarded-\S+ .* guarded\b/m);
   expect(await listPods()).toEqual(before);
   await kubectl("scale deployment guarded --replicas 2").exits();
 
   const evictedByKubectl = new Set((await theirs.exits()).match(/(?<=evicting pod \S+\/)\S+/g));
-  expect(await ours.exits()).toContain("4 pods evicted");
+  expect(await ours.exits()).toMatch(/^talos-m03: drain done.*: 4 /m);
   const after = await listPods();
   const evicted = before.filter((pod) => !after.includes(pod)).map((pod) => pod.split(" ")[0]);
   // kubectl also deletes a pod that has finished. We keep it, with its log.

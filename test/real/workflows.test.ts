@@ -2,11 +2,13 @@
  * act runs the workflows that `setup` writes, with the built action.
  * `support/run-with-act.ts` lists what act lacks, and the two edits that the workflows need for it.
  */
+
 import { describe, expect, it } from "vitest";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { approvalBy, livePlanFooter, statesIn } from "../support/comment-facts.ts";
 import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { runWithAct } from "./support/run-with-act.ts";
@@ -46,9 +48,10 @@ describe("under act, the workflows that setup writes", () => {
 
     const issue = openPull(day);
     expect(await day.check(issue), logOf(day)).toEqual(["diff done", ...admitted]);
-    expect(day.server.requests.map(({ body }) => body).join()).toContain("Compared with the base");
+    const posted = day.server.requests.filter(({ method, path }) => method === "POST" && path.endsWith("/comments"));
+    expect(posted[0]?.body, "the offline diff comes first").not.toMatch(livePlanFooter);
     expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
-    expect(textOf(issue)).not.toContain("Compared with the base");
+    expect(textOf(issue)).toMatch(livePlanFooter);
     expect(cluster.writes()).toEqual([]);
 
     const before = repository.branches.get("main") ?? "";
@@ -56,7 +59,7 @@ describe("under act, the workflows that setup writes", () => {
     const merged = pushEvent(from, { branch: "main", before });
     expect(await day.trigger(merged), logOf(day)).toEqual([plan, "operate done talos-chatops"]);
     expect(changedNodes(day)).toEqual(["talos-m02"]);
-    expect(textOf(issue)).toContain("`/talos sync` on `main`: ✅ done, 1 of 1 node");
+    expect(statesIn(textOf(issue))).toContain("done 1/1");
 
     expect(await day.trigger(scheduleEvent(from, "7 4 * * *")), "nothing is left to sync").toEqual([plan]);
     expectNoSecrets(day);
@@ -89,13 +92,14 @@ describe("under act, the workflows that setup writes", () => {
       review: async (run, environment) => day.world.review(run, environment, "bob", "rejected"),
     });
     expect(rejected, logOf(day)).toEqual([...admitted, "operate failed talos-main", "close done"]);
-    expect(textOf(issue)).toContain("rejected by **bob**");
+    expect(textOf(issue)).toMatch(/🛑 .*\*\*bob\*\*/);
     expect(day.cluster.writes()).toEqual([]);
 
     expect(await day.say(issue, upgrade), logOf(day)).toEqual([...admitted, "operate done talos-main"]);
     expect(versionOf(day)).toBe("v1.11.5");
     expect(changedNodes(day)).toEqual(["talos-m02"]);
-    expect(textOf(issue)).toMatch(/✅ done, 1 of 1 node.*approved by \*\*bob\*\*/s);
+    expect(statesIn(textOf(issue))).toContain("done 1/1");
+    expect(textOf(issue)).toContain(approvalBy("bob"));
     expect(selfHostedJobs(day)).toEqual(Array(2).fill(["plan", "upgrade talos-m02"]).flat());
     expectNoSecrets(day);
   });
@@ -108,7 +112,7 @@ describe("under act, the workflows that setup writes", () => {
     const inputs = { command: "apply talos-m02", "pull-request": String(issue.number) };
     expect(await dispatch(day, "talos-chatops.yaml", inputs), logOf(day)).toEqual(["plan done", "operate done"]);
     expect(changedNodes(day)).toEqual(["talos-m02"]);
-    expect(textOf(issue)).toContain("✅ done, 1 of 1 node");
+    expect(statesIn(textOf(issue))).toContain("done 1/1");
     expectNoSecrets(day);
   });
 

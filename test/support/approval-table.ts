@@ -2,6 +2,7 @@
 
 import { expect } from "vitest";
 import type { ChatopsScene } from "./chatops-scene.ts";
+import { approvalBy } from "./comment-facts.ts";
 import { settings } from "./drive-action.ts";
 import type { WholeScene } from "./whole-scene.ts";
 
@@ -29,9 +30,9 @@ export function watch(scene: Scene) {
 
 export const approvedBy = (login: string) => ({
   reboots: 1,
-  comment: expect.stringContaining(`approved by **${login}**`),
+  comment: expect.stringContaining(approvalBy(login)),
 });
-export const started = { reboots: 1, comment: expect.not.stringContaining("approved by") };
+export const started = { reboots: 1, comment: expect.not.stringMatching(/\*\*(bob|carol)\*\*/) };
 export const refused = (code: string) => ({ reboots: 0, comment: expect.stringContaining(code) });
 export const reboot = "reboot talos-m02";
 export const shutdown = "shutdown talos-m03 --confirm talos-m03";

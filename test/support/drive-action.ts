@@ -5,6 +5,7 @@ import type { Repository, Role } from "../../simulators/github/state.ts";
 import type { ActionResult } from "../../simulators/runner/run-action.ts";
 import { type ActionScene, type SceneOptions, startActionScene } from "./action-scene.ts";
 import { bundles } from "./bundles.ts";
+import { statesIn } from "./comment-facts.ts";
 
 /** The action's script, built from the current sources. */
 export const main = join(bundles, "action", "index.mjs");
@@ -75,8 +76,11 @@ export const shows = (key: string, old: number, now: number) =>
 
 export const calls = (scene: Scene) => scene.cluster.nodes.flatMap(({ calls }) => calls).length;
 
-/** The states that the headlines of all comments went through, in order. */
+/** The states that the headlines of all comments went through, in order, with the person whom a headline names. */
 export function postedStates({ server }: Pick<ActionScene, "server">): readonly string[] {
-  const states = server.requests.flatMap(({ body }) => /-->\\n## .*?: \S+ (.*?)(, \d+ of|\\n)/.exec(body)?.[1] ?? []);
+  const headlines = server.requests.flatMap(({ body }) => /-->\\n(## .*?)\\n/.exec(body)?.[1] ?? []);
+  const states = headlines.map((line) =>
+    [statesIn(line)[0]?.split(" ")[0], ...(line.match(/\*\*\w+\*\*/) ?? [])].join(" "),
+  );
   return states.filter((state, index) => state !== states[index - 1]);
 }

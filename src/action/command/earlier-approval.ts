@@ -89,6 +89,8 @@ async function findApprovalEnd(approval: JournalApproval, subject: ResumeSubject
 /** From the pause to the dispatch, with the difference between the runner's clock and GitHub's. */
 const maxDispatchMs = 180_000;
 
+export const notNextRun = "The operation didn't start this run";
+
 /**
  * Checks that GitHub created this run when the operation paused. It may have waited for a runner since then.
  *
@@ -99,7 +101,7 @@ async function verifyNextRun({ approval, pausedAt = 0 }: OperationRecord, { even
   const startedAtPause = run !== undefined && Date.parse(run.createdAt) <= pausedAt + maxDispatchMs;
   // The run stops if its pull request is closed, so it can't choose another one.
   const hasSamePullRequest = event.pullRequest === approval?.pullRequest;
-  return startedAtPause && hasSamePullRequest ? undefined : "The operation didn't start this run";
+  return startedAtPause && hasSamePullRequest ? undefined : notNextRun;
 }
 
 /** Checks that Git still has the cluster's files as the operation applies them. */

@@ -10,6 +10,9 @@ import { type Receipt, readReceipt, type Signer } from "./signatures.ts";
 
 export const approvalMs = approvalDays * 86_400_000;
 
+export const settingsChanged = "The settings have changed since the plan";
+export const rulesChanged = "The settings for approvals have changed";
+
 /** What the cluster knows about earlier syncs. All of it is missing while the Kubernetes API is down. */
 export interface SyncContext extends OnMergeContext {
   readonly journal?: OperationRecord;
@@ -40,7 +43,7 @@ export async function readApproval(merge: Merge, signer: Signer, context: SyncCo
 
   // Otherwise a merge could grant its own permission, or remove the windows.
   const [before, now] = await Promise.all([history.readSettings(last.base), history.readSettings(sha)]);
-  if (before !== now) return "The settings have changed since the plan";
+  if (before !== now) return settingsChanged;
 
   const people = await findApprover(merge, first.at, context);
   return typeof people === "string" ? people : ({ ...last, ...people } satisfies MergeApproval);
@@ -80,7 +83,7 @@ export function findWithdrawal(
   { kind, pullRequest: number = 0, at, rules }: JournalApproval,
   { cluster, handled }: Pick<SyncContext, "cluster" | "handled">,
 ): string | undefined {
-  if (rules !== rulesOf(cluster)) return "The settings for approvals have changed";
+  if (rules !== rulesOf(cluster)) return rulesChanged;
   if (kind !== "merge") return undefined;
   if (cluster.onMerge !== "sync") return "The setting `onMerge` has changed";
   return handled && isOpen({ number, at }, handled) ? undefined : "The merge's approval has ended";

@@ -56,7 +56,7 @@ async function requestByHttp(socket: Socket, proxy: ProxyServer, { host, port }:
   }
 
   const [{ statusCode }] = await once(outgoing.end(), "connect");
-  if (statusCode === 407) throw failed(proxy, "needs a valid user name and password");
+  if (statusCode === 407) throw failed(proxy, loginRefused);
   if (statusCode !== 200) throw failed(proxy, `responded with ${statusCode}`);
 }
 
@@ -71,8 +71,10 @@ async function requestBySocks(socket: Socket, proxy: ProxyServer, { host, port }
     destination: { host, port },
   }).catch((error: unknown) => {
     const isLogin = error instanceof Error && /authentication/i.test(error.message);
-    throw failed(proxy, isLogin ? "needs a valid user name and password" : "didn't open a connection");
+    throw failed(proxy, isLogin ? loginRefused : "didn't open a connection");
   });
 }
+
+export const loginRefused = "needs a valid user name and password";
 
 const failed = ({ label }: ProxyServer, reason: string) => new ProxyError(`the proxy ${label} ${reason}`);

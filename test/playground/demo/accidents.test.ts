@@ -6,13 +6,13 @@ import { bundles } from "../../support/bundles.ts";
 
 describe.concurrent("the demo's accidents", () => {
   it.for([
-    { scenario: "runner-killed", shows: /talos continue/, failed: ["upgrade"], ending: "was interrupted" },
-    { scenario: "budget", shows: /default\/postgres/, failed: ["drain"], ending: "is paused" },
-    { scenario: "node-down", shows: /cordoned.*node_timeout/, failed: ["wait"], ending: "failed" },
-    { scenario: "rollback", shows: /node_rolled_back/, failed: ["wait"], ending: "failed" },
-    { scenario: "manual-change", shows: /plan_changed/, failed: [], ending: "didn't start" },
+    { scenario: "runner-killed", shows: /🛑.*talos continue/s, failed: ["upgrade"], sign: "❌" },
+    { scenario: "budget", shows: /default\/postgres/, failed: ["drain"], sign: "⏸️" },
+    { scenario: "node-down", shows: /node_timeout/, failed: ["wait"], sign: "❌" },
+    { scenario: "rollback", shows: /node_rolled_back/, failed: ["wait"], sign: "❌" },
+    { scenario: "manual-change", shows: /plan_changed/, failed: [], sign: "✋" },
   ])("$scenario stops the upgrade, and its repair finishes it", async (accident, { expect }) => {
-    const { scenario, shows, failed, ending } = accident;
+    const { scenario, shows, failed, sign } = accident;
     const demo = await startDemo({ bundles, speed: 100, scenario, port: 0 });
     atEnd(demo.close);
     const scene = demo.scene();
@@ -32,10 +32,8 @@ describe.concurrent("the demo's accidents", () => {
     const checks = [...repository.checkRuns.values()].map(({ output }) => output.summary);
     const [progress, notice] = issue.comments.slice(-2).map(({ body }) => body);
     expect([progress, ...checks].join()).toMatch(shows);
-    expect(notice).toContain(`@alice @bob **upgrade talos-m02 ${ending} in cluster main.**`);
-    expect(await (await fetch(demo.url)).text()).toMatch(
-      new RegExp(`<figure>.*${ending.replace("'", ".+")} in cluster main</b>`),
-    );
+    expect(notice).toMatch(new RegExp(`${sign} @alice @bob \\*\\*.*upgrade talos-m02 .*main`));
+    expect(await (await fetch(demo.url)).text()).toMatch(new RegExp(`<figure>.*<b>${sign} .*upgrade talos-m02 .*main`));
     expect(jobs.stepsOf(node.name).flatMap(({ name, state }) => (state === "done" ? [] : [name]))).toEqual(failed);
 
     await post("/next", { author: "alice" });
@@ -47,7 +45,7 @@ describe.concurrent("the demo's accidents", () => {
 
     await post("/next", { author: "alice" });
     await expect.poll(() => issue.comments.at(-1)?.body).toContain("`history talos-m02`");
-    expect(issue.comments.at(-1)?.body).toMatch(/✅ `continue: upgrade talos-m02`: \*\*done.*❌ `upgrade talos-m02`/s);
+    expect(issue.comments.at(-1)?.body).toMatch(/✅ `continue: upgrade talos-m02`.*❌ `upgrade talos-m02`/s);
   });
 
   it("a merged bad flag reaches one node, which goes back", async ({ expect }) => {

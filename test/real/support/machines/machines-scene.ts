@@ -62,14 +62,14 @@ function follow(child: ReturnType<typeof spawn>) {
 
   return {
     /** Waits until it has printed a text. Fails if it ends first. */
-    async shows(text: string): Promise<void> {
+    async shows(text: string | RegExp): Promise<void> {
       const shown = new Promise<void>((done) => {
-        const check = () => output.includes(text) && done();
+        const check = () => (typeof text === "string" ? output.includes(text) : text.test(output)) && done();
         check();
         for (const stream of streams) stream?.on("data", check);
       });
       await Promise.race([shown, closed]);
-      expect(output).toContain(text);
+      expect(output).toMatch(text);
     },
     /** Waits for its end, and returns all that it has printed. */
     async exits(code = 0): Promise<string> {
