@@ -5,11 +5,14 @@ import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
 import { textsIn } from "../support/source-texts.ts";
 
+// The first step only shows the repository's files.
+const page = readFileSync("docs/tutorial.md", "utf8").replace(/.*?^## 2\. /ms, "");
+
 const sentences = new MarkdownIt()
-  .parse(readFileSync("docs/tutorial.md", "utf8"), {})
+  .parse(page, {})
   .filter(({ type, info }) => type === "fence" && ["console", "text"].includes(info))
   .flatMap(({ content }) => content.split("\n").map((line) => line.trim()))
-  .filter((line) => !/^(\$ |\/talos )/.test(line) && line.split(/ +/).length >= 3);
+  .filter((line) => !/^(\$ |\/talos )/.test(line) && line.replace(/ \[.*\]:$/, "").split(/ +/).length >= 3);
 
 /** The fixed parts of each text that has at least three words of its own. */
 const texts = globSync("src/{cli,desired}/**/*.ts")
