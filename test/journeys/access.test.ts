@@ -77,7 +77,8 @@ describe("a change that grants access", () => {
 
     const accepted = await scene.command("apply talos-m02 --allow access");
     expect(statesIn(accepted)).toEqual(["needs-approval"]);
-    expect(grantsIn(accepted).join()).toMatch(/MACHINE_CA_KEY.*`--allow access`/);
+    expect(grantsIn(accepted).join()).toContain("MACHINE_CA_KEY");
+    expect(accepted).toMatch(/^> .*`--allow access`/m);
   });
 
   it("needs consent for a kernel argument in the schematic, and for an upgrade to another host's image", async () => {
@@ -93,7 +94,8 @@ describe("a change that grants access", () => {
 
     const upgrade = await scene.command("upgrade talos-m02 --image example.net/installer:v1.11.6");
     expect(statesIn(upgrade)).toEqual(["refused"]);
-    expect(grantsIn(upgrade).join()).toMatch(/`example.net`.*--allow access/);
+    expect(grantsIn(upgrade).join()).toContain("`example.net`");
+    expect(upgrade).toContain("--allow access");
   });
 });
 

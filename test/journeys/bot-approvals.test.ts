@@ -11,7 +11,7 @@ const reboots = ({ cluster }: WholeScene) => cluster.writes().filter(({ method }
 /** Comments a command and waits for the plan. */
 async function ask(scene: WholeScene, body: string): Promise<WholeRequest & { readonly digest: string }> {
   const request = await scene.requestOf(scene.say(body));
-  await scene.until(() => request.check.output.title?.includes("/talos approve"));
+  await scene.until(() => request.check.output.summary?.includes("/talos approve"));
   const digest = (await scene.notesOf(request)).at(-1)?.digest ?? "";
   return { ...request, digest: digest.slice(0, 32) };
 }
@@ -25,7 +25,7 @@ describe.concurrent("approvals", () => {
     expect(await answer("/talos approve 00000000000000000000000000000000", "bob")).toContain("nothing_to_decide");
     const comment = say("/talos apply talos-m03");
     const request = await scene.requestOf(comment);
-    await scene.until(() => request.check.output.title?.includes("/talos approve"));
+    await scene.until(() => request.check.output.summary?.includes("/talos approve"));
     const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32) ?? "";
     expect(scene.answersTo(comment).join()).toContain(`/runs/${request.check.id})`);
     expect(scene.answersTo(comment).join()).not.toContain(digest);

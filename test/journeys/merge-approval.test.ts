@@ -7,7 +7,7 @@ import { recordCheckRun } from "../../src/adapters/github/check-run.ts";
 import { connectGitHub } from "../../src/adapters/github/connect-github.ts";
 import { settingsChanged } from "../../src/operations/on-merge/read-approval.ts";
 import { type AnswerOptions, isNotice, startChatops } from "../support/chatops-scene.ts";
-import { approvalBy, forecastOf, leadOf, statesIn } from "../support/comment-facts.ts";
+import { approvalBy, forecastOf, leadOf, mentionIn, statesIn } from "../support/comment-facts.ts";
 import { settings } from "../support/drive-action.ts";
 import { calm } from "../support/github.ts";
 
@@ -69,7 +69,7 @@ describe("a merge", () => {
     const docs = await open({ "talos/README.md": "A typo less.\n" });
     await merge(docs, "bob");
     expect(statesIn(last(docs))).toEqual(["needs-approval"]);
-    expect(leadOf(last(docs)), "the nodes with changes that no merge approves").toContain(
+    expect(mentionIn(last(docs)), "the nodes with changes that no merge approves").toContain(
       "talos-m01, talos-m02, talos-m03",
     );
     expect(cluster.writes()).toEqual([]);
@@ -151,7 +151,7 @@ describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
     world.reviewPullRequest(pull, { author: "second-account", state: "APPROVED" });
 
     await merge(pull, "carol");
-    expect([statesIn(last(pull)), leadOf(last(pull))]).toEqual([["needs-approval"], namesReviewers]);
+    expect([statesIn(last(pull)), mentionIn(last(pull))]).toEqual([["needs-approval"], namesReviewers]);
     expect(cluster.writes()).toEqual([]);
   });
 
@@ -163,7 +163,7 @@ describe("a merge by a writer who may run sync, but isn't a reviewer", () => {
     await plan(pull);
 
     await merge(pull, "carol");
-    expect([leadOf(last(pull)), cluster.writes()]).toEqual([namesReviewers, []]);
+    expect([mentionIn(last(pull)), cluster.writes()]).toEqual([namesReviewers, []]);
   });
 
   it("is synced after the reviewer has approved its last commit", async () => {

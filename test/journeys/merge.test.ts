@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workflow.ts";
 import { bundles } from "../support/bundles.ts";
-import { approvalBy, forecastOf, leadOf, operationId, statesIn } from "../support/comment-facts.ts";
+import { approvalBy, forecastOf, mentionIn, operationId, statesIn } from "../support/comment-facts.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -73,7 +73,9 @@ describe.concurrent("Renovate's pull request", () => {
       {
         async review(...waiting) {
           expect(statesIn(lastComment())).toEqual(["needs-approval"]);
-          expect(leadOf(lastComment()), "no reviewer of the environment has merged it").toMatch(/@alice.*talos\W+main/);
+          expect(mentionIn(lastComment()), "no reviewer of the environment has merged it").toMatch(
+            /@alice.*talos\W+main/,
+          );
           expect(scene.cluster.writes()).toEqual([]);
           await review(...waiting);
         },
@@ -98,7 +100,7 @@ describe.concurrent("Renovate's pull request", () => {
 
     Object.assign(scene.repository.activity[0] ?? {}, { timestamp: new Date(0).toISOString() });
     const request = await scene.requestOf(scene.say("/talos sync --now", { on: pull.issue }));
-    await scene.until(() => request.check.output.title?.includes("/talos approve"));
+    await scene.until(() => request.check.output.summary?.includes("/talos approve"));
     expect(scene.cluster.writes()).toEqual([]);
     const own = pull.issue.comments.at(-1);
     scene.say(request.check.output.summary?.match(/\/talos approve \w+/)?.[0] ?? "", { on: pull.issue, author: "bob" });
@@ -121,7 +123,7 @@ describe.concurrent("Renovate's pull request", () => {
     await pull.say("/talos sync talos-m02", { ...beforeWindow, review });
     await pull.say("/talos abort\n/talos status");
     expect(lastComment()).toMatch(new RegExp(`${operationId.source}.*v1\\.11\\.4`, "s"));
-    expect(statesIn(pull.issue.comments.map(({ body }) => body))).toEqual(["stopped"]);
+    expect(statesIn(pull.issue.comments.map(({ body }) => body))).toEqual(["stopped", "stopped"]);
     await pull.say("/talos continue", { ...afterWindow, review });
     expect(scene.cluster.writes()).toEqual([]);
     await pull.schedule();

@@ -84,7 +84,10 @@ describe.concurrent("an operation", () => {
 
     expect(notices).toEqual([expect.stringMatching(/✋ @alice @bob \*\*.*apply talos-m02 .*main/)]);
     expect(jobs.flatMap(({ step }) => step?.annotations ?? [])).toContainEqual(
-      expect.objectContaining({ level: "warning", message: expect.stringMatching(/slack .*: .*TALOS_SLACK_URL/) }),
+      expect.objectContaining({
+        annotation_level: "warning",
+        message: expect.stringMatching(/slack .*: .*TALOS_SLACK_URL/),
+      }),
     );
   });
 

@@ -176,7 +176,7 @@ describe.concurrent("with the bot", () => {
     const approve: Record<string, () => Promise<unknown>> = {
       environment: () => scene.approve(request),
       async comment() {
-        await scene.until(() => request.check.output.title?.includes("/talos approve"));
+        await scene.until(() => request.check.output.summary?.includes("/talos approve"));
         const digest = (await scene.notesOf(request)).at(-1)?.digest?.slice(0, 32);
         scene.say(`/talos approve ${digest}`, { author: "bob" });
       },

@@ -29,9 +29,14 @@ export function statesIn(comments: string | readonly string[] = []): readonly st
   });
 }
 
-/** Returns the paragraph below the heading. After a merge, it says why the sync doesn't start. */
+/** Returns the paragraph below the heading. After a merge, it says why the sync waits or has stopped. */
 export function leadOf(comment = ""): string {
   return /^## .*\n\n(.*)/m.exec(comment)?.[1] ?? "";
+}
+
+/** Returns the paragraph that addresses a person. After a merge, it says why the sync needs an approval. */
+export function mentionIn(comment = ""): string {
+  return /^@.*/m.exec(comment)?.[0] ?? "";
 }
 
 /** Matches the id of an operation. */
