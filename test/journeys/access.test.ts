@@ -137,21 +137,21 @@ describe("before an approval, nothing of a pull request is sent", () => {
       .replace("  clusterName: main\n", inCluster);
   const installer = (image: string) => (text: string) => marked(text).replace(/factory\.talos\.dev.*/, image);
 
-  it.each<{ name: string; edits: Edits; shows: string }>([
+  it.each<{ name: string; edits: Edits; shows: RegExp }>([
     {
       name: "another host",
       edits: { [template]: installer("marker.example.net/a:v1.11.6") },
-      shows: "image_unverified",
+      shows: /`image_unverified`/,
     },
     {
       name: "a known host",
       edits: { [template]: installer("factory.talos.dev/marker:v1.11.6") },
-      shows: "image_unverified",
+      shows: /`image_unverified`/,
     },
     {
       name: "a schematic whose id only the factory knows",
       edits: { [schematic]: (text) => `${text}overlay: { name: a, image: b, options: { marker_1: a } }\n` },
-      shows: "schematic_invalid",
+      shows: /`config_invalid`.*`\/talos sync`/s,
     },
   ])("$name", async ({ edits, shows }) => {
     const scene = await start(edits, withProxy);
@@ -159,7 +159,7 @@ describe("before an approval, nothing of a pull request is sent", () => {
     const environment = { NODE_OPTIONS: `--import=${join(folder, "recorder.mjs")}`, SENT: join(folder, "sent") };
 
     await scene.plan({ environment });
-    expect(await scene.command("sync --allow access,extensions", { environment })).toContain(shows);
+    expect(await scene.command("sync --allow access,extensions", { environment })).toMatch(shows);
     await scene.command("upgrade-k8s", { environment });
     await scene.command("status", { environment });
 
