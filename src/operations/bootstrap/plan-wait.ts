@@ -8,6 +8,9 @@ import { watchSeconds } from "../steps/verify-node.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
 
+/** A node can't become Ready before the apps bring its CNI, so the stage ends with either state. */
+const metStates = { ready: "Ready", awaitsCni: "registered, no CNI yet" };
+
 /** Plans the stage `wait`. The nodes have to stay registered for the stabilization time. */
 export function planWait({ cluster }: StageSource): Stage {
   const seconds = watchSeconds({ role: "controlplane" }, cluster.operations);
@@ -33,10 +36,10 @@ function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
     const { reading } = withMirrorPods(observed, kubernetes);
     const [symptom] = reading.kind === "read" ? staticPodSymptoms(reading.facts) : [];
     if (symptom !== undefined) return symptom.text;
-    if (found.ready) return "Ready";
-    return found.awaitsCni ? "registered, no CNI yet" : "registered, but not Ready";
+    if (found.ready) return metStates.ready;
+    return found.awaitsCni ? metStates.awaitsCni : "registered, but not Ready";
   };
 
-  const isMet = nodes.map(stateOf).every((state) => state === "Ready" || state === "registered, no CNI yet");
+  const isMet = nodes.map(stateOf).every((state) => state === metStates.ready || state === metStates.awaitsCni);
   return { isMet, text: describeNodes(nodes, stateOf) };
 }
