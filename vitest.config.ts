@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { programVariables } from "./test/real/support/programs.ts";
-import { findSampledFiles, journeyFiles } from "./test/support/journey-files.ts";
+import { findSampledFiles, journeyFiles, journeySample } from "./test/support/journey-files.ts";
 import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
 
 // Workers, and the hundreds of processes that they start, compile each file only once.
@@ -49,6 +49,7 @@ function suiteOf(mode: string): TestUserConfig {
     return { exclude: [...journeyFiles, realFiles], env: { ...env, FAST_RUN: "1" }, maxWorkers };
   }
   if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()] };
+  if (mode === "sample") return { include: journeySample };
   // Real servers keep a core busy, and miss their own deadlines if they get none.
   if (mode === "real") return { include: [realFiles], env: { ...env, ...programVariables }, maxWorkers: 2 };
   if (mode !== "safety") return { exclude: [realFiles] };

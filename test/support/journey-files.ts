@@ -21,6 +21,11 @@ export const journeyFiles = [
   "simulators/{{invariants,talos}/**/*,runner/start-runner}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
+/** The slow files that `npm run quick` runs: one for each way to a node, and what would harm a cluster most. */
+export const journeySample = ["journeys/{bot,chatops,operate,bad-change,plan-hides-secrets}", "cli/diff"].map(
+  (pattern) => `test/${pattern}.test.ts`,
+);
+
 /** Lists the files whose long tests `npm test` only samples. `npm run test:journeys` runs them again, in full. */
 export function findSampledFiles(): string[] {
   return globSync("test/**/*.test.ts").filter((file) => readFileSync(file, "utf8").includes('/sample-in-fast-run.ts"'));
