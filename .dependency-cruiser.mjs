@@ -28,7 +28,12 @@ const design = [
   forbid(
     "the core gets clock, environment, files and network as arguments",
     { path: inside(...core), pathNot: inside("shared") },
-    { path: ["^(node:)?(fs|http|http2|https|net|tls|child_process|process|worker_threads)", inside("shared/proxy")] },
+    {
+      path: [
+        "^(node:)?(fs|http|http2|https|net|tls|child_process|process|worker_threads)",
+        "^src/shared/(proxy/|network)",
+      ],
+    },
   ),
   forbid(
     "programs are independent",
@@ -44,7 +49,7 @@ const design = [
   forbid("no circle of folders", { path: "^src/" }, { circular: true }, "folder"),
 ];
 
-/** These keep the promises of docs/security.md that the order alone doesn't. */
+/** What the order alone doesn't forbid. */
 const guards = [
   forbid("the bot can't reach a node", { path: "^src/bot\\.ts$" }, { path: inside("adapters/talos"), reachable: true }),
   forbid(
@@ -57,6 +62,12 @@ const guards = [
     { path: "^src/open-cluster\\.ts$" },
     { path: `^src/${programs}[/.]` },
   ),
+  forbid(
+    "rules and steps know no command",
+    { path: inside("operations/(state|ports|rules|execution|steps|engine/rollout)") },
+    { path: inside("chatops", "plan") },
+  ),
+  forbid("init and migrate work on files alone", { path: inside("cli/(init|migrate)") }, { path: inside("adapters") }),
   forbid(
     "a report can't start an operation",
     { path: inside("report") },

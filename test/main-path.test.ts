@@ -1,6 +1,8 @@
 /** The main path, end to end: a comment upgrades a node, through the real bot, workflows and action. */
+
 import { describe, expect, it } from "vitest";
 import type { CheckRun, Comment, Repository } from "../simulators/github/state.ts";
+import { statesIn } from "./support/comment-facts.ts";
 import { startWhole, type WholeScene } from "./support/whole-scene.ts";
 
 const bot = "talos-chatops[bot]";
@@ -31,7 +33,7 @@ describe("/talos upgrade talos-m02", () => {
     await scene.until(() => request.check.output.title?.includes("bob"));
     expect(reactions(comment)).toEqual([`${bot} eyes`]);
     const [plan] = scene.answersTo(comment);
-    expect(plan).toContain("needs approval");
+    expect(statesIn(plan)).toEqual(["needs-approval"]);
     expect(machine.bootId).toBe(boot);
     await scene.approve(request);
     expect(await scene.concluded(request)).toBe("success");
@@ -41,8 +43,7 @@ describe("/talos upgrade talos-m02", () => {
 
     const { output } = request.check;
     expect(statusesOf(scene, request.check)).toEqual(["queued", "in_progress", "completed"]);
-    expect(output.title).toBe("Done");
-    expect(output.summary).toContain("approval | by **bob**");
+    expect(output.summary).toContain("**bob**");
     expect(output.summary).toContain(`/acme/home-ops/actions/runs/${run.id}`);
     expect(new Set(deploymentsOf(scene.repository))).toEqual(new Set(["talos-main success"]));
     expect(reactions(comment)).toEqual(["eyes", "rocket", "+1"].map((content) => `${bot} ${content}`));

@@ -1,4 +1,5 @@
 /** The arguments of `.ci/run` come in. The stages to run go out, the cheap ones first. */
+import { existsSync } from "node:fs";
 
 /** One npm script, with its arguments. */
 export interface Stage {
@@ -16,10 +17,10 @@ export function isTest({ name }: Stage): boolean {
 }
 
 /**
- * Reads a list of stages and groups. Any other word is an argument of the stage before it. No word means `all`.
+ * Reads a list of stages and groups. Flags and paths are arguments of the tests before them. No word means `all`.
  *
  * @param scripts the names of the scripts in package.json. Each `check:*` is a stage.
- * @throws Error if a word is neither a stage, nor follows a stage that runs Vitest
+ * @throws Error for any other word. Vitest would take a mistyped stage for a filter, and pass without it.
  */
 export function chooseStages(words: readonly string[], scripts: readonly string[]): readonly Stage[] {
   const checks = scripts.filter((name) => name.startsWith("check:"));
@@ -35,8 +36,13 @@ export function chooseStages(words: readonly string[], scripts: readonly string[
     const last = stages.at(-1);
     const names = groups.get(word) ?? known.filter((name) => name === word);
     if (names.length > 0) stages.push(...names.map((name) => ({ name, args: [] })));
-    else if (last !== undefined && isTest(last)) last.args.push(word);
-    else throw new Error(`Unknown stage ${word}. Use one of: ${[...groups.keys(), ...known].join(", ")}`);
+    else if (last !== undefined && isTest(last) && isArgument(word, last)) last.args.push(word);
+    else throw new Error(`Unknown stage or path ${word}. The stages are: ${[...groups.keys(), ...known].join(", ")}`);
   }
   return stages.toSorted((a, b) => known.indexOf(a.name) - known.indexOf(b.name));
+}
+
+function isArgument(word: string, { args }: Stage): boolean {
+  const isTestName = args.at(-1) === "-t";
+  return word.startsWith("-") || isTestName || existsSync(word);
 }

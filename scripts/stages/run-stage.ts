@@ -33,7 +33,7 @@ export async function runCheck(stage: Stage): Promise<StageResult> {
   return { stage, passed: code === 0, tookMs: performance.now() - startedAt };
 }
 
-/** Runs a stage of tests, which print their progress. */
+/** Runs a stage of tests, which print their progress. It fails if it has run no test. */
 export async function runTests(stage: Stage): Promise<StageResult> {
   const startedAt = performance.now();
   const folder = mkdtempSync(join(tmpdir(), "talos-chatops-report-"));
@@ -46,7 +46,8 @@ export async function runTests(stage: Stage): Promise<StageResult> {
 
   const tests = existsSync(file) ? readReport(file) : undefined;
   rmSync(folder, { recursive: true });
-  return { stage, passed: code === 0, tookMs: performance.now() - startedAt, tests };
+  const hasTested = tests !== undefined && tests.passed > 0;
+  return { stage, passed: code === 0 && hasTested, tookMs: performance.now() - startedAt, tests };
 }
 
 function readReport(path: string): TestReport {

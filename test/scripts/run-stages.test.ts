@@ -22,9 +22,12 @@ describe("chooseStages()", () => {
     ]);
   });
 
-  test.for(["chek", "check:types test/a.test.ts"])("refuses %s", (line) => {
-    expect(() => namesOf(line)).toThrow("Unknown stage");
-  });
+  test.for(["chek", "check:types test/shared", "test test:journey", "test test/missing.test.ts"])(
+    "refuses %s",
+    (line) => {
+      expect(() => namesOf(line)).toThrow("Unknown stage");
+    },
+  );
 });
 
 test("the workflow CI has every stage of .ci/run, and every shard", () => {
@@ -66,6 +69,10 @@ describe("scripts/run-stages.ts", () => {
         "  .ci/run check:bad test bad.test.js broken.test.js",
       ]),
     );
+  });
+
+  test("fails if no test has run", async () => {
+    expect(await run("test", "good.test.js", "-t", "nothing")).toMatchObject({ code: 1 });
   });
 
   test("passes if all the named stages pass", async () => {

@@ -7,6 +7,7 @@ import { globSync, readFileSync } from "node:fs";
  */
 export const journeyFiles = [
   // They start a whole world, or the built programs.
+  "main-path",
   "{docs,fuzz,journeys,playground,release}/**/*",
   "action/{action-!(abort|entry),plan-comment}",
   "cli/{command-line,completion,diff,download-image,jobs,kubeconfig,operate*}",
@@ -22,9 +23,11 @@ export const journeyFiles = [
 ].map((pattern) => `test/${pattern}.test.ts`);
 
 /** The slow files that `npm run quick` runs: one for each way to a node, and what would harm a cluster most. */
-export const journeySample = ["journeys/{bot,chatops,operate,bad-change,plan-hides-secrets}", "cli/diff"].map(
-  (pattern) => `test/${pattern}.test.ts`,
-);
+export const journeySample = [
+  "main-path",
+  "journeys/{bot,chatops,operate,bad-change,plan-hides-secrets}",
+  "cli/diff",
+].map((pattern) => `test/${pattern}.test.ts`);
 
 /** Lists the files whose long tests `npm test` only samples. `npm run test:journeys` runs them again, in full. */
 export function findSampledFiles(): string[] {

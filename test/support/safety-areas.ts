@@ -16,7 +16,7 @@ const areas: Readonly<Record<string, SafetyArea>> = {
   },
   engine: {
     guards: ["src/operations/**/*.ts"],
-    sources: ["src/operations/execution/{await-gates,guarded-write}.ts", "src/operations/engine/rollout/roll-nodes.ts"],
+    sources: ["src/operations/execution/{await-gates,guarded-write}.ts", "src/operations/engine/rollout/roll-out.ts"],
     tests: ["test/operations/**/*.test.ts"],
   },
   approvals: {

@@ -19,6 +19,8 @@ export const grantCode = "grants_access";
 
 export interface Grant {
   readonly rule: DangerRule;
+  /** The host or reference that gets the access. */
+  readonly subject?: string;
   /** Names the rule, the host or reference, and the place. It has only text from Git. */
   readonly message: string;
   readonly origin?: Origin;
@@ -31,8 +33,12 @@ export function findGrants(configs: ConfigPair | undefined, images?: ImagePair):
 
   const inImage = imageAccessRules.flatMap((rule) => {
     const subject = rule.findInUpgrade(images);
-    if (subject === undefined || inConfig.some(({ message }) => message.startsWith(describe(rule, subject)))) return [];
-    return { rule, message: `${describe(rule, subject)} in the new image` };
+    if (
+      subject === undefined ||
+      inConfig.some((grant) => grant.rule === rule && (!subject || grant.subject === subject))
+    )
+      return [];
+    return { rule, subject, message: `${describe(rule, subject)} in the new image` };
   });
   return [...inConfig, ...inImage];
 }
@@ -41,7 +47,7 @@ function findInConfig(configs: ConfigPair): readonly Grant[] {
   return grantRules.flatMap((rule) =>
     rule.find(configs).map(({ subject, at, place, origin }) => {
       const field = at === undefined ? place : formatField(at, at.path);
-      return { rule, message: `${describe(rule, subject)} in ${quote(field)}`, origin };
+      return { rule, subject, message: `${describe(rule, subject)} in ${quote(field)}`, origin };
     }),
   );
 }

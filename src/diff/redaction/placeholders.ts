@@ -43,7 +43,7 @@ export function asOld(text: string): string {
   return text.replace(/<(secret|certificate)>/g, "<old $1>");
 }
 
-/** `config/placeholder.ts` and `config/sops/sops-file.ts` make these. */
+/** `talos/tree/placeholder.ts` and `desired/sops/sops-file.ts` make these. */
 const unknownValue = /ref\+unknown:\/\/([\w./-]+)\+/g;
 const encryptedValue = /ref\+sops:\/\/([\w./%-]+)\?version=([\da-f]{8})#\/([\w./%-]+)\+/g;
 

@@ -16,7 +16,7 @@ export type LockResult =
   | { readonly kind: "unreachable"; readonly error: UserError }
   | { readonly kind: "refused"; readonly error: UserError };
 
-/** A job waits for half of its time at most. */
+/** A run waits for half of its time at most. */
 const maxQueueSeconds = 3 * 3600;
 
 /** By then, a holder that can't renew the lock has stopped, and an API server that only restarts is back. */

@@ -19,7 +19,7 @@ export function withRedactedErrors<Port extends object>(
   configs: readonly NodeConfigs[],
 ): Port {
   const redactAnswer = (message: string) => {
-    // "Cannot <action>: " is our own text.
+    // The adapters start with "Cannot <action>: ", which names our node. Any other start is redacted like the rest.
     const [, action = "", answer = ""] = /^(Cannot .*?: )?(.*)$/s.exec(message) ?? [];
     return action + redactor.log(answer, joinConfigs(configs));
   };

@@ -1,4 +1,4 @@
-/** Decides whether the job that runs an operation has time for more work. */
+/** Decides whether the workflow run that executes an operation has time for more work. */
 
 import type { Cluster, JobSetting } from "../../desired/cluster/cluster.ts";
 import { timeoutSeconds } from "../../health/gates/run-checks.ts";
@@ -15,10 +15,10 @@ const timeIsUp: Reason = {
 };
 
 /**
- * Returns a reason to pause if the job might end in the middle of the next work.
+ * Returns a reason to pause if the run might end in the middle of the next work.
  *
- * A job pauses only after it has made progress, so no limit can lead to runs without end.
- * @param hasQueued the job has spent time in the lock's queue, which the next one won't
+ * A run pauses only after it has made progress, so no limit can lead to runs without end.
+ * @param hasQueued the run has spent time in the lock's queue, which the next one won't
  */
 export function reasonToChangeRuns(
   next: NextWork,
@@ -38,7 +38,7 @@ export function reasonToChangeRuns(
 /** For the waits that have no setting, the last look at the cluster, and the report. */
 const fixedSeconds = 900;
 
-/** Adds up the timeouts of one batch and its revert. A job starts no batch with less time left. */
+/** Adds up the timeouts of one batch and its revert. A run starts no batch with less time left. */
 export function reserveSeconds({ operations, checks, jobs = [] }: Cluster, disrupts: boolean): number {
   const { drainSeconds, installSeconds, rebootSeconds, restartSeconds, stabilizationSeconds } = operations;
   // The wait before the work has ended already. Only the one after it is left.
@@ -68,7 +68,7 @@ const lastingSteps: ReadonlySet<StepName> = new Set([
   "upgrade",
 ]);
 
-/** Checks whether this job has done something on the node that no earlier job has. */
+/** Checks whether this run has done something on the node that no earlier run has. */
 function hasAdvanced({ steps }: NodeProgress): boolean {
   return steps.some(({ name }) => lastingSteps.has(name));
 }

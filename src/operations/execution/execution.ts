@@ -35,7 +35,7 @@ export interface Execution extends Timing {
   readonly underWay: Set<string>;
   /** By node: how to undo the last change that this process has made there. */
   readonly waysBack: Map<string, WayBack>;
-  /** No check is waited for longer, so that the wait leaves a job time for the work. */
+  /** No check is waited for longer, so that the wait leaves a run time for the work. */
   readonly maxWaitSeconds: number;
   /** The images that this process has pulled ahead, each with its node. */
   readonly pulled: Set<string>;
@@ -71,7 +71,7 @@ export interface WayBack {
 
 export interface NextWork {
   readonly disrupts: boolean;
-  /** A long step, such as a rollout, has just advanced. Only the job's time limit interrupts it. */
+  /** A long step, such as a rollout, has just advanced. Only the run's time limit interrupts it. */
   readonly isMidStep?: boolean;
   /** The default branch was read a moment ago. */
   readonly trustsCommit?: boolean;

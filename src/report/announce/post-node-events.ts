@@ -3,6 +3,7 @@
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { NodeEvent } from "../../operations/ports/audit-trail.ts";
+import type { Clock } from "../../operations/ports/clock.ts";
 import type { StepName } from "../../operations/state/operation.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
@@ -14,13 +15,16 @@ type News = Pick<NodeEvent, "type" | "reason" | "message">;
 const readOnlySteps: readonly StepName[] = ["check", "diff", "verify", "wait"];
 
 /** Returns the follower that posts an Event when a step starts on a node, and when the node is done or has failed. */
-export function postNodeEvents({ plan }: OperationStart, { audit, requester }: Announcer): ProgressListener {
+export function postNodeEvents(
+  { plan }: OperationStart,
+  { audit, requester, clock }: Announcer & { readonly clock: Clock },
+): ProgressListener {
   const queue = createWriteQueue();
   const names = findNodeNames(plan);
 
   const post = (node: string, { message, ...news }: News, { command, id }: Progress) => {
     const text = shorten(`${message} (${command}, requested by ${requester}, operation ${id})`, 1_000);
-    const event = { ...news, node: names.get(node) ?? node, message: text, at: Date.now() };
+    const event = { ...news, node: names.get(node) ?? node, message: text, at: clock.now() };
     // Events are best effort in Kubernetes too, and the API is often down on purpose.
     void queue.add((abortable) => audit.postEvent(event, abortable));
   };

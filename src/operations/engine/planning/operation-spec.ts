@@ -91,7 +91,7 @@ export interface PreparePorts {
   readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
   readonly concurrency?: number;
-  /** The time limit of the job that executes the operation. */
+  /** The time limit of the run that executes the operation. */
   readonly timeLimitSeconds?: number;
 }
 
@@ -115,7 +115,7 @@ export interface OperationPlan {
   /** Set if several workers change, and the settings have `maxUnavailable` or `topologyKey`. */
   readonly batches?: PlannedBatches;
   readonly estimate?: TimeEstimate;
-  /** How many jobs it is expected to need, if that is more than one. */
+  /** How many runs it is expected to need, if that is more than one. */
   readonly runCount?: number;
   /** `bootstrap` has these instead of nodes. */
   readonly stages?: readonly PlannedStage[];

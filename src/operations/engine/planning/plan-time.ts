@@ -1,4 +1,4 @@
-/** Predicts how long an operation takes, and how many jobs it needs. */
+/** Predicts how long an operation takes, and how many runs it needs. */
 
 import { type ExpectedBatch, estimateTime, secondsOf } from "../../state/estimate-time.ts";
 import { isDone } from "../../state/operation-record.ts";
@@ -12,7 +12,7 @@ interface TimeOptions extends Pick<PreparePorts, "timeLimitSeconds"> {
   readonly isTimed?: boolean;
 }
 
-/** Adds the estimated time to a plan, and the number of jobs if it is expected to need more than one. */
+/** Adds the estimated time to a plan, and the number of runs if it is expected to need more than one. */
 export function withTime(plan: ExecutablePlan, spec: OperationSpec, options: TimeOptions): ExecutablePlan {
   const { prepared } = plan;
   const expected = prepared.batches?.list ?? listWork(plan, spec);
@@ -38,7 +38,7 @@ function listWork({ passes = [] }: ExecutablePlan, { previous }: OperationSpec):
   });
 }
 
-/** Counts the jobs. Undefined if one is enough. */
+/** Counts the runs. Undefined if one is enough. */
 function countRuns(batches: readonly ExpectedBatch[], { cluster }: OperationSpec, { timeLimitSeconds }: TimeOptions) {
   if (timeLimitSeconds === undefined) return undefined;
 
