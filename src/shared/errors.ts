@@ -122,6 +122,8 @@ export interface UserErrorOptions {
   readonly location?: SourceLocation;
   /** Log lines of a node. Unlike the message, they can contain secrets until they are redacted. */
   readonly log?: string;
+  /** The start of the message, if it quotes no server: `Cannot cordon talos-m02`. It stays readable when the rest is redacted. */
+  readonly lead?: string;
   readonly cause?: unknown;
 }
 
@@ -131,15 +133,22 @@ export class UserError extends Error {
   readonly code: ErrorCode;
   readonly hint: string | undefined;
   readonly log: string | undefined;
+  readonly lead: string | undefined;
   readonly location: SourceLocation | undefined;
 
   constructor(message: string, options: UserErrorOptions) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = options.code;
     this.log = options.log;
+    this.lead = options.lead;
     this.hint = options.hint;
     this.location = options.location;
   }
+}
+
+/** Creates the error for a call that has failed. Only `why` may quote the other system. */
+export function failedCall(lead: string, why: string, options: UserErrorOptions): UserError {
+  return new UserError(`${lead}: ${why}`, { ...options, lead });
 }
 
 /** A store has answered, but refuses one file or no longer has it. Its other files may be readable. */

@@ -125,7 +125,7 @@ export class UntidyLaws {
       const isLeftOut = wasOff && untidyOptions(this.#schedule).settings.includes(`"${name}"`);
       if (isLeftOut) continue;
       assert(this.#partsOn(one) === Object.keys(desired).length, `${name} lacks the change`);
-      assert(one.staged === undefined && !one.isPending, `${name} has a change that isn't active`);
+      assert(one.staged === undefined && !one.isPending, `${name} keeps an inactive change`);
     }
     assert(this.#world.record === undefined && this.#world.lease === undefined, "the lock or the journal is left");
   }

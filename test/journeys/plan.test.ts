@@ -77,7 +77,7 @@ function storeOf(values: Readonly<Record<string, string>>, asked: string[] = [])
       asked.push(...references.map(({ text }) => text));
       return references.map(({ path }) => {
         const value = values[path];
-        return value === undefined ? { kind: "missing", reason: "there is no such name" } : { kind: "found", value };
+        return value === undefined ? { kind: "missing", reason: "unknown name" } : { kind: "found", value };
       });
     },
   };

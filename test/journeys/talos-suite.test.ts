@@ -74,8 +74,8 @@ it("scenarios that a cluster can't run are listed with the reason", async () => 
   const { code, output } = await runSuite(cluster, "reboot-*");
 
   expect(output.split("\n").slice(1, -1)).toEqual([
-    "not run  reboot-worker: the cluster has no worker",
-    "not run  reboot-control-plane: Talos runs in a container",
+    expect.stringMatching(/^not run {2}reboot-worker: .*worker$/),
+    expect.stringMatching(/^not run {2}reboot-control-plane: .*container$/),
     "0 passed, 0 failed, 2 not run",
   ]);
   expect(code).toBe(1);

@@ -48,7 +48,7 @@ async function startLab(trial: Trial): Promise<void> {
 
   const isOnline = async () =>
     (await api.actions.listSelfHostedRunnersForRepo(repo)).data.runners.some(({ status }) => status === "online");
-  await waitUntil("the runner is online", isOnline, trial);
+  await waitUntil("the runner has connected", isOnline, trial);
 }
 
 /** `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner. */

@@ -104,7 +104,10 @@ async function findAction(api: Trial["api"], source: string): Promise<string> {
   const [, owner = "", ref = ""] = /^([\w-]+)\/talos-chatops@(.+)$/.exec(source) ?? [];
   const found = ref && (await api.repos.getCommit({ owner, repo: "talos-chatops", ref }).catch(ignoreNotFound));
   if (found) return `${owner}/talos-chatops@${found.data.sha}`;
-  throw refusal(`${source} isn't on GitHub`, "Push this commit to a public repository named talos-chatops.");
+  throw refusal(
+    `${source} isn't on GitHub`,
+    "Push this commit to a repository that is public, and named talos-chatops.",
+  );
 }
 
 /**

@@ -2,6 +2,7 @@
  * Redacts text from the cluster while it is still known where it came from. Later, a secret that the pull request
  * contains has to stay readable, because redacting the pull request's own text would confirm the guess.
  */
+
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
@@ -9,6 +10,7 @@ import { redactData, type Safe, type SafeText } from "../../diff/redaction/redac
 import { rewriteError } from "../../diff/redaction/secret-scope.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
+import { UserError } from "../../shared/errors.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
@@ -18,12 +20,14 @@ export function withRedactedErrors<Port extends object>(
   redactor: Redactor,
   configs: readonly NodeConfigs[],
 ): Port {
-  const redactAnswer = (message: string) => {
-    // The adapters start with "Cannot <action>: ", which names our node. Any other start is redacted like the rest.
-    const [, action = "", answer = ""] = /^(Cannot .*?: )?(.*)$/s.exec(message) ?? [];
-    return action + redactor.log(answer, joinConfigs(configs));
+  const fail = (error: unknown) => {
+    const lead = error instanceof UserError && error.lead ? `${error.lead}: ` : "";
+    const redactAnswer = (text: string) => {
+      const own = text.startsWith(lead) ? lead : "";
+      return own + redactor.log(text.slice(own.length), joinConfigs(configs));
+    };
+    return Promise.reject(rewriteError(error, redactAnswer));
   };
-  const fail = (error: unknown) => Promise.reject(rewriteError(error, redactAnswer));
 
   return new Proxy(port, {
     get(target, key) {

@@ -8,7 +8,7 @@ import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { withSecretScope } from "../../../src/diff/redaction/secret-scope.ts";
 import { operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { describePreparation } from "../../../src/report/operation/operation-plan.ts";
-import { UserError } from "../../../src/shared/errors.ts";
+import { failedCall, UserError } from "../../../src/shared/errors.ts";
 import { budgetFor } from "../../support/fake-kubernetes.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { sampleRuns } from "../../support/sample-in-fast-run.ts";
@@ -248,12 +248,14 @@ it.each(["apply", "cordon"] as const)("operate() shows the same error from %s fo
     for (const secret of pair) {
       const { world, spec, ports } = await openPullRequest("sync w1", layout, head, secret);
       const refuse = async () => {
-        throw new UserError(`Cannot go on: denied ${secret} or ${guesses[0]} here`, { code: "kubernetes_failed" });
+        throw failedCall("No luck", `denied ${secret} or ${guesses[0]} here`, {
+          code: "kubernetes_failed",
+        });
       };
       Object.assign(call === "cordon" ? ports.write.kubernetes : ports.write.nodes, { [call]: refuse });
 
       const result = await world.time.pass(operate(spec, ports, undefined, { signal, stop: signal }), () => false);
-      expect(result?.progress.reason?.message).toContain("denied <value> or <value> here");
+      expect(result?.progress.reason?.message).toContain("No luck: denied <value> or <value> here");
     }
   });
   await fc.assert(property, { numRuns: sampleRuns(6) });

@@ -2,7 +2,7 @@
 
 import type { V1Status, V1StatusCause } from "@kubernetes/client-node";
 import type { KubernetesProblem } from "../../../health/observation.ts";
-import { type ErrorCode, UserError } from "../../../shared/errors.ts";
+import { type ErrorCode, failedCall } from "../../../shared/errors.ts";
 import type { ApiResponse } from "./send-request.ts";
 
 /** Reports a failed call. Internal to this adapter. Callers get a KubernetesProblem or a UserError. */
@@ -33,7 +33,7 @@ export async function attempt<Value>(action: string, run: () => Promise<Value>):
   } catch (error) {
     if (!(error instanceof ApiFailure)) throw error;
     const { kind, message, hint } = error.problem;
-    throw new UserError(`Cannot ${action}: ${message}`, { code: codes[kind], cause: error, hint });
+    throw failedCall(`Cannot ${action}`, message, { code: codes[kind], cause: error, hint });
   }
 }
 

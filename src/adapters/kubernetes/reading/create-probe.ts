@@ -17,7 +17,7 @@ import type {
   KubernetesReading,
 } from "../../../health/observation.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../../../health/probes.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
@@ -57,7 +57,7 @@ export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
 }
 
 function unknownKind(kind: string, apiVersion: string): UserError {
-  return new UserError(`Cannot list ${kind} (${apiVersion}): the cluster has no such kind`, {
+  return failedCall(`Cannot list ${kind} (${apiVersion})`, "the cluster has no such kind", {
     code: "kubernetes_failed",
     hint: "Compare apiVersion and kind with the output of `kubectl api-resources`.",
   });

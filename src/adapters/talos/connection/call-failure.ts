@@ -29,9 +29,11 @@ export interface CallFailure {
   readonly unanswered: boolean;
   /** The problem's message already says which action failed. */
   readonly namesAction?: boolean;
+  /** For `UserErrorOptions.lead`, if the message names the node before its reason. */
+  readonly lead?: string;
 }
 
-type Marks = Partial<Pick<CallFailure, "lost" | "elsewhere" | "absent" | "unanswered" | "namesAction">>;
+type Marks = Partial<Pick<CallFailure, "lost" | "elsewhere" | "absent" | "unanswered" | "namesAction" | "lead">>;
 
 /** Creates a failure of the endpoint. By default, the next endpoint is tried. */
 export const aboutEndpoint = (problem: NodeProblem, marks: Marks = {}): CallFailure => ({
@@ -83,8 +85,10 @@ export function missingRole({
   roles,
 }: Pick<Attempt, "node" | "action" | "neededRole" | "roles">) {
   const actual = roles.join(", ") || "no role";
+  const lead = `Cannot ${action} on ${node.name}`;
   return {
-    message: `Cannot ${action} on ${node.name}: it requires the role ${neededRole}, but the client certificate has ${actual}`,
+    lead,
+    message: `${lead}: it requires the role ${neededRole}, but the client certificate has ${actual}`,
     hint: `Use a talosconfig with ${neededRole}: talosctl config new --roles ${neededRole}.`,
   };
 }

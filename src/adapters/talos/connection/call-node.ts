@@ -36,13 +36,15 @@ export class NodeCallError extends Error {
   readonly absent: boolean;
   readonly unanswered: boolean;
   readonly namesAction: boolean;
+  readonly lead: string | undefined;
 
-  constructor({ problem, absent, unanswered, namesAction = false }: CallFailure) {
+  constructor({ problem, absent, unanswered, namesAction = false, lead }: CallFailure) {
     super(problem.message);
     this.problem = problem;
     this.absent = absent;
     this.unanswered = unanswered;
     this.namesAction = namesAction;
+    this.lead = lead;
   }
 }
 

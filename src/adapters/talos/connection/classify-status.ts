@@ -76,7 +76,9 @@ function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
       hint: "Use control plane nodes as the talosconfig's endpoints. Workers don't forward requests.",
     });
   }
-  return aboutNode({ kind: "credential", ...missingRole(attempt) }, { absent: true, namesAction: true });
+
+  const { lead, message, hint } = missingRole(attempt);
+  return aboutNode({ kind: "credential", message, hint }, { absent: true, namesAction: true, lead });
 }
 
 /** Explains why this endpoint couldn't reach the node. Another one might. */

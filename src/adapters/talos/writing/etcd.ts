@@ -4,7 +4,7 @@ import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { readBootstrap } from "../reading/read-bootstrap.ts";
@@ -154,7 +154,7 @@ const remove = (via: Node, memberId: string): ControlCall<void> => ({
 
 function parseId({ name }: Node, id: string): bigint {
   if (/^[0-9a-f]{1,16}$/i.test(id)) return BigInt(`0x${id}`);
-  throw new UserError(`Cannot remove an etcd member through ${name}: its ID isn't hexadecimal`, {
+  throw failedCall(`Cannot remove an etcd member through ${name}`, "its ID isn't hexadecimal", {
     code: "operation_refused",
   });
 }
@@ -210,7 +210,7 @@ interface FirstChunk {
 }
 
 const interrupted = ({ name }: Node): UserError =>
-  new UserError(`Cannot take an etcd snapshot on ${name}: the connection was lost`, {
+  failedCall(`Cannot take an etcd snapshot on ${name}`, "the connection was lost", {
     code: "unreachable",
     hint: "Try again.",
   });

@@ -5,7 +5,7 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { Problem } from "../../../shared/errors.ts";
-import { type ErrorCode, UserError } from "../../../shared/errors.ts";
+import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
 import { missingRole, readNodeLog } from "../connection/call-failure.ts";
 import { type CallNode, type NodeCall, NodeCallError } from "../connection/call-node.ts";
 
@@ -56,8 +56,8 @@ function checkRole(
 ): void {
   if (grantedRoles.includes(admin) || roles.some((role) => grantedRoles.includes(role))) return;
 
-  const { message, hint } = missingRole({ node, action, neededRole: roles[0] ?? admin, roles: grantedRoles });
-  throw new UserError(message, { code: "credential_invalid", hint });
+  const { lead, message, hint } = missingRole({ node, action, neededRole: roles[0] ?? admin, roles: grantedRoles });
+  throw new UserError(message, { code: "credential_invalid", hint, lead });
 }
 
 type Settled<Value> =
@@ -89,18 +89,16 @@ const codes: Readonly<Record<NodeProblem["kind"], ErrorCode>> = {
   unsupported: "operation_unsupported",
 };
 
-function failureOf(
-  { problem, unanswered, namesAction }: NodeCallError,
-  node: Node,
-  { action, once }: ControlCall<unknown>,
-): UserError {
-  const cannot = namesAction ? problem.message : `Cannot ${action} on ${node.name}: ${problem.message}`;
+function failureOf(failure: NodeCallError, node: Node, { action, once }: ControlCall<unknown>): UserError {
+  const { problem, unanswered, namesAction } = failure;
+  const lead = namesAction ? failure.lead : `Cannot ${action} on ${node.name}`;
+  const cannot = namesAction ? problem.message : `${lead}: ${problem.message}`;
   const code = codes[problem.kind];
   if (once === true && unanswered) {
     const hint = "Check the node's state before you try again.";
-    return new UnansweredError(`${cannot}. The node may have received the request`, { code, hint });
+    return new UnansweredError(`${cannot}. The node may have received the request`, { code, hint, lead });
   }
-  return new UserError(cannot, { code, hint: problem.hint });
+  return new UserError(cannot, { code, hint: problem.hint, lead });
 }
 
 /** Explains one gRPC status. Its text may contain secrets, so it is matched but never shown. */
@@ -131,7 +129,7 @@ export function refusalIn(error: unknown, { node, action, refusals }: FailedCall
   if (!isFromNode) return undefined;
 
   const { as, message, hint } = refusals.find((refusal) => matches(refusal, error)) ?? generalRefusal(error.code);
-  return new UserError(`Cannot ${action}: ${node.name} ${message}`, { code: as, hint });
+  return failedCall(`Cannot ${action}`, `${node.name} ${message}`, { code: as, hint });
 }
 
 const connectionCodes: ReadonlySet<Code> = new Set([

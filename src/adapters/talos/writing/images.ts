@@ -1,8 +1,9 @@
 /** Pulls images on a node, and runs the installer. */
+
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl, PullOptions } from "../../../operations/ports/node-control.ts";
-import { type ErrorCode, UserError } from "../../../shared/errors.ts";
+import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.ts";
 import { ImageService } from "../proto/machine/image_pb.ts";
@@ -66,7 +67,7 @@ function hasLifecycleService(version: string): boolean {
 const isUnsupported = (error: unknown): boolean => error instanceof UserError && error.code === "operation_unsupported";
 
 const needsLaterTalos = ({ name }: Node): UserError =>
-  new UserError(`Cannot install an image on ${name} while it runs: this requires Talos 1.13`, {
+  failedCall(`Cannot install an image on ${name} while it runs`, "this requires Talos 1.13", {
     code: "operation_unsupported",
   });
 
@@ -159,7 +160,7 @@ const install = (node: Node, image: string, onMessage?: (line: string) => void):
 
 /** Creates the error for a stream that ended with status OK before it sent a result. */
 const missingResult = (action: string): UserError =>
-  new UserError(`Cannot ${action}: the node's response ended without a result`, {
+  failedCall(`Cannot ${action}`, "the node's response ended without a result", {
     code: "node_failed",
     hint: "Check the node before you try again. It may have been shutting down.",
   });
@@ -177,7 +178,7 @@ const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: str
 
 function installerFailed({ name }: Node, exitCode: number): UserError {
   const [code, meaning] = exitCodes[exitCode] ?? ["node_failed", "unknown error"];
-  return new UserError(`Cannot install the image on ${name}: the installer exited with ${exitCode} (${meaning})`, {
+  return failedCall(`Cannot install the image on ${name}`, `the installer exited with ${exitCode} (${meaning})`, {
     code,
     hint: `The running system is unchanged. The next attempt reboots the node first. ${readNodeLog}`,
   });

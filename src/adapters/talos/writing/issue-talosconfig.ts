@@ -1,10 +1,11 @@
 /** Asks a control plane node for a new client certificate. */
+
 import { X509Certificate } from "node:crypto";
 import { createClient } from "@connectrpc/connect";
 import { stringify } from "yaml";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 
@@ -49,7 +50,7 @@ export async function requestTalosconfig(
 
   const [issued] = messages;
   if (!issued?.crt.length) {
-    throw new UserError(`Cannot issue a talosconfig: ${node.name} sent no certificate`, { code: "node_failed" });
+    throw failedCall("Cannot issue a talosconfig", `${node.name} sent no certificate`, { code: "node_failed" });
   }
 
   const [ca, crt, key] = [issued.ca, issued.crt, issued.key].map((pem) => Buffer.from(pem).toString("base64"));

@@ -1,10 +1,11 @@
 /** Fetches the admin kubeconfig from a control plane node. */
+
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import type { Execute } from "./execute.ts";
 
@@ -48,7 +49,7 @@ async function readKubeconfig(node: Node, packed: Uint8Array): Promise<string> {
 }
 
 const unreadable = ({ name }: Node): UserError =>
-  new UserError(`Cannot fetch the kubeconfig from ${name}: the response isn't a kubeconfig archive`, {
+  failedCall(`Cannot fetch the kubeconfig from ${name}`, "the response isn't a kubeconfig archive", {
     code: "node_failed",
   });
 

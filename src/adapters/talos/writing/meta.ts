@@ -1,8 +1,9 @@
 /** Writes to a node's META partition. Each write replaces all of it with machined's copy. */
+
 import { createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { fallbackKey, formatInstallRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
@@ -53,7 +54,7 @@ function deleteKey(action: string, key: number): ControlCall<void> {
 }
 
 function noFreeKey({ name }: Node): UserError {
-  return new UserError(`Cannot record the install on ${name}: the META keys 0x0c to 0x0e are all in use`, {
+  return failedCall(`Cannot record the install on ${name}`, "the META keys 0x0c to 0x0e are all in use", {
     code: "operation_refused",
     hint: "Free one with `talosctl meta delete`.",
   });

@@ -1,8 +1,9 @@
 /** Everything that takes a node down: reboot, shutdown, reset, rollback and the upgrade before Talos 1.13. */
+
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node, RebootMode } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl, ResetRequest } from "../../../operations/ports/node-control.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall } from "../../../shared/errors.ts";
 import {
   MachineService,
   RebootRequest_Mode,
@@ -90,7 +91,7 @@ function refuseWholeDisk({ name }: Node, { partitions }: ResetRequest): void {
   const hasValidLabels = partitions.every((label) => /^[A-Z][A-Z0-9_-]*$/i.test(label));
   if (partitions.length > 0 && hasValidLabels) return;
 
-  throw new UserError(`Cannot reset ${name}: without valid partition labels, Talos would wipe the whole disk`, {
+  throw failedCall(`Cannot reset ${name}`, "without valid partition labels, Talos would wipe the whole disk", {
     code: "operation_refused",
     hint: "Name the partitions, such as STATE and EPHEMERAL.",
   });

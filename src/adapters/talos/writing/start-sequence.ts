@@ -1,8 +1,9 @@
 /** Starts a sequence that takes a node down. An OK response only confirms the request; events show whether it starts. */
+
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { UserError } from "../../../shared/errors.ts";
+import { failedCall, UserError } from "../../../shared/errors.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import type { CallLimits } from "../connection/call-limits.ts";
 import { bootTimeCall } from "../reading/node-calls.ts";
@@ -84,7 +85,7 @@ function expiresAfter(ms: number): () => boolean {
 }
 
 const tookTooLong = (node: Node, { action }: SequenceRequest): UserError =>
-  new UserError(`Cannot ${action}: reaching ${node.name} took too long, so the request wasn't sent`, {
+  failedCall(`Cannot ${action}`, `reaching ${node.name} took too long, so the request wasn't sent`, {
     code: "timeout",
     hint: "Run `continue`. It checks the cluster again first.",
   });
@@ -146,13 +147,13 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
   const isOurs = actor === "" || event.actor === actor;
   // Talos reports a locked sequence without an actor ID.
   if (event.state === "locked" && (isOurs || event.actor === "")) {
-    throw new UserError(`Cannot ${request.action}: ${node.name} is busy with another sequence`, {
+    throw failedCall(`Cannot ${request.action}`, `${node.name} is busy with another sequence`, {
       code: "node_busy",
       hint: "Wait until it is done. To see its progress, run talosctl dmesg.",
     });
   }
   if (event.state === "failed" && isOurs) {
-    throw new UserError(`Cannot ${request.action}: the sequence failed on ${node.name}`, {
+    throw failedCall(`Cannot ${request.action}`, `the sequence failed on ${node.name}`, {
       code: "operation_refused",
       hint: readNodeLog,
     });
@@ -162,7 +163,7 @@ function hasStarted(event: MachineEvent, { node, request, actor }: PendingSequen
 }
 
 const neverStarted = (node: Node, { action }: SequenceRequest, startMs: number): UserError =>
-  new UserError(`Cannot ${action}: nothing started on ${node.name} within ${startMs / 1000} s of the request`, {
+  failedCall(`Cannot ${action}`, `nothing started on ${node.name} within ${startMs / 1000} s of the request`, {
     code: "timeout",
     hint: readNodeLog,
   });
