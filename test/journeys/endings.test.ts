@@ -19,6 +19,8 @@ interface Ending extends NoticeOptions {
   readonly event?: Notice["event"];
   /** The code of the notice that a workflow sends. */
   readonly code?: string;
+  /** If it differs. A sync also brings a config, and reverts that. */
+  readonly codeOfSync?: string;
   readonly says?: RegExp;
   readonly outcome: string;
 }
@@ -47,6 +49,7 @@ const endings: readonly Ending[] = [
     cause: ({ node }) => node.machine.faults.set({ kind: "rolled-back" }),
     event: "failed",
     code: "node_rolled_back",
+    codeOfSync: "canary_failed",
     says: /v1\.11\.4/,
     outcome: "failed",
   },
@@ -85,7 +88,7 @@ const endings: readonly Ending[] = [
 const people = { comment: "@alice @bob", label: "@alice @bob", merge: "@bob", schedule: "@bob" } as const;
 
 describe.concurrent.each(endings)("an operation that $name", (ending) => {
-  const { cause, event, code, says = /\*\*/, outcome, ...options } = ending;
+  const { cause, event, code, codeOfSync = code, says = /\*\*/, outcome, ...options } = ending;
   const expected = event === undefined ? [] : [expect.objectContaining({ event, cluster: "main" })];
 
   it.each(sources.filter((source) => source !== "terminal"))("from a %s", async (source) => {
@@ -94,7 +97,9 @@ describe.concurrent.each(endings)("an operation that $name", (ending) => {
 
     const mention = expect.stringMatching(new RegExp(`${people[source]} \\*\\*.*${says.source}`, "s"));
     expect(scene.mentions()).toEqual(event === undefined ? [] : [mention]);
-    expect(scene.messages()).toMatchObject(event === undefined ? [] : [{ event, code, cluster: "main" }]);
+    const isSync = source === "merge" || source === "schedule";
+    const message = { event, code: isSync ? codeOfSync : code, cluster: "main" };
+    expect(scene.messages()).toMatchObject(event === undefined ? [] : [message]);
     expect(scene.pull.issue.comments.filter(({ body }) => isUnderWay(body, { cluster: "main" }))).toEqual([]);
 
     scene.expireLock();

@@ -22,10 +22,10 @@ export const journeyFiles = [
   "simulators/{{invariants,talos}/**/*,runner/start-runner}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
-/** The slow files that `npm run quick` runs: one for each way to a node, and what would harm a cluster most. */
+/** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert, redaction and setup. */
 export const journeySample = [
   "main-path",
-  "journeys/{bot,chatops,operate,bad-change,plan-hides-secrets}",
+  "journeys/{chatops,merge,operate,bad-change,plan-hides-secrets,setup}",
   "cli/diff",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
