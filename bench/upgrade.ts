@@ -75,7 +75,9 @@ async function upgrade(
   );
   const operator = await openOperator({ ...served, snapshots, desired }, `bench-${version}`);
   const { signal } = new AbortController();
-  const request = operator.request(command === "sync" ? command : `upgrade all --image ${image}`);
+  // The configs pin no Kubernetes version, and every other run goes back to the older Talos.
+  const consents = "--allow downgrade,kubernetes-version";
+  const request = operator.request(`${command === "sync" ? command : `upgrade all --image ${image}`} ${consents}`);
   await untilReadable(operator, served);
   const start = performance.now();
   const result = await operate(request, operator.ports, undefined, { signal, stop: signal });

@@ -106,7 +106,10 @@ async function writeChecked(file: FileHandle, request: SnapshotRequest, writing:
 
   const content = encrypt === undefined ? readPlaintext() : encrypt(readPlaintext());
   const output = createBufferedWriter(file);
-  for await (const chunk of content) await output.write(chunk);
+  for await (const chunk of content) {
+    await output.write(chunk);
+    if (encrypt !== undefined) free(chunk);
+  }
   const written = await output.finish();
 
   const checked = check.finish();
@@ -114,6 +117,11 @@ async function writeChecked(file: FileHandle, request: SnapshotRequest, writing:
   if (checked.state === "damaged") throw invalid(request, "its checksum doesn't match");
   await file.sync();
   return { ...checked, written };
+}
+
+/** Frees a chunk that has its buffer to itself. V8 would let 64 MiB of them pile up. Node.js 20 has no `transfer`. */
+function free({ buffer, byteLength }: Uint8Array): void {
+  if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer?.(0);
 }
 
 /** Makes the rename survive a crash. */

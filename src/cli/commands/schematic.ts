@@ -1,14 +1,12 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ConfigSources } from "../../desired/cluster/cluster.ts";
-import { layoutOf } from "../../desired/layouts/table.ts";
 import { UserError } from "../../shared/errors.ts";
 import { compareSchematics } from "../../talos/schematic/compare-schematics.ts";
 import { resolveSchematicId } from "../../talos/schematic/schematic-id.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { readInput } from "../terminal/files.ts";
 import { openTemplate, renderFile } from "../terminal/render-file.ts";
-import { renderOneNode, requireBuilt } from "../terminal/render-one-node.ts";
 import { showNotes } from "../terminal/show-error.ts";
 
 interface NamedSchematic {
@@ -63,6 +61,9 @@ async function readFromFile(call: CommandCall, file: string): Promise<NamedSchem
 }
 
 async function readFromNode(call: CommandCall, name: string): Promise<NamedSchematic> {
+  // A file needs no settings and no layout, which would slow down the start.
+  const { renderOneNode, requireBuilt } = await import("../terminal/render-one-node.ts");
+  const { layoutOf } = await import("../../desired/layouts/table.ts");
   const { cluster, rendered } = await renderOneNode(call, name);
   const missing = new UserError(`${name} has no schematic in the settings`, {
     code: "schematic_invalid",

@@ -9,9 +9,9 @@ import { checkStop, type Execution, reasonOf } from "../../execution/execution.t
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
 import { type Board, type Glance, toBoard } from "../../rules/board.ts";
 import { canRunChecks } from "../../rules/judge-checks.ts";
+import { meaningOf } from "../../rules/obstacles.ts";
 import { type Candidate, findNext } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
-import { meaningOf } from "../../rules/obstacles.ts";
 import type { Reason } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
