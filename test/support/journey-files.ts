@@ -22,10 +22,11 @@ export const journeyFiles = [
   "simulators/{{invariants,talos}/**/*,runner/start-runner}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
-/** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert, redaction and setup. */
+/** The slow files that `npm run quick` runs: the main path, each other way to a node, approval, a revert, redaction and setup. */
 export const journeySample = [
   "main-path",
   "journeys/{chatops,merge,operate,bad-change,plan-hides-secrets,setup}",
+  "action/command/{require-approval,verify-request}",
   "cli/diff",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
