@@ -48,6 +48,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   comment_changed: ["The command's comment was edited or deleted.", "Post a new comment."],
   config_invalid: ["A rendered config isn't valid.", "Run `validate`, and fix the line that it names."],
   config_rejected: ["A node rejected the config.", "Fix the config, then run the command again."],
+  configs_missing: [
+    "The command needs machine configs, but the settings have only versions.",
+    "Use the tool that builds your configs, or add `config` to the settings.",
+  ],
   confirmation_missing: [
     "The command wasn't confirmed.",
     "Add `--confirm <name>` to a destructive command. In a script, add `--yes`.",
@@ -250,4 +254,8 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   unreachable: ["A node doesn't answer.", "Check its power, the talosconfig's endpoints, and access to port 50000."],
   value_invalid: ["An argument or a flag has an invalid value.", "Use the form that the message shows."],
   value_missing: ["A flag has no value.", "Write the value after the flag."],
+  version_invalid: [
+    "A version in Git is missing, ambiguous or not a version.",
+    "Fix the line that it names, or the setting `versions`.",
+  ],
 };

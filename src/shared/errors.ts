@@ -21,6 +21,8 @@ export type ErrorCode =
   | "comment_changed"
   | "config_invalid"
   | "config_rejected"
+  | "configs_missing"
+  | "version_invalid"
   | "confirmation_missing"
   | "credential_invalid"
   | "drain_blocked"

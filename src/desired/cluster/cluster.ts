@@ -67,9 +67,20 @@ export interface GenerateSettings {
   readonly additionalSans?: readonly string[];
 }
 
+export interface VersionSource {
+  readonly file: string;
+  /** The value's name, or the end of its path: `talos.version`. */
+  readonly key: string;
+}
+
+export type VersionSources = { readonly [Name in "talos" | "kubernetes"]?: VersionSource };
+
+/** Where Git has the desired state of the nodes. */
 export interface ConfigSources {
-  /** The file that the config starts from: a template, topf.yaml, talconfig.yaml, or the secrets bundle of `generate`. */
+  /** The file to start from: a template, topf.yaml, talconfig.yaml, the secrets bundle of `generate`, or a version's file. */
   readonly base: string;
+  /** Set if Git has no configs. It is empty if the settings name no version either. */
+  readonly versions?: VersionSources;
   readonly topf?: string;
   readonly talhelper?: string;
   readonly envFiles?: readonly string[];

@@ -120,6 +120,18 @@ const config = z.strictObject({
   ),
 });
 
+const versionSource = z.strictObject({
+  file: matching(/^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?\\]+$/, "must be a path below the repository's root").check(
+    described("A YAML, JSON, TOML or Terraform file, or a file with lines such as NAME=value."),
+  ),
+  key: nonEmpty.check(described("The value's name, or its path with dots, such as spec.talos.version.")),
+});
+
+const versions = z.strictObject({
+  talos: optional(versionSource, "Where Git has the Talos version (default: the nodes keep their version)."),
+  kubernetes: optional(versionSource, "Where Git has the Kubernetes version (default: the cluster keeps its version)."),
+});
+
 const variable = matching(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
 
 const secrets = z.strictObject({
@@ -446,12 +458,8 @@ const cluster = z.strictObject({
     matching(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
     "Talos version for patching and validation (default: from the install image).",
   ),
-  config: config.check(
-    z.meta({
-      description: "The files that make up a node's config.",
-      oneOf: ["base", "topf", "talhelper", "generate"].map((key) => ({ required: [key] })),
-    }),
-  ),
+  versions: optional(versions, "Where Git has the versions, if config names no configs (default: in the configs)."),
+  config: optional(z.nullable(config), "The files that make up a node's config (default: each node keeps its config)."),
   nodes: optional(
     z.record(nodeName, z.nullable(node)),
     "All nodes of the cluster (default: one for each file that matches a patch path with {node}).",

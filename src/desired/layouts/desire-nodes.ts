@@ -3,9 +3,11 @@
 import pMap from "p-map";
 import { checkBudget } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Cluster } from "../cluster/cluster.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+import type { Cluster, Node } from "../cluster/cluster.ts";
 import { listPatches } from "../cluster/node-sources.ts";
-import type { DesiredNode } from "../config/desired-node.ts";
+import { hasConfigs } from "../cluster/require-configs.ts";
+import type { DesiredNode, DesiredState } from "../config/desired-node.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { resolveSecrets } from "../secrets/resolve-secrets.ts";
 import type { SecretStore } from "../secrets/secret-store.ts";
@@ -13,13 +15,18 @@ import type { IdentifiedNode } from "./identify-nodes.ts";
 import { renderNode } from "./render-node.ts";
 import { layoutOf } from "./table.ts";
 
-export type Desired =
-  | { readonly kind: "built"; readonly name: string; readonly desired: DesiredNode }
+export type Desired<State extends DesiredState = DesiredNode> =
+  | { readonly kind: "built"; readonly name: string; readonly desired: State }
   | { readonly kind: "failed"; readonly name: string; readonly error: UserError };
 
 /** Returns a node's desired state as a list for `flatMap`. It is empty if the node has failed. */
-export function builtOf(result: Desired): readonly DesiredNode[] {
+export function builtOf<State extends DesiredState>(result: Desired<State>): readonly State[] {
   return result.kind === "built" ? [result.desired] : [];
+}
+
+/** Lists the configs that could be built. */
+export function configsOf(results: readonly Desired<DesiredState>[]): readonly MachineConfig[] {
+  return results.flatMap(builtOf).flatMap(({ config }) => config ?? []);
 }
 
 export interface DesireOptions {
@@ -27,19 +34,33 @@ export interface DesireOptions {
   readonly onRendered?: (node: string) => void;
 }
 
-/** Renders the config of each node, and keeps their order. Secret references stay unresolved. */
-export async function desireNodes(
-  cluster: Cluster,
-  nodes: readonly IdentifiedNode[],
-  context: RenderContext,
-  options: DesireOptions,
-): Promise<readonly Desired[]> {
-  const desire = async (node: IdentifiedNode): Promise<Desired> => {
+type Arguments = [cluster: Cluster, nodes: readonly IdentifiedNode[], context: RenderContext, options: DesireOptions];
+
+/**
+ * Renders the config of each node, and keeps their order. Secret references stay unresolved.
+ *
+ * In a cluster without configs, each node fails with `configs_missing`.
+ */
+export function desireNodes(...args: Arguments): Promise<readonly Desired[]> {
+  return desireEach(renderNode, ...args);
+}
+
+/** Reads what Git says about each node: its config as `desireNodes` does, or else its versions. */
+export async function desireStates(...args: Arguments): Promise<readonly Desired<DesiredState>[]> {
+  if (hasConfigs(args[0])) return desireNodes(...args);
+  return desireEach((await import("./versions/desire-versions.ts")).desireVersions, ...args);
+}
+
+async function desireEach<State extends DesiredState>(
+  build: (cluster: Cluster, node: Node, context: RenderContext) => Promise<State>,
+  ...[cluster, nodes, context, options]: Arguments
+): Promise<readonly Desired<State>[]> {
+  const desire = async (node: IdentifiedNode): Promise<Desired<State>> => {
     const { name } = node;
     checkBudget();
     if ("error" in node) return { kind: "failed", name, error: node.error };
     try {
-      const desired = await renderNode(cluster, node, context);
+      const desired = await build(cluster, node, context);
       options.onRendered?.(name);
       return { kind: "built", name, desired };
     } catch (error) {
@@ -56,16 +77,15 @@ export async function desireNodes(
  *
  * Looks up each reference once. A missing secret fails only the nodes that use it.
  */
-export async function resolveDesired(
-  built: readonly Desired[],
+export async function resolveDesired<State extends DesiredState>(
+  built: readonly Desired<State>[],
   stores: readonly SecretStore[],
   signal: AbortSignal,
-): Promise<readonly Desired[]> {
-  const configs = built.flatMap((node) => (node.kind === "built" ? [node.desired.config] : []));
-  const results = (await resolveSecrets(configs, { stores, signal })).values();
+): Promise<readonly Desired<State>[]> {
+  const results = (await resolveSecrets(configsOf(built), { stores, signal })).values();
 
-  return built.map((node): Desired => {
-    if (node.kind === "failed") return node;
+  return built.map((node): Desired<State> => {
+    if (node.kind === "failed" || node.desired.config === undefined) return node;
     const result = results.next().value;
     if (result === undefined) throw new Error("a configuration was lost while resolving secrets");
     if (result.kind === "failed") return { kind: "failed", name: node.name, error: result.error };
@@ -79,6 +99,6 @@ export function templateNotes(
   { templates }: RenderContext,
 ): RenderContext["templates"]["notes"] {
   const patches = listPatches({ config, nodes });
-  const usesJinja = !layoutOf(config).isGenerated || patches.some(({ path }) => /\.(j2|jinja2?)$/.test(path));
+  const usesJinja = layoutOf(config).setting === "base" || patches.some(({ path }) => /\.(j2|jinja2?)$/.test(path));
   return usesJinja && !detected ? templates.notes : [];
 }

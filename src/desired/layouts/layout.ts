@@ -10,8 +10,8 @@ import type { Proposal } from "./proposal.ts";
 
 /** A definition loads the code of each method when it is called, because most runs need only one of them. */
 export interface Layout {
-  /** The key under `config` in the settings that selects this layout. */
-  readonly setting: "topf" | "talhelper" | "generate" | "base";
+  /** The setting that selects this layout. */
+  readonly setting: "topf" | "talhelper" | "generate" | "base" | "versions";
   /** One file, `config.base`, has the name, role and address of each node. */
   readonly hasNodeList: boolean;
   /** The configs are generated from a secrets bundle, instead of being written in full. */

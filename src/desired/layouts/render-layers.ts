@@ -65,7 +65,8 @@ function withUnknownImages(rendered: RenderedText): RenderedText {
   return text === rendered.text ? rendered : { ...rendered, text };
 }
 
-async function renderSchematic(
+/** Renders the schematic file that the settings name for a node, if any, and computes its id. */
+export async function renderSchematic(
   cluster: Cluster,
   node: Node,
   context: RenderContext,

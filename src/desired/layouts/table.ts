@@ -4,12 +4,14 @@ import { genConfig } from "./gen-config/definition.ts";
 import type { Layout } from "./layout.ts";
 import { talhelper } from "./talhelper/definition.ts";
 import { topf } from "./topf/definition.ts";
+import { versionsOnly } from "./versions/definition.ts";
 
 /** In the order of detection. A repository that has moved to another layout often keeps its old talconfig. */
 export const layouts: readonly Layout[] = [topf, baseAndPatches, talhelper, genConfig];
 
 /** Returns the layout that the settings select. */
-export function layoutOf(config: Pick<ConfigSources, "topf" | "talhelper" | "generate">): Layout {
+export function layoutOf(config: Pick<ConfigSources, "topf" | "talhelper" | "generate" | "versions">): Layout {
+  if (config.versions) return versionsOnly;
   if (config.topf) return topf;
   if (config.talhelper) return talhelper;
   return config.generate ? genConfig : baseAndPatches;

@@ -2,6 +2,7 @@ import { posix } from "node:path";
 import type { Cluster } from "../cluster/cluster.ts";
 import { listPatches } from "../cluster/node-sources.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
+import { hasConfigs } from "../cluster/require-configs.ts";
 import { valueFiles } from "../config/node-variables.ts";
 import { layoutOf } from "./table.ts";
 
@@ -16,7 +17,8 @@ export async function watchedPaths(
   settingsPath: string,
 ): Promise<readonly string[]> {
   const { config, nodes } = cluster;
-  const { base, schematic, secretsBundle, envFiles = [], definitionFiles = [] } = config;
+  const base = hasConfigs(cluster) ? config.base : undefined;
+  const { schematic, secretsBundle, envFiles = [], definitionFiles = [] } = config;
   const layers = listPatches(cluster).filter(({ inline }) => !inline);
   const templates = [base, schematic, ...layers.map(({ path }) => path), ...nodes.map((node) => node.schematic)];
   const values = [config.variables, config.definitions, { ...config.generate }, ...nodes.map((node) => node.variables)];

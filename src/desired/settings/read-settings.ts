@@ -136,7 +136,7 @@ async function completeCluster(
   files: RepositoryFiles,
   options: ReadSettingsOptions,
 ): Promise<Cluster> {
-  const config = toSources(source, ["clusters", name, "config"], raw.config);
+  const config = toSources(source, name, raw);
 
   const wrongRule = findWrongRule(raw.permissions ?? []);
   if (wrongRule !== undefined) {
@@ -147,12 +147,15 @@ async function completeCluster(
   const { nodesFrom = files } = options;
   const nodes =
     raw.nodes === undefined ? await findNodes(source, name, config, nodesFrom, options) : listNodes(raw.nodes, source);
-  if (nodes.length === 0) throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
+  if (raw.nodes !== undefined && nodes.length === 0) {
+    throw settingsError(source, { path: ["clusters", name, "nodes"], message: "names no node" });
+  }
+  if (config.versions) checkListedNodes(source, name, nodes);
   // Nodes that are discovered can go without a change to this file. That must not make the settings unreadable.
   if (raw.nodes !== undefined) checkOptionalWorkers(source, name, raw.operations, nodes);
 
   const patched = nodes.find(({ patches }) => patches !== undefined);
-  const layout = layoutOf(raw.config).setting;
+  const layout = layoutOf(config).setting;
   if (patched !== undefined && !isUsedBy(layout, "patches")) {
     const path = ["clusters", name, "nodes", patched.name, "patches"];
     throw settingsError(source, { path, message: `can't be used together with ${layout}`, atKey: true });
@@ -163,7 +166,7 @@ async function completeCluster(
     defaultBranchNodes = (await discoverNodes(config, files, options)).nodes;
   }
 
-  const { after, soak, ...others } = raw;
+  const { after, soak, versions: _, ...others } = raw;
   return {
     name,
     ...others,
@@ -201,37 +204,70 @@ function checkOptionalWorkers(
   }
 }
 
-const settingsWithNodeList = ["secretsBundle", "variables", "todo"];
+/** Without configs, no file can tell a node's role or address. */
+function checkListedNodes(source: SettingsDocument, cluster: string, nodes: readonly NodeEntry[]): void {
+  for (const node of nodes) {
+    const missing = (["role", "address"] as const).find((key) => node[key] === undefined);
+    if (missing === undefined) continue;
 
-function toSources(source: SettingsDocument, path: readonly string[], raw: RawCluster["config"]): ConfigSources {
-  const { patches = [], topf, talhelper, generate, base = topf ?? talhelper ?? generate?.secretsBundle } = raw;
-  if (base === undefined) {
+    const hint = "A cluster without configs needs the role and the address of each node.";
     throw settingsError(source, {
-      path: [...path, "base"],
+      path: ["clusters", cluster, "nodes", node.name, missing],
       message: "is missing",
-      hint: "Set base, topf, talhelper or generate.",
+      hint,
     });
   }
+}
 
-  const layout = layoutOf(raw).setting;
-  const unused = Object.keys(raw).find((key) => !isUsedBy(layout, key));
-  if (unused !== undefined) {
-    const message = `can't be used together with ${layout}`;
-    throw settingsError(source, { path: [...path, unused], message, atKey: true });
+function toSources(source: SettingsDocument, name: string, cluster: RawCluster): ConfigSources {
+  const raw = cluster.config ?? {};
+  const { patches = [], topf, talhelper, generate, base = topf ?? talhelper ?? generate?.secretsBundle } = raw;
+  if (base !== undefined && cluster.versions !== undefined) {
+    const hint = "The configs already name the versions. Remove versions, or remove config.";
+    const message = "can't be used together with configs";
+    throw settingsError(source, { path: ["clusters", name, "versions"], message, hint, atKey: true });
   }
 
-  const roleNames = { controlplane: "controlplane", worker: "worker", ...raw.roleNames };
+  const versions = base === undefined ? (cluster.versions ?? {}) : undefined;
+  checkConfigKeys(source, name, Object.keys(raw), layoutOf({ ...raw, versions }).setting);
+
   return {
     variables: {},
     definitions: {},
     ...raw,
-    base,
-    roleNames,
+    ...(versions && { versions }),
+    base: base ?? (versions?.talos ?? versions?.kubernetes)?.file ?? source.path,
+    roleNames: { controlplane: "controlplane", worker: "worker", ...raw.roleNames },
     patches: patches.map((patch) => toLayer(patch, source)),
   };
 }
 
+function checkConfigKeys(
+  source: SettingsDocument,
+  name: string,
+  keys: readonly string[],
+  layout: Layout["setting"],
+): void {
+  const unused = keys.find((key) => !isUsedBy(layout, key));
+  if (unused === undefined) return;
+
+  const path = ["clusters", name, "config"];
+  if (layout === "versions") {
+    const hint = `Set base, topf, talhelper or generate, or remove ${unused}.`;
+    throw settingsError(source, { path: [...path, "base"], message: "is missing", hint });
+  }
+  throw settingsError(source, {
+    path: [...path, unused],
+    message: `can't be used together with ${layout}`,
+    atKey: true,
+  });
+}
+
+const settingsWithNodeList = ["secretsBundle", "variables", "todo"];
+const settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
+
 function isUsedBy(layout: Layout["setting"], key: string): boolean {
+  if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
   if (key === "envFiles") return layout === "talhelper";
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
@@ -258,13 +294,18 @@ async function findNodes(
   files: RepositoryFiles,
   options: ReadSettingsOptions,
 ): Promise<readonly NodeEntry[]> {
+  // `init` asks for the nodes that it can't read.
+  if (config.versions && config.todo?.length) return [];
+
   const place = ["clusters", cluster, "config", "patches"];
   const patterns = config.patches.map((patch) => patch.path).filter((path) => path.includes("{node}"));
   if (patterns.length === 0 && !layoutOf(config).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster],
       message: "names no nodes",
-      hint: "List them as nodes, or give a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
+      hint: config.versions
+        ? "List them as nodes, each with its role and address."
+        : "List them as nodes, or give a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
       atKey: true,
     });
   }

@@ -1,0 +1,26 @@
+import { UserError } from "../../../shared/errors.ts";
+import type { Cluster, Node } from "../../cluster/cluster.ts";
+import { nodeSources } from "../../cluster/node-sources.ts";
+import type { DesiredState } from "../../config/desired-node.ts";
+import type { RenderContext } from "../../config/open-render-context.ts";
+import { renderSchematic } from "../render-layers.ts";
+import { refuseUnfinished } from "../render-node.ts";
+import { readVersions } from "./read-versions.ts";
+
+/**
+ * Reads what Git says about a node of a cluster without configs: the versions, and maybe a schematic.
+ *
+ * @throws UserError `version_invalid`, also if the settings name no version
+ */
+export async function desireVersions(cluster: Cluster, node: Node, context: RenderContext): Promise<DesiredState> {
+  if (!context.allowsPlaceholders) refuseUnfinished(nodeSources(cluster, node.name));
+
+  const versions = await readVersions(cluster.config.versions ?? {}, context);
+  if (versions.talos === undefined && versions.kubernetes === undefined) {
+    throw new UserError(`The settings don't say where Git has the versions of ${cluster.name}`, {
+      code: "version_invalid",
+      hint: "Add versions to the settings: see docs/guides/versions.md. Until then, name the version, as in `upgrade all --version v1.13.9`.",
+    });
+  }
+  return { node, versions, schematic: await renderSchematic(cluster, node, context), notes: [] };
+}

@@ -1,0 +1,104 @@
+/** A file comes in. Its named values go out, as they are written. No language is evaluated. */
+
+import { parse as parseToml, TomlError } from "smol-toml";
+import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type LineCounter } from "yaml";
+import { UserError } from "../../../shared/errors.ts";
+import { parseDocuments } from "../../../talos/tree/parse-documents.ts";
+import { listHclValues } from "./list-hcl-values.ts";
+import type { NamedValue } from "./named-value.ts";
+
+/**
+ * Lists the values of a YAML, JSON, TOML or HCL file. In any other file, it lists the lines that assign a variable.
+ *
+ * @throws UserError `version_invalid` if the file's syntax is wrong. It never quotes the file.
+ */
+export function listValues(file: string, text: string): readonly NamedValue[] {
+  if (/\.(ya?ml|json)$|(^|\/)(group|host)_vars\/[^.]*$/.test(file)) return listYamlValues(file, text);
+  if (/\.(tf|tofu|tfvars|hcl)$/.test(file)) return listHclValues(text);
+  if (file.endsWith(".toml")) return listTomlValues(file, text);
+  return listAssignments(text);
+}
+
+/** Unlike `parseYaml`, it accepts any tag, such as Ansible's `!vault`. */
+function listYamlValues(file: string, text: string): readonly NamedValue[] {
+  const { documents, lineCounter } = parseDocuments(text);
+  return documents.flatMap((document) => {
+    const [error] = document.errors;
+    if (error !== undefined) throw unreadable(file, "YAML", lineCounter.linePos(error.pos[0]).line);
+    return listBelow(document.contents, [], { document, lineCounter });
+  });
+}
+
+interface YamlSource {
+  readonly document: Document;
+  readonly lineCounter: LineCounter;
+}
+
+function listBelow(parent: unknown, path: readonly string[], source: YamlSource): readonly NamedValue[] {
+  return childrenOf(parent).flatMap(([name, child]) => {
+    const line = source.lineCounter.linePos((isNode(child) && child.range?.[0]) || 0).line;
+    const value = {
+      path: [...path, name],
+      line,
+      // Resolving an alias searches the whole document, so it waits until the value is needed.
+      get text() {
+        const target = isAlias(child) ? child.resolve(source.document) : child;
+        return isScalar(target) ? String(target.value) : undefined;
+      },
+    };
+    return [value, ...listBelow(child, value.path, source)];
+  });
+}
+
+function childrenOf(node: unknown): readonly (readonly [name: string, child: unknown])[] {
+  if (isSeq(node)) return node.items.map((item, index) => [String(index), item]);
+  if (!isMap(node)) return [];
+  return node.items.flatMap(({ key, value }) => (isScalar(key) ? [[String(key.value), value] as const] : []));
+}
+
+/** The library gives no positions, so a value's line is the first one with its name and its text. */
+function listTomlValues(file: string, text: string): readonly NamedValue[] {
+  const lines = text.split("\n");
+  const list = (data: unknown, parent: readonly string[]): readonly NamedValue[] => {
+    if (typeof data !== "object" || data === null) return [];
+    return Object.entries(data).flatMap(([name, child]) => {
+      const written = typeof child === "string" ? child : undefined;
+      const value = {
+        path: [...parent, name],
+        text: written,
+        get line() {
+          return (
+            lines.findIndex((line) => !/^\s*#/.test(line) && line.includes(name) && line.includes(written ?? "")) + 1 ||
+            1
+          );
+        },
+      };
+      return [value, ...list(child, value.path)];
+    });
+  };
+
+  try {
+    return list(parseToml(text), []);
+  } catch (error) {
+    throw error instanceof TomlError ? unreadable(file, "TOML", error.line) : error;
+  }
+}
+
+/** As in dotenv, a shell, just, make, an Ansible inventory or a constant of a program. */
+const assignment = /^[ \t]*(?:(?:export|readonly|const|let|var) +){0,2}([A-Za-z_][\w.-]*)[ \t]*[:?]?=[ \t]*(.*)$/;
+const literal = /^(["']?)([\w.+-]+)\1[,;]?(?:\s+(?:#|\/\/).*)?$/;
+
+function listAssignments(text: string): readonly NamedValue[] {
+  return text.split("\n").flatMap((line, index) => {
+    const [, name, value = ""] = assignment.exec(line.trimEnd()) ?? [];
+    return name === undefined ? [] : { path: [name], text: literal.exec(value)?.[2], line: index + 1 };
+  });
+}
+
+function unreadable(file: string, language: string, line: number): UserError {
+  return new UserError(`Cannot read the versions: ${file} isn't valid ${language}`, {
+    code: "version_invalid",
+    hint: "Fix the file's syntax.",
+    location: { file, line },
+  });
+}

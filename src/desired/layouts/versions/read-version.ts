@@ -1,0 +1,86 @@
+import type { Product } from "../../../shared/errors.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { once } from "../../../shared/memoize.ts";
+import { shortList } from "../../../shared/plain-text.ts";
+import type { VersionSource, VersionSources } from "../../cluster/cluster.ts";
+import type { RepositoryFiles } from "../../cluster/repository-files.ts";
+import type { DesiredVersion, DesiredVersions } from "../../config/desired-node.ts";
+import { listValues } from "./list-values.ts";
+import { findByKey, keyOf, type NamedValue } from "./named-value.ts";
+
+type Reading = { readonly files: RepositoryFiles; readonly signal: AbortSignal };
+
+/** All nodes of a cluster ask. */
+const known = new WeakMap<RepositoryFiles, WeakMap<VersionSources, Promise<DesiredVersions>>>();
+
+/**
+ * Reads the versions from the files and keys that the settings name.
+ *
+ * @throws UserError `version_invalid` if a file or key is missing, a key is ambiguous, or its value isn't a version.
+ *   It never quotes a value, because the key may name a secret.
+ */
+export function readVersions(sources: VersionSources, reading: Reading): Promise<DesiredVersions> {
+  const { talos, kubernetes } = sources;
+  return once(
+    once(known, reading.files, () => new WeakMap()),
+    sources,
+    async () => ({
+      talos: talos && (await readVersion("Talos", talos, reading)),
+      kubernetes: kubernetes && (await readVersion("Kubernetes", kubernetes, reading)),
+    }),
+  );
+}
+
+const release = /^v?(\d{1,2}\.\d{1,3}\.\d{1,3}(?:-(?:alpha|beta|rc)\.\d{1,3})?)$/;
+
+/** Returns a release such as `1.13.9` with a leading `v`, or undefined for any other text. */
+export function asRelease(text: string | undefined): string | undefined {
+  return text !== undefined && release.test(text) ? text.replace(release, "v$1") : undefined;
+}
+
+async function readVersion(
+  product: Product,
+  source: VersionSource,
+  { files, signal }: Reading,
+): Promise<DesiredVersion> {
+  const { file, key } = source;
+  const setting = `versions.${product.toLowerCase()}`;
+  const fail = (reason: string, hint: string, line?: number) =>
+    new UserError(`Cannot read the ${product} version: ${reason}`, {
+      code: "version_invalid",
+      hint,
+      location: { file, line },
+    });
+
+  const text = await files.read(file, { signal });
+  if (text === undefined)
+    throw fail(`there is no ${file}`, `Commit the file, or change ${setting}.file in the settings.`);
+
+  const values = listValues(file, text);
+  const [found, ...others] = findByKey(values, key);
+  if (found === undefined) {
+    const versions = values.filter((value) => /version/i.test(keyOf(value)) && asRelease(value.text));
+    const candidates = versions.length === 0 ? "" : ` The file has versions in ${listKeys(versions)}.`;
+    throw fail(
+      `${file} has no value for ${key}`,
+      `Add it, or change ${setting}.key in the settings.${candidates}`,
+      versions[0]?.line,
+    );
+  }
+  if (others.length > 0) {
+    const hint = `Set ${setting}.key to the whole path of one value, or remove the others.`;
+    throw fail(`${key} matches ${listKeys([found, ...others])}`, hint, found.line);
+  }
+
+  const version = asRelease(found.text);
+  if (version !== undefined) return { version, location: { file, line: found.line } };
+  const example = product === "Talos" ? "v1.13.9" : "v1.35.4";
+  const hint = `Write a version with three numbers, such as ${example}. Expressions and encrypted values aren't evaluated.`;
+  throw fail(`${key} isn't a version`, hint, found.line);
+}
+
+function listKeys(values: readonly NamedValue[]): string {
+  const shown = 4;
+  const describe = (value: NamedValue, index: number) => (index <= shown ? `${keyOf(value)} (line ${value.line})` : "");
+  return shortList(values.map(describe), shown);
+}
