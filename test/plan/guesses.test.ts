@@ -18,11 +18,10 @@ describe("a guess is never stated as a fact", () => {
     expect(result.comment).not.toMatch(/releases\/tag|nodes reboot/);
   });
 
-  test("roles aren't counted as nodes", async () => {
+  test("a script that runs talosctl gen config gives a new version, but no nodes", async () => {
     const { headline } = await diff(generated, edit(generated, "talos/all.yaml", "v1.13.4", "v1.13.8"));
 
-    expect(headline).toMatch(/^Talos 1.13.4 → 1.13.8/);
-    expect(headline).not.toMatch(/\d nodes?/);
+    expect(headline).toBe("Talos 1.13.4 → 1.13.8");
   });
 
   test("the example in a README is no recipe", async () => {

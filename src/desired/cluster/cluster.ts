@@ -151,10 +151,6 @@ export interface Detection {
   readonly misbuilt?: readonly string[];
   /** The recipe's own settings for minijinja, as the text of a `.minijinja.toml`. */
   readonly templateSettings?: string;
-  /** The file that calls `talosctl gen config`. Its options and inline patches are shown as coming from there. */
-  readonly recipeFile?: string;
-  /** Without `--talos-version`: the versions whose form the patches fit, the most likely one first. */
-  readonly guessedForms?: readonly string[];
   /** Says which nodes have gone to other clusters. */
   readonly moves?: readonly string[];
   /** No tool's file or recipe says which node gets which layers. `init` asks, and a diff is per file. */

@@ -6,10 +6,7 @@ export function groupOf({ name, address }: Node): string | undefined {
   return name.endsWith(ending) ? name.slice(0, -ending.length) : undefined;
 }
 
-/** Ends the address of an entry that stands for all nodes of a role. It never resolves, so no command can reach it. */
-export const roleDomain = ".invalid";
-
-/** Checks whether an entry stands for all nodes of its role, because the repository doesn't list them. */
+/** Checks whether an entry stands for all nodes of its role. Its address never resolves, so no command can reach it. */
 export function standsForRole({ address }: { readonly address?: string }): boolean {
-  return address?.endsWith(roleDomain) ?? false;
+  return address?.endsWith(".invalid") ?? false;
 }

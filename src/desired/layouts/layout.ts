@@ -17,8 +17,8 @@ export interface Layout {
   /** The configs are generated from a secrets bundle, instead of being written in full. */
   readonly isGenerated: boolean;
 
-  /** Finds this layout's clusters in a repository that has no settings. It runs nothing. */
-  detect(survey: Survey): Promise<readonly Proposal[]>;
+  /** Finds this layout's clusters in a repository that has no settings. It runs nothing. Without it, only settings select the layout. */
+  detect?(survey: Survey): Promise<readonly Proposal[]>;
   /** Lists the nodes that the files name. */
   listNodes(config: ConfigSources, files: RepositoryFiles, options: { signal?: AbortSignal }): Promise<DiscoveredNodes>;
   /**

@@ -31,7 +31,6 @@ export interface ProposedNode {
   readonly role: Role | undefined;
   readonly address: string | undefined;
   readonly schematic?: string;
-  readonly patches?: readonly (string | { readonly inline: string })[];
   readonly variables?: Readonly<Record<string, string>>;
 }
 

@@ -83,7 +83,7 @@ async function renderSchematic(
 
 async function renderLayer(cluster: Cluster, layer: PatchLayer, node: Node, render: Render, context: RenderContext) {
   const file = nodePath(layer.path, cluster, node);
-  if (layer.inline !== undefined) return parseInline(layer.inline, cluster.detected?.recipeFile ?? file);
+  if (layer.inline !== undefined) return parseInline(layer.inline, file);
 
   const source = await context.files.read(file, context);
   if (source === undefined && layer.optional) return undefined;

@@ -95,7 +95,7 @@ function unknownProgram(words: readonly string[], input: string, { trace, folder
 }
 
 /** Parses a program's arguments. `valued` lists the options that take a value, each with its letter after a colon. */
-export function readOptions(args: readonly string[], valued: string) {
+function readOptions(args: readonly string[], valued: string) {
   const entries = valued.split(" ").map((option) => {
     const [name = "", short] = option.split(":");
     if (short) return [name, { type: "string", short }] as const;

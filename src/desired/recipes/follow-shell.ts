@@ -13,7 +13,7 @@ import {
   type WordPart,
 } from "unbash";
 import { matchGlob } from "../../chatops/select-nodes.ts";
-import { conditional, root, type Trace } from "./trace.ts";
+import { root, type Trace } from "./trace.ts";
 
 export interface Shell {
   readonly trace: Trace;
@@ -42,6 +42,9 @@ export interface ShellResult {
 export const success = (output = ""): ShellResult => ({ output, ok: true });
 const status = (ok: boolean | undefined): ShellResult => ({ output: "", ok });
 const not = (ok: boolean | undefined) => (ok === undefined ? undefined : !ok);
+
+/** The source of a value that is unknown only because a condition decides whether it is written. */
+const conditional = "(under a condition)";
 
 /** Separates the items of an array, and the words of an expansion. */
 const separator = "\uE002";
@@ -205,11 +208,8 @@ function testCondition(words: readonly string[], shell: Shell): ShellResult["ok"
 
   const path = trace.path(shell.folder, second);
   trace.probed.push(path);
-  const exists =
-    first === "-d"
-      ? [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`))
-      : trace.texts.has(path) || trace.written.has(path);
-  return !exists && trace.mayBeUntracked(path) ? undefined : exists;
+  if (first === "-d") return [...trace.texts.keys()].some((file) => file.startsWith(`${path}/`));
+  return trace.texts.has(path) || trace.written.has(path);
 }
 
 function redirect(
@@ -312,10 +312,8 @@ function fields(word: Word, shell: Shell): readonly string[] {
   const text = parts?.join("") ?? word.value;
 
   if (word.parts?.some(({ type }) => type === "Glob")) {
-    const { trace, folder } = shell;
-    const folders = folder === "" ? [folder, ...trace.startFolders] : [folder];
-    const found = folders.map((start) => matchFiles(trace.path(start, text), trace)).find((paths) => paths.length > 0);
-    if (found !== undefined) return found;
+    const found = matchFiles(shell.trace.path(shell.folder, text), shell.trace);
+    if (found.length > 0) return found;
   }
 
   return text === "" && /^["']/.test(word.text) ? [""] : text.split(separator).filter(Boolean);

@@ -38,27 +38,17 @@ export const isRecipeFile = (file: string): boolean => readers.some(([pattern]) 
 /** Empties the lines of a recipe or a YAML file that are only a comment. */
 export const withoutComments = (text: string): string => text.replace(/^[ \t]*#.*/gm, "");
 
-/**
- * Returns what the recipe would print. What it would apply is in the trace.
- *
- * @param options.args the recipe's arguments (default: what you would type for the trace's node)
- * @param options.follow predicts the programs that aren't recipes
- */
-export function followRecipe(
-  recipe: Recipe,
-  recipes: readonly Recipe[],
-  trace: Trace,
-  { args, follow = followProgram }: { readonly args?: readonly string[]; readonly follow?: Shell["program"] } = {},
-): string {
+/** Returns what the recipe would print for the trace's node. What it would apply is in the trace. */
+export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): string {
   const nearestFirst = recipes.toSorted((a, b) => Number(b.file === recipe.file) - Number(a.file === recipe.file));
   const program: Shell["program"] = (words, input, shell) => {
     const call = findCall(words, nearestFirst);
-    if (call === undefined || trace.commandsLeft-- <= 0) return follow(words, input, shell);
+    if (call === undefined || trace.commandsLeft-- <= 0) return followProgram(words, input, shell);
 
     const result = call.recipe.follow(subshell(shell, { variables: exportedVariables(shell) }), input, call.args);
     const isUnknownFilter =
       trace.layers(input).length > 0 && trace.layers(result.output).length === 0 && result.output !== "";
-    return isUnknownFilter ? follow(words, input, shell) : result;
+    return isUnknownFilter ? followProgram(words, input, shell) : result;
   };
 
   const shell: Shell = {
@@ -71,7 +61,7 @@ export function followRecipe(
     folder: "",
   };
   for (const file of miseFiles.filter((path) => trace.texts.has(path))) loadMiseEnvironment(file, ["env"], shell);
-  return recipe.follow(shell, "", args).output;
+  return recipe.follow(shell, "").output;
 }
 
 /**

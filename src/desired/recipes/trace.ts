@@ -2,25 +2,11 @@
 import { posix } from "node:path";
 import type { Role } from "../../talos/role.ts";
 
-/** The source of a value that is unknown only because a condition decides whether it is written. */
-export const conditional = "(under a condition)";
-
 /** The repository's text files, by path. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** A call of `talosctl gen config`, for one role. */
-export interface Generation {
-  readonly role: Role;
-  /** Templates, by their names in `config.generate`. An option that the call lacks, or whose value is unknown, is absent. */
-  readonly options: Readonly<Record<string, string>>;
-}
-
 export interface Layer {
   readonly file: string;
-  /** Set if talosctl generates this layer. `file` is then empty. */
-  readonly generation?: Generation;
-  /** The text of a patch that is written in the recipe. `file` is then empty. */
-  readonly inline?: string;
   /** How minijinja-cli is called. Absent if the file is used as it is. */
   readonly template?: {
     readonly variables: ReadonlyMap<string, string>;
@@ -60,10 +46,6 @@ export class Trace {
   readonly applied: { config: string; readonly address: string | undefined }[] = [];
   /** The environment of each call of helmfile or `kubectl apply`. */
   readonly environments: ReadonlyMap<string, string>[] = [];
-  /** Decides which missing files may exist outside Git, such as keys (default: none). */
-  mayBeUntracked: (path: string) => boolean = () => false;
-  /** Where else you may start the recipe. A glob that finds nothing from the root is tried there. */
-  startFolders: readonly string[] = [];
   /** Set if the recipe takes the cluster as an argument. */
   cluster: string | undefined;
   /** Ends recipes that call themselves. */

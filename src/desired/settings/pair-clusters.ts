@@ -8,7 +8,6 @@ import type { Cluster, NodeEntry } from "../cluster/cluster.ts";
 import { unknownLayoutName } from "../cluster/cluster.ts";
 import { findChangedFiles } from "../cluster/find-changed-files.ts";
 import { configPaths } from "../cluster/neighbors.ts";
-import { standsForRole } from "../cluster/node-group.ts";
 import { layerPath } from "../cluster/node-sources.ts";
 import type { RepositoryFiles, Revisions } from "../cluster/repository-files.ts";
 import { isForOthers, mayBeTalosFile } from "../config/talos-files.ts";
@@ -47,7 +46,7 @@ export async function pairClusters(revisions: Revisions, options: PairOptions): 
 
   const pairs: ClusterPair[] = [];
   for (const match of matchClusters(heads, bases).filter(isRead)) {
-    const pair = withSharedForm(await completePair(match, revisions, signal));
+    const pair = await completePair(match, revisions, signal);
     const isTaken = pairs.some(({ cluster }) => cluster.name === pair.cluster.name);
     const name = isTaken ? `${pair.cluster.name}-${pairs.length + 1}` : pair.cluster.name;
     if (pair.cluster.nodes.length + pair.baseCluster.nodes.length > 0)
@@ -102,9 +101,7 @@ type Match =
 
 /** With a guess on either side, a difference between the sides needn't be a change to the nodes. */
 function isRead({ head, base }: Match): boolean {
-  const hasBothSides = head !== undefined && base !== undefined;
-  // A role is never added or removed. It only gets its first patch, or loses its last.
-  return [head, base].every((side) => !side?.detected?.isGuess && (hasBothSides || !side?.nodes.some(standsForRole)));
+  return [head, base].every((side) => !side?.detected?.isGuess);
 }
 
 /** Pairs the most similar clusters first. If each side has only one, they are the same. */
@@ -155,19 +152,6 @@ async function completePair(match: Match, revisions: Revisions, signal: AbortSig
   return { cluster, baseCluster };
 }
 
-/** Gives both sides the guessed form that fits both. If none does, the form really changes. */
-function withSharedForm(pair: ClusterPair): ClusterPair {
-  const [forms, oldForms] = sidesOf(pair).map(({ detected }) => detected?.guessedForms);
-  const talosVersion = forms?.find((form) => oldForms?.includes(form));
-  if (talosVersion === undefined) return pair;
-
-  const withForm = (cluster: Cluster) => {
-    const generate = cluster.config.generate && { ...cluster.config.generate, talosVersion };
-    return { ...cluster, config: { ...cluster.config, generate } };
-  };
-  return { cluster: withForm(pair.cluster), baseCluster: withForm(pair.baseCluster) };
-}
-
 /** Finds out why the other revision lacks a cluster: it is broken there, not understood, or really absent. */
 async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: RepositoryFiles, signal: AbortSignal) {
   const { config } = cluster;
@@ -195,18 +179,16 @@ async function mayBeReplaced(own: RepositoryFiles, other: RepositoryFiles, signa
 /** Leaves out the nodes that the other side has the files of, but doesn't list. They are neither new nor removed. */
 async function withoutOverlooked(cluster: Cluster, other: Cluster, otherFiles: RepositoryFiles, signal: AbortSignal) {
   const paths = new Set(await otherFiles.list("", { signal }));
-  const hasOwnFiles = ({ patches = cluster.config.patches }: NodeEntry) =>
-    patches.some(({ path, optional }) => !optional && path.includes("{node}"));
-  const hasItsFiles = (node: NodeEntry) => hasOwnFiles(node) && filesOf(cluster, node).every((path) => paths.has(path));
-  const isOverlooked = (node: NodeEntry) =>
-    !other.nodes.some(({ name }) => name === node.name) && (standsForRole(node) || hasItsFiles(node));
+  const hasOwnFiles = cluster.config.patches.some(({ path, optional }) => !optional && path.includes("{node}"));
+  const hasItsFiles = (node: NodeEntry) => hasOwnFiles && filesOf(cluster, node).every((path) => paths.has(path));
+  const isOverlooked = (node: NodeEntry) => !other.nodes.some(({ name }) => name === node.name) && hasItsFiles(node);
   return { ...cluster, nodes: cluster.nodes.filter((node) => !isOverlooked(node)) };
 }
 
 /** Lists the patches that a node must have. */
 function filesOf({ config }: Cluster, node: NodeEntry): readonly string[] {
-  const { name, fileName = name, role = "controlplane", patches = config.patches } = node;
-  const patterns = patches.filter(({ optional, inline }) => !optional && !inline).map(({ path }) => path);
+  const { name, fileName = name, role = "controlplane" } = node;
+  const patterns = config.patches.filter(({ optional }) => !optional).map(({ path }) => path);
   const paths = patterns.map((path) => layerPath(path, { name: fileName, role }, config.roleNames));
   return paths.length > 0 ? paths : [config.base];
 }

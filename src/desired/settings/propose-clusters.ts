@@ -24,7 +24,7 @@ const followLimitMs = 60_000;
 export async function proposeClusters(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
   const inTime = createTimeLimit(followLimitMs);
   const found: Proposal[] = [];
-  for (const layout of layouts) found.push(...(await layout.detect({ texts, context, found, inTime })));
+  for (const layout of layouts) found.push(...((await layout.detect?.({ texts, context, found, inTime })) ?? []));
 
   // A guess gives way to a later layout that has found the same folder.
   const isKept = ({ folder, offline }: Proposal, index: number) =>

@@ -71,9 +71,9 @@ function withoutAdvice(question: string): string {
   return end < 0 ? question : question.slice(0, end);
 }
 
-const stepName = /^((the|an) (optional )?(inline )?patch( @?[\w./-]+)?|[\w$(./-]*)/;
+const stepName = /^[\w$(./-]*/;
 
-/** Shortens a recipe's step to its program, option or patch file. Scripts have secrets in their arguments. */
+/** Shortens a recipe's step to its program or option. Scripts have secrets in their arguments. */
 function withoutArguments(question: string): string {
   return question.replace(/(?<=part of the recipe: ).*/s, (step) => {
     const [name = ""] = stepName.exec(step) ?? [];

@@ -48,7 +48,7 @@ function listUpgrades(plan: SafePlan): readonly Highlight[] {
   const groups = Map.groupBy(plan.nodes.filter(needsUpgrade), (node) => JSON.stringify(describe(node)));
   return [...groups.values()].flatMap((members) => {
     const nodes = members.map(({ name }) => name);
-    const effect = nodesDo("reboot", members, plan);
+    const effect = nodesDo("reboot", members);
     return members.slice(0, 1).map((first) => ({ ...describe(first), nodes, effect, locations: [] }));
   });
 }

@@ -1,6 +1,5 @@
 /** The facts about a plan that all output formats share. */
 
-import { standsForRole } from "../../desired/cluster/node-group.ts";
 import type {
   SafeChange,
   SafeImage,
@@ -114,7 +113,6 @@ export function nameNodes(
 ): NodeNames {
   const named = new Set(nodes);
   const others = plan.nodes.filter((node) => !named.has(node.name)).map((node) => node.name);
-  if (plan.nodes.some(isRole)) return { short: nameRoles(nodes, plan, write) };
   if (others.length === 0 && nodes.length > 1 && !plan.uncompared) return { short: `all ${nodes.length} nodes` };
 
   const names = listNames(nodes, write);
@@ -125,28 +123,9 @@ export function nameNodes(
   return { short: `${nodes.length} nodes`, list: names };
 }
 
-const isRole = (node: SafeNodeDiff) => "address" in node && standsForRole(node);
-
-/** Nobody knows how many nodes a role has, so nothing is counted. */
-function nameRoles(names: readonly SafeText[], plan: SafePlan, write: (name: SafeText) => string): string {
-  const nodes = plan.nodes.filter(({ name }) => names.includes(name));
-  if (nodes.length === plan.nodes.length && nodes.length > 1) return "all nodes";
-
-  const nameOf = (node: SafeNodeDiff) => {
-    if (!isRole(node) || !("role" in node)) return write(node.name);
-    return node.role === "worker" ? "the workers" : "the control plane nodes";
-  };
-  return nodes.map(nameOf).join(", ");
-}
-
-/** Writes `1 node reboots`, `3 nodes reboot`, or `the workers reboot` if the plan has roles in place of nodes. */
-export function nodesDo(verb: string, nodes: readonly SafeNodeDiff[], plan: SafePlan): string {
-  if (!nodes.some(isRole)) return `${plural(nodes.length, "node")} ${verb}${nodes.length === 1 ? "s" : ""}`;
-  return `${nameRoles(
-    nodes.map(({ name }) => name),
-    plan,
-    String,
-  )} ${verb}`;
+/** Writes `1 node reboots` or `3 nodes reboot`. */
+export function nodesDo(verb: string, nodes: readonly SafeNodeDiff[]): string {
+  return `${plural(nodes.length, "node")} ${verb}${nodes.length === 1 ? "s" : ""}`;
 }
 
 const versionField =

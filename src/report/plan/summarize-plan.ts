@@ -1,6 +1,5 @@
 /** The counts and the headline of a plan, for all output formats. */
 
-import { standsForRole } from "../../desired/cluster/node-group.ts";
 import type { SafeFileDiff, SafeNodeDiff, SafeNote, SafePlan } from "../../diff/redaction/redacted.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import {
@@ -168,8 +167,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
       node.presence !== "removed" &&
       node.documents.some(({ id, changes }) => changes.some((change) => !isExplained(id.kind, change, node))),
   );
-  const hasRoles = plan.nodes.some((node) => "address" in node && standsForRole(node));
-  const edits = hasRoles ? nodesDo("change", edited, plan) : changesText(edited.length, nodes + uncompared);
+  const edits = changesText(edited.length, nodes + uncompared);
   const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
   const addresses = moved === 0 ? [] : [`${plural(moved, "node")} with a new address`];
   return [
@@ -185,7 +183,7 @@ function rebootParts(changed: readonly SafeNodeDiff[], plan: SafePlan): readonly
   const rebooting = changed.filter(
     (node) => rebootCause(node) !== undefined && !(isByTuppr && rebootCause(node) === "upgrade"),
   );
-  return rebooting.length === 0 ? [] : [nodesDo("reboot", rebooting, plan)];
+  return rebooting.length === 0 ? [] : [nodesDo("reboot", rebooting)];
 }
 
 /** The topics already say what happens in a file that has only a new version or a new ciphertext. */

@@ -80,7 +80,9 @@ describe("talos-chatops init", () => {
   test("takes no role from a README or a node's name, and contacts no node until you have answered", async () => {
     const directory = await temporaryFolder({
       "README.md": "| Shelf | Control plane | Worker |\n|---|---|---|\n| top | cp1 | media1 |\n",
-      "talos/generate.sh": `talosctl gen config meadow https://192.0.2.9:6443 -t "$KIND" --config-patch "@nodes/$1.yaml"`,
+      "talos/controlplane.yaml":
+        "version: v1alpha1\nmachine: { type: controlplane }\ncluster:\n  clusterName: meadow\n",
+      "talos/worker.yaml": "version: v1alpha1\nmachine: { type: worker }\ncluster:\n  clusterName: meadow\n",
       "talos/nodes/cp1.yaml": hostname("cp1"),
       "talos/nodes/media1.yaml": hostname("media1"),
     });
@@ -89,14 +91,13 @@ describe("talos-chatops init", () => {
 
     const text = await readFile(join(directory, path), "utf8");
     expect(parse(text).clusters.meadow.nodes).toEqual({ cp1: {}, media1: {} });
-    expect(stderr).toMatch(/^todo: Nothing tells the role of cp1, media1\..*isn't complete/ms);
-    expect(stderr).not.toContain("autoescape");
+    expect(stderr).toMatch(/^todo: No file tells the role of cp1, media1\..*isn't complete/ms);
 
     await writeFile(join(directory, path), text.replaceAll("{}", "{ role: controlplane, address: 127.0.0.1 }"));
     await writeFile(join(directory, "talosconfig"), "");
     for (const command of [["status"], ["reboot", "cp1", "--yes"]]) {
       const { stdout } = await callCli([...command, "--talosconfig", "talosconfig", "--json"], { directory });
-      expect(stdout).toContain("The settings have an open question: Nothing tells the role");
+      expect(stdout).toContain("The settings have an open question: No file tells the role");
     }
   });
 

@@ -3,9 +3,8 @@
 import { generateConfig } from "../../../talos/generate/generate-config.ts";
 import type { Role } from "../../../talos/role.ts";
 import { buildScalar } from "../../../talos/tree/build-map.ts";
-import { withGuess } from "../../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
-import type { Cluster, Detection, GenerateSettings, Node } from "../../cluster/cluster.ts";
+import type { Cluster, GenerateSettings, Node } from "../../cluster/cluster.ts";
 import { defaultSettingsPath } from "../../cluster/cluster.ts";
 import type { ConfigLayers } from "../../config/desired-node.ts";
 import { nodeVariables, type VariableScope } from "../../config/node-variables.ts";
@@ -15,12 +14,12 @@ import { renderLayers } from "../render-layers.ts";
 
 /** Generates a node's base, and renders its patches. */
 export function readGeneratedLayers(cluster: Cluster, node: Node, context: RenderContext): Promise<ConfigLayers> {
-  const { config, detected, name } = cluster;
+  const { config, name } = cluster;
   return renderLayers(cluster, node, context, async (_, schematic = "") => {
     if (config.generate === undefined) throw new Error("the cluster has another layout");
 
     const scope = { node: { ...node, schematic }, cluster: { name } };
-    return { base: await generateBase(config.generate, scope, context, detected), notes: [] };
+    return { base: await generateBase(config.generate, scope, context), notes: [] };
   });
 }
 
@@ -31,18 +30,16 @@ async function generateBase(
   { secretsBundle, additionalSans, ...options }: GenerateSettings,
   scope: VariableScope & { readonly node: { readonly role: Role } },
   context: RenderContext,
-  { recipeFile: file = defaultSettingsPath, guessedForms }: Partial<Detection> = {},
 ): Promise<MachineConfig> {
   const variables = { installDisk: "/dev/sda", ...options };
   const { environment: values } = await nodeVariables({ variables, definitions: {} }, scope, context);
-  const origin = { file };
+  const origin = { file: defaultSettingsPath };
   const option = (name: keyof typeof variables) => buildScalar(values[name] ?? "", origin);
-  const version = option("talosVersion");
 
   return generateConfig({
     role: scope.node.role,
     bundle: await readSecretsBundle(secretsBundle, { files: context.files, folder: "" }, context),
-    talosVersion: guessedForms ? withGuess(version, version.text) : version,
+    talosVersion: option("talosVersion"),
     kubernetesVersion: option("kubernetesVersion"),
     clusterName: option("clusterName"),
     endpoint: option("endpoint"),
