@@ -153,7 +153,7 @@ export interface Detection {
   readonly templateSettings?: string;
   /** Says which nodes have gone to other clusters. */
   readonly moves?: readonly string[];
-  /** No tool's file or recipe says which node gets which layers. `init` asks, and a diff is per file. */
+  /** Nothing says which node gets which layers, or two layouts do. `init` asks, and a diff is per file. */
   readonly isGuess?: boolean;
 }
 

@@ -35,8 +35,6 @@ export interface Layout {
 export interface Survey {
   readonly texts: Texts;
   readonly context: RenderContext;
-  /** The clusters of the layouts that come earlier in the table. A folder belongs to the first layout that has it. */
-  readonly found: readonly Proposal[];
   /** Ends work that takes too long, with `template_limit`. */
   inTime<Result>(work: () => Result): Result;
 }

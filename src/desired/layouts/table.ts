@@ -5,7 +5,7 @@ import type { Layout } from "./layout.ts";
 import { talhelper } from "./talhelper/definition.ts";
 import { topf } from "./topf/definition.ts";
 
-/** In the order of detection. A repository that has moved to another layout often keeps its old talconfig. */
+/** Each layout detects its clusters on its own, so the order decides nothing but that of the results. */
 export const layouts: readonly Layout[] = [topf, baseAndPatches, talhelper, genConfig];
 
 /** Returns the layout that the settings select. */

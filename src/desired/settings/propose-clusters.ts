@@ -1,5 +1,6 @@
 /** A repository without settings comes in. What each layout finds in it goes out. */
 import pMap from "p-map";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import { type Cluster, defaultSettingsPath } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
@@ -22,15 +23,41 @@ const followLimitMs = 60_000;
  * @throws UserError `template_limit` if following the recipes takes too long
  */
 export async function proposeClusters(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
-  const inTime = createTimeLimit(followLimitMs);
-  const found: Proposal[] = [];
-  for (const layout of layouts) found.push(...((await layout.detect?.({ texts, context, found, inTime })) ?? []));
+  const survey = { texts, context, inTime: createTimeLimit(followLimitMs) };
+  const byLayout = await pMap(layouts, (layout) => layout.detect?.(survey) ?? [], { concurrency: 1 });
+  const judged = byLayout.flatMap((own) => {
+    const others = byLayout.filter((found) => found !== own).flat();
+    return own.map((proposal) => askIfContested(proposal, others, context));
+  });
+  const proposals = (await Promise.all(judged)).filter((proposal) => proposal !== undefined);
 
-  // A guess gives way to a later layout that has found the same folder.
-  const isKept = ({ folder, offline }: Proposal, index: number) =>
-    !offline?.isGuess || found.slice(index + 1).every((later) => later.folder !== folder || "base" in later.config);
   const shorten = (proposal: Proposal) => ("base" in proposal.config ? shortenNodes(proposal, context) : proposal);
-  return withUniqueNames(await pMap(found.filter(isKept), shorten));
+  return withUniqueNames(await pMap(proposals, shorten));
+}
+
+/**
+ * Turns a cluster into a guess if another layout has found the same folder.
+ *
+ * An owner who moves to another layout often keeps the old files, and nothing in Git tells which ones are in use.
+ * @returns undefined if its own list of nodes can't be read, so that old files can't block the other layout
+ */
+async function askIfContested(proposal: Proposal, others: readonly Proposal[], { files }: RenderContext) {
+  const rivals = others.filter(({ folder }) => folder === proposal.folder);
+  if (rivals.length === 0) return proposal;
+  if (!(await readProposed(formatSettings([proposal]), files).catch(ignoreUserError))) return undefined;
+
+  const { config, offline = { config: {}, doubts: [] } } = proposal;
+  const question = `Do you build the configs from ${sourceOf(proposal)}, or from ${rivals.map(sourceOf).join(" or ")}? Keep only the cluster that you use in these settings.`;
+  return {
+    ...proposal,
+    config: { ...config, todo: [question, ...(config.todo ?? [])] },
+    offline: { ...offline, isGuess: true },
+  };
+}
+
+/** Names the file that a cluster's configs start from. */
+function sourceOf({ config }: Proposal): string {
+  return layouts.map(({ setting }) => config[setting] ?? "").join("");
 }
 
 function withUniqueNames(proposals: readonly Proposal[]): readonly Proposal[] {

@@ -10,28 +10,29 @@ import { stemOf, yamlEnding } from "../file-names.ts";
 import type { Survey } from "../layout.ts";
 import type { Proposal } from "../proposal.ts";
 import { proposeSecrets } from "../propose-secrets.ts";
-import { findTalconfigs, talconfigName } from "../talhelper/find-talconfigs.ts";
+import { findTalconfigs } from "../talhelper/find-talconfigs.ts";
+import { findTopfFiles } from "../topf/propose-topf.ts";
 import { type ClusterBuild, filesOf, findBuilds, folderOf, isLayer, type NodeBuild, roleWords } from "./find-builds.ts";
 import { proposeValues } from "./propose-values.ts";
 import { isFollowedOption, templateSettingsOf } from "./read-template-options.ts";
 
 /** Proposes a cluster for each folder that has a base and a file for each node, unless those are another tool's. */
-export function proposeBaseAndPatches({ texts, context, found, inTime }: Survey): readonly Proposal[] {
-  const talconfigs = findTalconfigs(texts);
-  const isTaken = (build: ClusterBuild) =>
-    build.nodes.some(({ file }) => found.some(({ folder }) => file.startsWith(folder))) ||
-    talconfigs.some((file) => belongsToTalconfig(build, file, texts));
+export function proposeBaseAndPatches({ texts, context, inTime }: Survey): readonly Proposal[] {
+  const toolFiles = [...findTopfFiles(texts), ...findTalconfigs(texts)];
+  const isTaken = (build: ClusterBuild) => toolFiles.some((file) => belongsToTool(build, file, texts));
 
   const builds = inTime(() => findBuilds(texts)).filter((build) => !isTaken(build));
   return builds.map((build) => inTime(() => proposeCluster(build, builds, texts, context.templates)));
 }
 
-/** Checks whether the nodes' files are only the patches or the output of a talconfig. */
-function belongsToTalconfig({ nodes, recipe }: ClusterBuild, talconfig: string, texts: Texts): boolean {
+/** Checks whether files that no recipe applies are only the patches or the output of a talconfig or a topf file. */
+function belongsToTool({ nodes, recipe }: ClusterBuild, toolFile: string, texts: Texts): boolean {
+  if (recipe !== undefined) return false;
+
   return nodes.some(({ file }) => {
-    const path = posix.relative(posix.dirname(talconfig), file);
-    const isOnlyNear = !recipe && !path.startsWith("../") && !path.endsWith(".j2");
-    return isOnlyNear || texts.get(talconfig)?.includes(path);
+    const path = posix.relative(posix.dirname(toolFile), file);
+    const isNear = !path.startsWith("../") && !path.endsWith(".j2");
+    return isNear || texts.get(toolFile)?.includes(path);
   });
 }
 
@@ -81,9 +82,6 @@ function proposeCluster(
   const doubts = [...new Set([...layout.questions, ...steps, ...unfollowed.map(({ question }) => question)])];
   const leftovers = [
     ...(nodePatterns.size > 1 ? ["The nodes are in different folders. Check that they form one cluster."] : []),
-    ...others
-      .filter((file) => talconfigName.test(file))
-      .map((file) => `These settings ignore ${file}. Check that you no longer use it.`),
     ...unknown.map(({ file }) => `Cannot tell which values ${file} uses. Check that the settings have all of them.`),
     ...configs.map((file) => `No node uses ${file}. If it is a patch, add it to patches.`),
   ];

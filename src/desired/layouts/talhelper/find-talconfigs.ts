@@ -1,6 +1,6 @@
 import type { Texts } from "../../recipes/trace.ts";
 
-export const talconfigName = /(^|\/)talconfig\.ya?ml$/;
+const talconfigName = /(^|\/)talconfig\.ya?ml$/;
 
 /** Finds talhelper's cluster files. They can have any name, so their keys identify them too. */
 export function findTalconfigs(texts: Texts): readonly string[] {

@@ -9,12 +9,9 @@ import { proposeSecrets } from "../propose-secrets.ts";
 import { findTalconfigs } from "./find-talconfigs.ts";
 import { defaultPaths, parseTalenv } from "./talenv.ts";
 
-/** Proposes a cluster for each talconfig, unless another layout has taken its folder over. */
-export function proposeTalhelper({ texts, found }: Survey): readonly Proposal[] {
-  const isFree = (file: string) => !found.some(({ folder }) => folder === folderBefore(file));
-  return findTalconfigs(texts)
-    .filter(isFree)
-    .map((file) => proposeTalconfig(file, texts));
+/** Proposes a cluster for each talconfig. */
+export function proposeTalhelper({ texts }: Survey): readonly Proposal[] {
+  return findTalconfigs(texts).map((file) => proposeTalconfig(file, texts));
 }
 
 /** Proposes a cluster for a talconfig, with its env files, its bundle and the secret stores that they refer to. */

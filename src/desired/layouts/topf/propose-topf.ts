@@ -13,7 +13,7 @@ export function proposeTopf({ texts }: Survey): readonly Proposal[] {
 }
 
 /** Finds topf's cluster files. They can have any name, so their keys identify them too. */
-function findTopfFiles(texts: Texts): readonly string[] {
+export function findTopfFiles(texts: Texts): readonly string[] {
   const keys = [/^clusterEndpoint:/m, /^kubernetesVersion:/m, /^nodes:/m, /\bhost:/, /\brole: ["']?control-plane/];
   const isTopf = ([file, text]: readonly [string, string]) =>
     /(^|\/)topf\.ya?ml$/.test(file) ||
