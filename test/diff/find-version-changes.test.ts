@@ -1,3 +1,4 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the texts are shell scripts and Terraform
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { findVersionChanges } from "../../src/diff/files/find-version-changes.ts";
@@ -16,12 +17,61 @@ describe("findVersionChanges()", () => {
     ["Talos", "a.yaml", "# renovate: datasource=docker depName=ghcr.io/siderolabs/installer\nversion: v@\n"],
     ["Talos", "a.ts", 'const talosVersion = "v@";\n'],
     ["Talos", "Makefile", "TALOS_VERSION ?= v@\n"],
-    ["Talos", "a.sh", "talosctl upgrade --image factory.talos.dev/installer/$\u007bID}:v@\n"],
+    ["Talos", "a.sh", "talosctl upgrade --image factory.talos.dev/installer/${ID}:v@\n"],
     ["Talos", "mise.toml", '[tools]\ntalosctl = "@"\n\n[env]\nTALOS_VERSION = "v@"\n'],
     ["Kubernetes", "talos/a.tf", 'kubernetes_version = "@"\n'],
     ["Kubernetes", "talos/a.py", 'K8S_VERSION = "v@"\n'],
   ])("finds %s in %s: %j", (product, file, text) => {
     expect(productsOf(file, text)).toEqual([`${product} 1.30.4 1.30.5`]);
+  });
+
+  test.each([
+    ["a.tf", 'talos_version = optional(string, "@")'],
+    ["a.tf", 'talos_version = coalesce(var.override, "v@")'],
+    ["a.tf", 'talos_version = try(each.value.pin, local.pins["a"], "v@")'],
+    ["a.tf", 'talos_version = lookup(var.pins, "nodes", "v@")'],
+    ["a.tf", 'talos_version = var.pin != "" ? var.pin : "v@"'],
+    ["a.tf", 'talos_version = coalesce(\n  var.override,\n  "v@",\n)'],
+    ["a.tf", 'versions = { cilium = var.cilium, talos = try(var.pin, "v@") }'],
+    ["a.tf", 'talos = object({\n  version = optional(string, "v@")\n})'],
+    ["a.tf", 'version = coalesce(var.talos_version, var.pin, "v@")'],
+    ["a.sh", 'TALOS_VERSION="${PIN:-v@}"'],
+    ["a.sh", "export TALOS_VERSION=${PIN:=v@}"],
+    ["a.sh", 'TALOS_VERSION="${1:-v@}"'],
+    ["a.sh", ': "${TALOS_VERSION:=v@}"'],
+    ["a.sh", "TALOS_VERSION=$(cat pin || echo v@)"],
+    ["a.yaml", `talos_version: "{{ lookup('env', 'PIN') | default('v@', true) }}"`],
+    ["Taskfile.yaml", `TALOS_VERSION: '{{.PIN | default "v@"}}'`],
+    ["justfile", 'talos_version := env("PIN", "v@")'],
+    ["Makefile", "TALOS_VERSION := $(or $(PIN),v@)"],
+    ["a.ts", 'const talosVersion: string = config.get("pin") ?? "v@";'],
+    ["a.ts", 'const pin = config.get("talosVersion") ?? "v@";'],
+    ["a.py", 'talos_version: str = config.get("pin") or "v@"'],
+    ["a.py", 'run(["talosctl", "--talos-version", "v@"])'],
+    ["a.go", 'talosVersion := cmp.Or(os.Getenv("PIN"), "v@")'],
+    ["a.nix", 'talosVersion = lib.mkDefault "v@";'],
+    ["a.nix", 'talosVersion = lib.mkOption { type = types.str; default = "v@"; };'],
+    ["a.nix", 'talosVersion = lib.mkOption {\n  default = "v@";\n};'],
+  ])("finds Talos behind an expression in %s: %j", (file, text) => {
+    expect(productsOf(file, text)).toEqual(["Talos 1.30.4 1.30.5"]);
+  });
+
+  test.each([
+    ["a.tf", 'talos_ccm_version = optional(string, "v@")'],
+    ["a.tf", 'talosctl_version = coalesce(var.talos_version, "v@")'],
+    ["a.tf", 'talos_provider_version = try(var.pin, "@")'],
+    ["a.tf", 'module "talos" {\n  version = try(var.pin, "@")\n}'],
+    ["a.tf", 'talos_versions = { ccm = try(var.pin, "v@") }'],
+    ["a.tf", 'pins = { talos_version = var.pin, cilium = try(var.pin, "@") }'],
+    ["a.tf", 'talos = [\n  { name = "cilium", version = try(var.pin, "@") },\n]'],
+    ["a.tf", 'talos_version = var.agent == "@" ? var.old : var.new'],
+    ["a.sh", 'TALOS_VERSION=$PIN ./install-cilium "@"'],
+    ["a.sh", 'TALOSCTL_VERSION="${TALOS_VERSION:-v@}"'],
+    ["a.yaml", `talos:\n  version: "{{ cilium_version | default('@') }}"`],
+    ["a.ts", 'const talos = new Chart("ccm", { version: "@" });'],
+    ["a.nix", 'talos = pkgs.buildGoModule {\n  version = "@";\n};'],
+  ])("ignores another product behind an expression in %s: %j", (file, text) => {
+    expect(productsOf(file, text)).toEqual([]);
   });
 
   test.each([

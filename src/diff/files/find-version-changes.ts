@@ -1,7 +1,8 @@
-/** Finds new versions of Talos and Kubernetes in a file of any language, by the words that come before each number. */
+/** Finds new versions of Talos and Kubernetes in a file of any language, by the name that each number belongs to. */
 
 import { buildsConfigs, isForOthers } from "../../desired/config/talos-files.ts";
 import type { Product, SourceLocation } from "../../shared/errors.ts";
+import { findProduct } from "./find-product.ts";
 
 /** Only version numbers leave this file, because the rest of a line may be secret. They have no leading `v`. */
 export interface NewVersion {
@@ -105,51 +106,18 @@ function listMentions(text: string): readonly Mention[] {
     const parts = code.split(versionNumber);
     return parts.flatMap((version, position) => {
       if (position % 2 === 0) return [];
-      const product = productOf(parts[position - 1] ?? "", [remark, lines[index - 1]], () => listParents(lines, index));
+
+      const product = findProduct({
+        before: parts.slice(0, position).join(""),
+        label: parts[position - 1] ?? "",
+        comments: [remark, lines[index - 1]],
+        parents: listParents(lines, index),
+      });
       // An image such as registry.k8s.io/kube-proxy has this version, but a chart that is named kubernetes doesn't.
       const isPlausible = product === "Talos" || Number(version.split(".")[1]) >= 20;
       return product && isPlausible ? { product, version, line: index + 1 } : [];
     });
   });
-}
-
-/** Words that can stand between a product's name and its version. */
-const filler =
-  /^(v|ver|version|release|tag|default|value|image|name|linux|os|target|desired|initial|update|upgrade|to|string|var|variable|const|local|export|env|readonly|secureboot|metal|nocloud|schematic|id|factory|dev|[0-9a-f]{64})$/;
-/** A download of talosctl, or an image of tools such as `alpine/k8s`. The nodes' images have other names. */
-const otherImage = /siderolabs\/talos|\/(talos|kubernetes|k8s|kube):$/;
-const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
-
-/**
- * Reads what a version belongs to: from its own line, then from a comment for Renovate, then from the keys above it.
- *
- * The last word that isn't filler decides. So `talos_ccm_version` and `talosctl_version` are other products.
- */
-function productOf(label: string, comments: readonly (string | undefined)[], parents: () => readonly string[]) {
-  const named = comments.flatMap(
-    (text = "") => /renovate:.*?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
-  );
-  if (otherImage.test(label)) return undefined;
-
-  const word = lastWord(label) ?? [...named, ...withoutPackages(label, parents())].map(lastWord).find(Boolean) ?? "";
-  if (word === "talos" || (word === "installer" && /talos|siderolabs/i.test(label + named.join()))) return "Talos";
-  return kubernetesWord.test(word) ? "Kubernetes" : undefined;
-}
-
-/** The `tag` of a container, and the `version` of a module, provider or chart, are that package's, whatever its name. */
-function withoutPackages(label: string, parents: readonly string[]): readonly string[] {
-  const isPackage = /^\s*tag:/.test(label) || /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
-  return isPackage || parents.some((line) => line.includes("required_providers")) ? [] : parents;
-}
-
-function lastWord(text: string): string | undefined {
-  const withoutVariables = text.replace(/\$\{[^}]*\}|\{\{[^}]*\}\}|\$\([^)]*\)/g, "");
-  const words =
-    withoutVariables
-      .replace(/([a-z])([A-Z])/g, "$1 $2")
-      .toLowerCase()
-      .match(/[a-z\d]+/g) ?? [];
-  return words.findLast((word) => !filler.test(word));
 }
 
 const maxLinesAbove = 30;

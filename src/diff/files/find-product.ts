@@ -1,0 +1,128 @@
+/** Reads whether a version number in a file of any language is that of Talos or Kubernetes. It evaluates nothing. */
+
+import type { Product } from "../../shared/errors.ts";
+
+/** The text around one version number. */
+export interface VersionContext {
+  /** Its line, up to the number. */
+  readonly before: string;
+  /** The end of `before`, from the previous version number on. */
+  readonly label: string;
+  /** The comments that may describe it for Renovate. */
+  readonly comments: readonly (string | undefined)[];
+  /** The lines that open the blocks around it, innermost first. */
+  readonly parents: readonly string[];
+}
+
+/** A download of talosctl, or an image of tools such as `alpine/k8s`. The nodes' images have other names. */
+const otherImage = /siderolabs\/talos|\/(talos|kubernetes|k8s|kube):$/;
+const kubernetesWord = /^(kubernetes|k8s|kube|kubelet|apiserver)$/;
+
+/**
+ * Reads what a version belongs to: from its own line, then from a comment for Renovate, then from the keys above it.
+ *
+ * The subject of a name decides. So `talos_ccm_version` and `talosctl_version` are other products.
+ */
+export function findProduct(context: VersionContext): Product | undefined {
+  const { label, comments, parents } = context;
+  if (otherImage.test(label)) return undefined;
+
+  const named = comments.flatMap(
+    (text = "") => /renovate:.*?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
+  );
+  const around = [...named.map(subjectOf), ...withoutPackages(label, parents).map(subjectOfBlock)];
+  const word = subjectOfLine(context) ?? around.find(Boolean) ?? "";
+  if (word === "talos" || (word === "installer" && /talos|siderolabs/i.test(label + named.join()))) return "Talos";
+  return kubernetesWord.test(word) ? "Kubernetes" : undefined;
+}
+
+/** The number is a value of its own, and not the end of an image, a URL or an option. */
+const startsValue = /(["'`(,]|:[-=]|\becho) *$/;
+const comparison = /([<>]=?|[=!]=) *["']$/;
+
+/**
+ * The name that a value is assigned to decides, whatever expression stands between them.
+ *
+ * Without such a name, as in an image or a command, the words right before the number decide.
+ */
+function subjectOfLine({ before, label }: VersionContext): string | undefined {
+  const assignments = startsValue.test(before) && !comparison.test(before) ? listOpenAssignments(before) : [];
+  const [innermost] = assignments;
+  if (innermost === undefined) return subjectOf(label);
+
+  const telling = assignments.find(({ name }) => subjectOf(name));
+  if (telling !== undefined) {
+    const decides = telling === innermost ? namesRelease(telling.name) : namesVersion(telling.name);
+    return subjectOf(decides ? telling.name : label);
+  }
+  if (!/version|default|value/i.test(innermost.name)) return subjectOf(label);
+
+  // A name such as `default` tells nothing, but the expression may read a variable that does.
+  const variable = before
+    .slice(innermost.start)
+    .match(/[\w.-]+/g)
+    ?.findLast(namesRelease);
+  return subjectOf(variable ?? before.slice(0, assignments.at(-1)?.start));
+}
+
+/** A block can be the arguments of a call, as after `talos_version = coalesce(`. */
+function subjectOfBlock(line: string): string | undefined {
+  const name = listOpenAssignments(line).find(({ name }) => subjectOf(name))?.name ?? "";
+  return subjectOf(namesVersion(name) ? name : line);
+}
+
+/** The `tag` of a container, and the `version` of a module, provider or chart, are that package's, whatever its name. */
+function withoutPackages(label: string, parents: readonly string[]): readonly string[] {
+  const isPackage = /^\s*tag:/.test(label) || /^\s*(module|provider|resource "helm_release") +"/.test(parents[0] ?? "");
+  return isPackage || parents.some((line) => line.includes("required_providers")) ? [] : parents;
+}
+
+interface Assignment {
+  readonly name: string;
+  /** Where the name starts in its line. */
+  readonly start: number;
+}
+
+/** A shell variable that is set for the command after it. Its assignment ends at the space. */
+const forCommand = String.raw`\b[A-Z_]+="?\$?(?:\w+|\{\w+\})"? +(?!or\b)`;
+/** `name =`, `name :=`, `name ?=` or `name:`, with any type. `${name:=` only gives an expression its default. */
+const assignment = String.raw`(?<![\w.-]|\$\{)(?<name>[\w.-]+)["']?(?:(?:: *\w+)? *[:?]?=(?![=>~])|:(?=[\s"']))`;
+const token = new RegExp(`${forCommand}|${assignment}|[()[\\]{},;]`, "g");
+
+/** Lists the assignments whose value hasn't ended at the end of the text, innermost first. */
+function listOpenAssignments(text: string): readonly Assignment[] {
+  const byDepth: Assignment[][] = [[]];
+  for (const { 0: found, groups: { name } = {}, index } of text.matchAll(token)) {
+    if (name !== undefined) byDepth.at(-1)?.push({ name, start: index });
+    else if ("([{".includes(found)) byDepth.push([]);
+    else if (")]}".includes(found) && byDepth.length > 1) byDepth.pop();
+    else if (",;".includes(found)) byDepth.at(-1)?.splice(0);
+  }
+  return byDepth.flat().reverse();
+}
+
+/** Checks whether a name says whose version it holds, such as `cilium_version`. */
+function namesVersion(name: string): boolean {
+  return /version/i.test(name) && subjectOf(name) !== undefined;
+}
+
+/** Like `namesVersion`, but `talos` and `kubernetes` count on their own. */
+function namesRelease(name: string): boolean {
+  const subject = subjectOf(name) ?? "";
+  return namesVersion(name) || subject === "talos" || kubernetesWord.test(subject);
+}
+
+/** Words in a name or an image that don't say which product it is about. */
+const filler =
+  /^(v|ver|version|release|tag|default|value|image|name|linux|os|target|desired|initial|update|upgrade|to|string|object|optional|var|variable|const|local|export|env|readonly|secureboot|metal|nocloud|schematic|id|factory|dev|[0-9a-f]{64})$/;
+
+/** Returns the last word that isn't filler: `ccm` for `talos_ccm_version`. */
+function subjectOf(text: string): string | undefined {
+  const withoutVariables = text.replace(/\$\{[^}]*\}|\{\{[^}]*\}\}|\$\([^)]*\)/g, "");
+  const words =
+    withoutVariables
+      .replace(/([a-z])([A-Z])/g, "$1 $2")
+      .toLowerCase()
+      .match(/[a-z\d]+/g) ?? [];
+  return words.findLast((word) => !filler.test(word));
+}
