@@ -27,6 +27,6 @@ export interface FileDiff {
   readonly lines: { readonly added: number; readonly removed: number };
   /** No value of the file may be shown, whatever its field. */
   readonly isSecret: boolean;
-  /** The mistakes that the head brings into the file, and its new versions of Talos and Kubernetes. */
+  /** The mistakes, dangers and grants that the head brings into the file, and its new versions. */
   readonly notes: readonly Note[];
 }

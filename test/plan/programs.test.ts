@@ -107,14 +107,6 @@ describe("a repository in which a program builds the configs", () => {
     });
   });
 
-  test("posts no comment that has only a part of the Git diff", async () => {
-    const patch = { "infra/all.yaml": "machine:\n  time: {}\n" };
-    const head = { ...edit(terraform, "infra/main.tf", "var.gateway", "var.router"), ...patch };
-
-    expect(await diff(terraform, { ...terraform, ...patch })).toMatchObject({ getsComment: true });
-    expect(await diff(terraform, head)).toMatchObject({ getsComment: false });
-  });
-
   test("shows nothing of a line but its version", async () => {
     const base = { ...terraform, "infra/a.tfvars": 'node = { token = "medlar", talos_version = "v1.12.6" }\n' };
     const result = await diff(base, edit(base, "infra/a.tfvars", "v1.12.6", "v1.12.7"));

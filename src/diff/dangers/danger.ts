@@ -36,3 +36,23 @@ export function explainDanger({ rule, place, origin }: Danger): Note {
   const message = `${rule.change} (${place})`;
   return { code: "dangerous_change", severity: "warning", message, hint: rule.reason, location: origin };
 }
+
+/** Turns dangers into warnings that name no command. Many keys share one. */
+export function explainDangers(dangers: readonly Danger[]): readonly Note[] {
+  const keys = dangers.filter(({ rule }) => rule.consent === "keys");
+  if (keys.length <= maxKeyWarnings) return dangers.map(explainDanger);
+  return [noteKeys(keys), ...dangers.filter((danger) => !keys.includes(danger)).map(explainDanger)];
+}
+
+const maxKeyWarnings = 2;
+
+/** Many keys change at once if they move to another store, or are replaced. */
+function noteKeys([first]: readonly Danger[]): Note {
+  return {
+    code: "dangerous_change",
+    severity: "warning",
+    message: "The cluster's keys and tokens change, or are read from another place",
+    hint: "Check that their values stay the same. Nodes with different keys reject each other.",
+    location: first?.origin && { file: first.origin.file },
+  };
+}

@@ -56,7 +56,7 @@ export function findDangers(node: Node, current: CurrentNode, change: NodeConfig
   const configs = desired && { live, desired, hostname, keys, trusted, role: node.role };
   const images = pairImages(node, current, change);
 
-  const inConfig = configs ? findInConfig(node, configs) : [];
+  const inConfig = configs ? findConfigDangers(node.role, configs) : [];
   const inImage = images ? findInImage(images) : [];
   return {
     dangers: [...inConfig, ...inImage.filter(({ rule }) => !inConfig.some((other) => other.rule === rule))],
@@ -94,12 +94,13 @@ export function findGrantsOfNew(desired: DesiredNode, peer: Pick<CurrentNode, "c
 
 /** Warns of what can break a machine's boot, where there is no earlier config to compare with. */
 export function warnOfBootDangers({ node, config }: Pick<DesiredNode, "node" | "config">): readonly Note[] {
-  return findInConfig(node, { live: { ...config, documents: [] }, desired: config, hostname: node.name })
+  return findConfigDangers(node.role, { live: { ...config, documents: [] }, desired: config, hostname: node.name })
     .filter(({ rule }) => rule.consent === "boot")
     .map(explainDanger);
 }
 
-function findInConfig({ role }: Node, configs: ConfigPair): readonly Danger[] {
+/** Finds the dangers of a new config for a node with this role. */
+export function findConfigDangers(role: Node["role"], configs: ConfigPair): readonly Danger[] {
   const pair = { ...configs, live: withNamesFromGit(configs) };
   return configRules
     .filter(({ isControlPlaneOnly }) => role === "controlplane" || !isControlPlaneOnly)

@@ -26,6 +26,9 @@ const keyPlaces = [
   ),
 ];
 
+/** Where a config has the cluster's keys and tokens, written as for `valuesAt`. */
+export const clusterKeyPlaces = [...tokenPlaces, ...keyPlaces];
+
 const idPlaces = ["cluster.id", "DiscoveryIdentityConfig:clusterID"];
 
 export const secretRules: readonly ConfigRule[] = [
@@ -49,7 +52,7 @@ export const secretRules: readonly ConfigRule[] = [
  * @param live configs of nodes, which give their values
  */
 export function collectKeys(written: readonly MachineConfig[], live: readonly MachineConfig[] = []): ClusterKeys {
-  const read = (config: MachineConfig) => valuesAt(config, ...tokenPlaces, ...keyPlaces).map(({ node }) => node);
+  const read = (config: MachineConfig) => valuesAt(config, ...clusterKeyPlaces).map(({ node }) => node);
   const references = written
     .flatMap(read)
     .flatMap(writtenPieces)

@@ -36,7 +36,7 @@ const absent: WrittenFile = { documents: [], isTemplate: false, isEncrypted: fal
 export async function compareFile(change: FileChange): Promise<FileDiff> {
   const { head, base, program } = change;
   const aligned = head && base && alignCiphertext(head.path, base.text, head.text);
-  const [now, old] = [read(head), read(aligned && base ? { ...base, text: aligned } : base)];
+  const [now, old] = [readWritten(head), readWritten(aligned && base ? { ...base, text: aligned } : base)];
   const { documents, logic } = compareWritten(now, old);
   const isSecret = holdsSecrets(head, now, old) || holdsSecrets(base, old, now);
   const versions = isSecret ? [] : versionsOf(change);
@@ -87,7 +87,8 @@ export function versionsOf({ head, base }: FileChange): readonly VersionChange[]
   return head && base ? findVersionChanges(head.path, base.text, head.text) : [];
 }
 
-function read(version: FileVersion | undefined): WrittenFile {
+/** Reads one revision of a file. One that doesn't exist has no documents. */
+export function readWritten(version: FileVersion | undefined): WrittenFile {
   if (version === undefined) return absent;
 
   const { path, text, kind } = version;
@@ -120,7 +121,10 @@ function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, other
 }
 
 /** Pairs the documents by kind and name, in their order: a patch can have several with the same. */
-function compareDocuments(head: readonly ConfigDocument[], base: readonly ConfigDocument[]): readonly DocumentDiff[] {
+export function compareDocuments(
+  head: readonly ConfigDocument[],
+  base: readonly ConfigDocument[],
+): readonly DocumentDiff[] {
   const unpaired = Map.groupBy(base, ({ id }) => documentKey(id));
   const kept = head.flatMap(({ id, root: desired }): readonly DocumentDiff[] => {
     const live = unpaired.get(documentKey(id))?.shift()?.root;

@@ -1,12 +1,22 @@
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { parseSopsFile } from "../../desired/sops/sops-file.ts";
 import { type Note, UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
-import type { FileChange, FileVersion } from "./compare-file.ts";
+import { clusterKeyPlaces } from "../dangers/secret-rules.ts";
+import { valuesAt } from "../dangers/watched-value.ts";
+import { type FileChange, type FileVersion, readWritten } from "./compare-file.ts";
+import { listPatches } from "./list-patches.ts";
 
-/** Warns if a SOPS file is encrypted again or no longer, or if other keys can decrypt it than before. No config shows that. */
-export function noteEncryption(change: FileChange): readonly Note[] {
-  return [noteReencrypted(change) ?? [], noteDecrypted(change) ?? [], noteRecipients(change) ?? []].flat();
+/**
+ * Warns if a SOPS file is encrypted again or no longer, if other keys can decrypt it than before, or if a file gets
+ * plain keys. No config shows that.
+ *
+ * @param all the pull request's changes. A key that moves from another file isn't new.
+ */
+export function noteEncryption(change: FileChange, all: readonly FileChange[]): readonly Note[] {
+  const notes = [noteReencrypted(change), noteDecrypted(change) ?? notePlainKeys(change, all), noteRecipients(change)];
+  return notes.filter((note) => note !== undefined);
 }
 
 function noteReencrypted({ head, base }: FileChange): Note | undefined {
@@ -20,15 +30,48 @@ function noteReencrypted({ head, base }: FileChange): Note | undefined {
   };
 }
 
+const replaceHint = "Anyone who can read the commit has its secrets, so replace them.";
+
 function noteDecrypted({ head, base }: FileChange): Note | undefined {
   if (head?.kind !== "secrets" || head.text.includes("ENC[") || !base?.text.includes("ENC[")) return undefined;
   return {
     code: "secrets_decrypted",
     severity: "warning",
     message: "This file was encrypted, and now it isn't",
-    hint: "Anyone who can read the commit has its secrets, so replace them.",
+    hint: replaceHint,
     location: { file: head.path },
   };
+}
+
+/** Where a secrets bundle and a talosconfig have their keys. */
+const bundlePlaces = ["certs.*.key", "secrets.*", "trustdinfo.token", "contexts.*.key"];
+/** A token, a key in base64, or one in PEM. A reference, a variable or a ciphertext has none of these forms. */
+const plainKey =
+  /^[a-z\d]{6}\.[a-z\d]{16}$|^[A-Za-z\d+/]{43,}={0,2}$|^-----BEGIN [A-Z\d ]*PRIVATE KEY-----\s+[\w+/]{40}/;
+
+function notePlainKeys({ head }: FileChange, all: readonly FileChange[]): Note | undefined {
+  const isOld = (key: string) => all.some(({ base }) => listPlainKeys(base).includes(key));
+  if (head === undefined || listPlainKeys(head).every(isOld)) return undefined;
+  return {
+    code: "secrets_committed",
+    severity: "warning",
+    message: "Keys or tokens of the cluster are now in Git as plain text",
+    hint: replaceHint,
+    location: { file: head.path },
+  };
+}
+
+const plainKeys = new WeakMap<FileVersion, readonly string[]>();
+
+function listPlainKeys(version: FileVersion | undefined): readonly string[] {
+  if (version === undefined) return [];
+
+  return once(plainKeys, version, () => {
+    const file = readWritten(version);
+    const inBundle = version.kind === "secrets" ? valuesAt({ documents: file.documents ?? [] }, ...bundlePlaces) : [];
+    const values = [...inBundle, ...valuesAt(listPatches(file), ...clusterKeyPlaces)];
+    return values.flatMap(({ node }) => (node.kind === "scalar" && plainKey.test(node.text) ? node.text : []));
+  });
 }
 
 function noteRecipients({ head, base }: FileChange): Note | undefined {

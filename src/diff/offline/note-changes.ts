@@ -7,7 +7,7 @@ import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { formatDocumentId } from "../../talos/tree/machine-config.ts";
 import { checkImageChange } from "../compare-images.ts";
 import { changeText, compareKubernetes, componentsOf } from "../compare-kubernetes.ts";
-import { type Danger, explainDanger } from "../dangers/danger.ts";
+import { type Danger, explainDangers } from "../dangers/danger.ts";
 import { findDesiredDangers, type Risks } from "../dangers/find-dangers.ts";
 import { explainGrant } from "../dangers/find-grants.ts";
 import type { Trigger } from "../delayed-changes.ts";
@@ -35,7 +35,7 @@ export function noteChanges(head: DesiredNode, base: DesiredNode, documents: rea
     ...grants.map(explainGrant),
     ...noteSchematicFile(head, base),
     ...describeInactive(unexplained, { role: head.node.role, version, planned, isOffline: true }),
-    ...noteDangers(dangers),
+    ...explainDangers(dangers),
     ...noteTalos(head, base, version),
     ...noteKubernetes(head, base),
   ];
@@ -73,25 +73,6 @@ function listExplained(head: DesiredNode, base: DesiredNode, dangers: readonly D
 /** Checks whether a danger is about this data volume. It already says that Talos doesn't change one that exists. */
 function isEndangeredVolume({ id }: DocumentDiff, dangers: readonly Danger[]): boolean {
   return dangers.some(({ rule, place }) => rule.waitsFor === "new-volume" && place === formatDocumentId(id));
-}
-
-function noteDangers(dangers: readonly Danger[]): readonly Note[] {
-  const keys = dangers.filter(({ rule }) => rule.consent === "keys");
-  if (keys.length <= maxKeyWarnings) return dangers.map(explainDanger);
-  return [noteKeys(keys), ...dangers.filter((danger) => !keys.includes(danger)).map(explainDanger)];
-}
-
-const maxKeyWarnings = 2;
-
-/** Many keys change at once if they move to another store, or are replaced. */
-function noteKeys([first]: readonly Danger[]): Note {
-  return {
-    code: "dangerous_change",
-    severity: "warning",
-    message: "The cluster's keys and tokens change, or are read from another place",
-    hint: "Check that their values stay the same. Nodes with different keys reject each other.",
-    location: first?.origin && { file: first.origin.file },
-  };
 }
 
 function noteTalos(head: DesiredNode, { image = "" }: DesiredNode, version: string): readonly Note[] {

@@ -8,6 +8,7 @@ import { editsCommands } from "../../desired/config/talos-files.ts";
 import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange, versionsOf } from "../../diff/files/compare-file.ts";
 import { noteEncryption } from "../../diff/files/note-encryption.ts";
+import { noteFields } from "../../diff/files/note-fields.ts";
 import { mayMatter, type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -68,7 +69,7 @@ export async function compareByFile(
   const isOwn = (path: string) => used.has(path) || !belongsToNeighbor(cluster, path);
   const own = changes.filter((change) => pathsOf(change).some(isOwn));
 
-  const encryption = new Map(own.map((change) => [change, noteEncryption(change)]));
+  const encryption = new Map(own.map((change) => [change, noteEncryption(change, changes)]));
   const diffs: FileDiff[] = [];
   for (const [change, remarks] of encryption) {
     const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
@@ -79,7 +80,11 @@ export async function compareByFile(
     const diff = await compareFile(change);
     const hasEdits = diff.content !== "encrypted" && (diff.content !== "same" || diff.kind !== "changed");
     const isShown = hasEdits ? !isProven : isReencrypted;
-    if (isShown) diffs.push(withoutRepeatedNotes(diff, nodes));
+    if (!isShown) continue;
+
+    // The nodes' diffs judge the fields of a file that they have read.
+    const onFields = diff.isSecret || isCovered ? [] : noteFields(change, changes);
+    diffs.push(withoutRepeatedNotes({ ...diff, notes: [...diff.notes, ...onFields] }, nodes));
   }
 
   const shown = [...diffs, ...unreadable.filter((path) => isOwn(path) && !covered.has(path)).map(unreadableFile)];

@@ -59,15 +59,14 @@ export function isBroken(plan: SafePlan): boolean {
 /**
  * Checks whether an offline plan tells more than the Git diff does. Otherwise the line in its check is enough.
  *
- * The diffs of some files tell less, if other files aren't evaluated.
+ * The diff of a file only repeats Git's, unless there is a note on it.
  */
 export function saysMoreThanGit(plan: SafePlan): boolean {
   const { files = [], nodes } = plan;
-  const isComplete = files.every(({ content }) => content !== "unevaluated");
   const isNews = ({ code, severity }: SafeNote) => severity === "error" || newsCodes.includes(code);
   return (
     nodes.some((node) => node.kind !== "unchanged" || differs(node)) ||
-    files.some(({ documents, notes }) => notes.length > 0 || (documents.length > 0 && isComplete)) ||
+    files.some(({ notes }) => notes.length > 0) ||
     collectNotes(plan).some(({ note }) => isNews(note))
   );
 }
@@ -77,6 +76,7 @@ const newsCodes = [
   "same_configs",
   "recipients_changed",
   "secrets_decrypted",
+  "secrets_committed",
   "node_moved",
   "address_changed",
   "base_invalid",

@@ -1,0 +1,197 @@
+/**
+ * Says what is known about the fields that change in a file, with the rules that judge a node's config.
+ *
+ * A file is only a part of a config. So a field that it lacks is unknown, and so is a value that a template fills in.
+ */
+
+import { checkBudget } from "../../shared/diff-budget.ts";
+import type { Note } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
+import { talosPatches } from "../../talos/fields/find-field.ts";
+import {
+  type ConfigNode,
+  type ConfigPath,
+  childrenOf,
+  equalNodes,
+  type MapNode,
+  mapChildren,
+  mapScalars,
+  type ScalarNode,
+  scalarsOf,
+} from "../../talos/tree/config-node.ts";
+import { type ConfigDocument, documentKey } from "../../talos/tree/machine-config.ts";
+import { type Danger, explainDangers } from "../dangers/danger.ts";
+import { findConfigDangers } from "../dangers/find-dangers.ts";
+import { valuesAt } from "../dangers/watched-value.ts";
+import { findDelays } from "../delayed-changes.ts";
+import { describeInactive } from "../describe-inactive.ts";
+import type { DocumentDiff } from "../node-diff.ts";
+import { compareDocuments, type FileChange, readWritten } from "./compare-file.ts";
+import { encrypted, listPatches } from "./list-patches.ts";
+
+/** The patches of a file that differ between its revisions. */
+interface Edit {
+  readonly now: readonly ConfigDocument[];
+  readonly old: readonly ConfigDocument[];
+}
+
+/** What waits for a reboot in the newest Talos does so in each older one too. */
+const newestTalos = `v1.${Object.keys(talosPatches).at(-1)}.0`;
+
+/**
+ * Notes the dangers of a file's change, and what Talos doesn't activate at once.
+ *
+ * @param all the pull request's changes. What only moves from one file to another is no change.
+ */
+export function noteFields(change: FileChange, all: readonly FileChange[]): readonly Note[] {
+  const edit = readEdit(change);
+  if (edit === undefined || addsOrRemovesNode(change, edit)) return [];
+
+  const others = all.flatMap((other) => (other === change ? [] : (readEdit(other) ?? [])));
+  const partners = others.filter((other) => takesValue(other, edit) || takesValue(edit, other));
+  const dangers = listDangers(edit, partners);
+  const documents = compareWithoutMoves(edit, partners);
+
+  const planned = dangers.flatMap(({ rule }) => rule.waitsFor ?? []);
+  const inactive = describeInactive(documents, {
+    role: "controlplane",
+    version: newestTalos,
+    planned,
+    isOffline: true,
+  });
+  const file = (change.head ?? change.base)?.path ?? "";
+  const notes: readonly Note[] = [...explainDangers(dangers), ...noteReboot(documents), ...inactive];
+  return notes.map((note) => ({ ...note, location: note.location ?? { file } }));
+}
+
+const edits = new WeakMap<FileChange, Edit | undefined>();
+
+/** Returns undefined if a side can't be read field by field. */
+function readEdit(change: FileChange): Edit | undefined {
+  if (edits.has(change)) return edits.get(change);
+
+  const [head, base] = [readWritten(change.head), readWritten(change.base)];
+  const [now, old] = [listPatches(head).documents, listPatches(base).documents];
+  const onlyIn = (own: Edit["now"], others: Edit["now"]) =>
+    own.filter(({ root }) => !others.some((other) => equalNodes(root, other.root)));
+  const edit = head.documents && base.documents && { now: onlyIn(now, old), old: onlyIn(old, now) };
+  edits.set(change, edit);
+  return edit;
+}
+
+/** Checks for a new or removed file of a whole node. No running node changes with it. */
+function addsOrRemovesNode({ head, base }: FileChange, { now, old }: Edit): boolean {
+  const places = ["machine.ca", "machine.type", "machine.network.hostname", "HostnameConfig:hostname"];
+  return !(head && base) && valuesAt({ documents: [...now, ...old] }, ...places).length > 0;
+}
+
+/** Checks whether one file gains a value that the other loses. It may be in another field there. */
+function takesValue(taker: Edit, giver: Edit): boolean {
+  checkBudget();
+  const [now, old] = [textsOf(giver.now), textsOf(giver.old)];
+  return [...textsOf(taker.now)].some((text) => !textsOf(taker.old).has(text) && old.has(text) && !now.has(text));
+}
+
+const texts = new WeakMap<Edit["now"], ReadonlySet<string>>();
+
+function textsOf(documents: Edit["now"]): ReadonlySet<string> {
+  const list = () => documents.flatMap(({ root }) => scalarsOf(root)).map(({ text }) => text);
+  return once(texts, documents, () => new Set(list()));
+}
+
+/** Lists the dangers that rest only on values that the file has, and that no move explains. */
+function listDangers(edit: Edit, partners: readonly Edit[]): readonly Danger[] {
+  const [now, old] = [withKnownValues(edit.now), withKnownValues(edit.old)];
+  const all = [edit, ...partners];
+  const together = judge({ now: all.flatMap((one) => one.now), old: all.flatMap((one) => one.old) });
+
+  const replaced = judge({
+    now: withSharedFields(now, old),
+    old: [...withSharedFields(old, now), ...listRemovedDocuments(edit)],
+  });
+  // A rule that also matches the way back compares two values, and the file has only one of them.
+  const wayBack = judge({ now: old, old: now });
+  const added = judge({ now, old }).filter((danger) => danger.origin && !hasRuleOf(danger, [...wayBack, ...replaced]));
+  return [...replaced, ...added].filter((danger) => hasRuleOf(danger, together));
+}
+
+/** The file may be for any node, and all rules count for a control plane node. */
+function judge({ now, old }: Edit): readonly Danger[] {
+  return findConfigDangers("controlplane", { desired: { documents: now }, live: { documents: old }, hostname: "" });
+}
+
+function hasRuleOf({ rule }: Danger, dangers: readonly Danger[]): boolean {
+  return dangers.some((other) => other.rule === rule);
+}
+
+const isUnknown = (text: string) => text === encrypted || /\$[{\w]|\{[{%]|#\{/.test(text);
+
+/** Leaves out the fields with an unknown value, and those that a patch deletes. A list is one value. */
+function withKnownValues(documents: Edit["now"]): Edit["now"] {
+  const keep = (node: ConfigNode): ConfigNode | undefined => {
+    if (node.kind === "map") return node.entries.has("$patch") ? undefined : mapChildren(node, keep);
+    return scalarsOf(node).some(({ text }) => isUnknown(text)) ? undefined : node;
+  };
+  return documents.flatMap(({ id, root }) => (keep(root) ? { id, root: mapChildren(root, keep) } : []));
+}
+
+/** Keeps the documents and fields that the other revision has too. */
+function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
+  const share = (map: MapNode, peers: readonly ConfigNode[]): MapNode =>
+    mapChildren(map, (child, key) => {
+      const found = peers.flatMap((peer) => (peer.kind === "map" ? (peer.entries.get(String(key)) ?? []) : []));
+      if (found.length === 0) return undefined;
+      return child.kind === "map" ? share(child, found) : child;
+    });
+
+  const byKey = Map.groupBy(others, ({ id }) => documentKey(id));
+  return documents.flatMap(({ id, root }) => {
+    const peers = byKey.get(documentKey(id))?.map((other) => other.root);
+    return peers ? { id, root: share(root, peers) } : [];
+  });
+}
+
+/** A document with a name, such as a volume, is a thing of its own. If the file loses it, it is gone. */
+function listRemovedDocuments({ now, old }: Edit): Edit["old"] {
+  const mayBeKept = ({ id }: ConfigDocument) =>
+    now.some(({ id: { kind, name = "" } }) => kind === id.kind && (name === id.name || isUnknown(name)));
+  const named = withKnownValues(old).filter(({ id: { name } }) => name !== undefined && !isUnknown(name));
+  return named.filter((document) => !mayBeKept(document));
+}
+
+/** Compares the patches without the values that come from another file, or go to one. */
+function compareWithoutMoves(edit: Edit, partners: readonly Edit[]): readonly DocumentDiff[] {
+  const withoutMoved = (side: keyof Edit, otherSide: keyof Edit) => {
+    const kept = new Set(listFields(edit[otherSide]));
+    const moved = new Set(partners.flatMap((other) => listFields(other[otherSide])).filter((one) => !kept.has(one)));
+    return edit[side].map((document) => {
+      const root = mapScalars(document.root, (node, path) =>
+        moved.has(fieldOf(document, node, path)) ? undefined : node,
+      );
+      return root.kind === "map" ? { ...document, root } : document;
+    });
+  };
+  return compareDocuments(withoutMoved("now", "old"), withoutMoved("old", "now"));
+}
+
+function listFields(documents: Edit["now"]): readonly string[] {
+  const below = (document: ConfigDocument, node: ConfigNode, path: ConfigPath): readonly string[] => {
+    if (node.kind === "scalar") return [fieldOf(document, node, path)];
+    return [...childrenOf(node)].flatMap(([step, child]) => below(document, child, [...path, step]));
+  };
+  return documents.flatMap((document) => below(document, document.root, []));
+}
+
+/** Identifies a value together with its field, at any position of a list. */
+function fieldOf({ id }: ConfigDocument, { text }: ScalarNode, path: ConfigPath): string {
+  return JSON.stringify([documentKey(id), path.filter((step) => typeof step === "string"), text]);
+}
+
+function noteReboot(documents: readonly DocumentDiff[]): readonly Note[] {
+  const delays = documents.flatMap((one) => one.changes.flatMap((change) => findDelays(one, change, newestTalos)));
+  const fields = new Set(delays.filter(({ waitsFor }) => waitsFor === "reboot").map(({ field }) => field));
+  if (fields.size === 0) return [];
+
+  const message = `Takes effect only after a reboot: ${[...fields].join(", ")}`;
+  return [{ code: "reboot_needed", severity: "info", message }];
+}
