@@ -108,8 +108,8 @@ export function checkInstallSchematic(
       code: "image_schematic_mismatch",
       severity: "warning",
       // A full id would be redacted, because it looks like a secret.
-      message: `The install image names schematic ${image.schematic.slice(0, 8)}…, but ${schematic.file} gives ${schematic.id.slice(0, 8)}…`,
-      hint: "Write the new id into the image, or a variable that holds it.",
+      message: `The install image names schematic ${image.schematic.slice(0, 8)}…, but the schematic's file gives ${schematic.id.slice(0, 8)}…`,
+      hint: `Write the id of ${schematic.file} into the image, or a variable that holds it.`,
       location: image.origin ?? { file: schematic.file },
     },
   ];

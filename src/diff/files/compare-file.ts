@@ -49,6 +49,7 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     isReencrypted: Boolean(aligned),
   });
   const errors = await findErrors(change, now);
+  const notes = isSecret ? errors : [...noteGrants(now, old), ...errors, ...versions.flatMap(noteVersionChange)];
   const kind = kindOf(change);
   return {
     path: head?.path ?? base?.path ?? "",
@@ -60,8 +61,13 @@ export async function compareFile(change: FileChange): Promise<FileDiff> {
     logic,
     lines: countLines(head?.text, base?.text),
     isSecret,
-    notes: isSecret ? errors : [...noteGrants(now, old), ...errors, ...versions.flatMap(noteVersionChange)],
+    notes: isPureRename(change) ? [] : notes,
   };
+}
+
+/** Checks whether only a file's path changes. Its new name can make it readable, but nothing in it is new. */
+export function isPureRename({ head, base }: FileChange): boolean {
+  return head !== undefined && head.text === base?.text;
 }
 
 interface WrittenChanges {

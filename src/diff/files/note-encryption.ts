@@ -5,7 +5,7 @@ import { once } from "../../shared/memoize.ts";
 import { type ConfigNode, scalarAt } from "../../talos/tree/config-node.ts";
 import { clusterKeyPlaces } from "../dangers/secret-rules.ts";
 import { valuesAt } from "../dangers/watched-value.ts";
-import { type FileChange, type FileVersion, readWritten } from "./compare-file.ts";
+import { type FileChange, type FileVersion, isPureRename, readWritten } from "./compare-file.ts";
 import { listPatches } from "./list-patches.ts";
 
 /**
@@ -15,6 +15,8 @@ import { listPatches } from "./list-patches.ts";
  * @param all the pull request's changes. A key that moves from another file isn't new.
  */
 export function noteEncryption(change: FileChange, all: readonly FileChange[]): readonly Note[] {
+  if (isPureRename(change)) return [];
+
   const notes = [noteReencrypted(change), noteDecrypted(change) ?? notePlainKeys(change, all), noteRecipients(change)];
   return notes.filter((note) => note !== undefined);
 }

@@ -18,7 +18,11 @@ import type { DocumentDiff } from "../node-diff.ts";
 import { asOfflineWarning, checkKubernetesStep } from "../note-version-change.ts";
 import { changesKernelArguments, talosVersionOf } from "./compare-desired-images.ts";
 
-/** Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays. */
+/**
+ * Drops the warnings that the base has too, and those about contacting a node. What wasn't checked stays.
+ *
+ * So a warning names its file in `location` and not in its message, or a rename would make it new.
+ */
 export function withoutOldWarnings(notes: readonly Note[], old: readonly Note[]): readonly Note[] {
   const isOld = (note: Note) => note.code !== "talos_newer" && old.some(({ message }) => message === note.message);
   return notes.filter((note) => note.code !== "address_secret" && !(note.severity === "warning" && isOld(note)));

@@ -32,6 +32,6 @@ function parseBase(file: string, rendered: RenderedText): MachineConfig {
 
 /** Warns about an empty base. This can be intended, but more often the file lost its content. */
 function emptyBase(file: string): Note {
-  const message = `${file} renders to nothing, so the config consists only of patches`;
+  const message = "The base renders to nothing, so the config consists only of patches";
   return { code: "base_empty", severity: "warning", message, location: { file } };
 }

@@ -73,7 +73,7 @@ const clusterKeys = [
  *
  * topf ignores a misspelt key, and a newer topf may give it a meaning. Keys such as `x-disks` only hold anchors.
  */
-export function checkKeys({ root, file }: TopfFile, node: ConfigNode): readonly Note[] {
+export function checkKeys({ root }: TopfFile, node: ConfigNode): readonly Note[] {
   const check = (map: ConfigNode, known: readonly string[]) =>
     [...childrenOf(map)].flatMap(([step, { origin }]): Note[] => {
       const key = String(step);
@@ -85,7 +85,7 @@ export function checkKeys({ root, file }: TopfFile, node: ConfigNode): readonly 
         {
           code: "topf_key_unknown",
           severity: "warning",
-          message: `Unknown key ${key} in ${file} is ignored`,
+          message: `Unknown key ${key} is ignored`,
           hint,
           location: origin,
         },
