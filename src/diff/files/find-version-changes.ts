@@ -128,7 +128,7 @@ function listParents(lines: readonly string[], index: number): readonly string[]
   const parents: string[] = [];
   for (const line of lines.slice(Math.max(0, index - maxLinesAbove), index).reverse()) {
     const isOuter = indentOf(line) >= 0 && indentOf(line) < indentOf(parents.at(-1) ?? lines[index]);
-    if (isOuter && !comment.test(line)) parents.push(line);
+    if (isOuter && !comment.test(line)) parents.push(line.slice(0, maxLineLength));
   }
   return parents;
 }

@@ -12,10 +12,10 @@ import {
   type ConfigNode,
   type ConfigPath,
   childrenOf,
-  equalNodes,
   type MapNode,
   mapChildren,
   mapScalars,
+  meaning,
   type ScalarNode,
   scalarsOf,
 } from "../../talos/tree/config-node.ts";
@@ -72,11 +72,14 @@ function readEdit(change: FileChange): Edit | undefined {
 
   const [head, base] = [readWritten(change.head), readWritten(change.base)];
   const [now, old] = [listPatches(head).documents, listPatches(base).documents];
-  const onlyIn = (own: Edit["now"], others: Edit["now"]) =>
-    own.filter(({ root }) => !others.some((other) => equalNodes(root, other.root)));
   const edit = head.documents && base.documents && { now: onlyIn(now, old), old: onlyIn(old, now) };
   edits.set(change, edit);
   return edit;
+}
+
+function onlyIn(documents: Edit["now"], others: Edit["now"]): Edit["now"] {
+  const known = new Set(others.map(({ root }) => meaning(root)));
+  return documents.filter(({ root }) => !known.has(meaning(root)));
 }
 
 /** Checks for a new or removed file of a whole node. No running node changes with it. */
@@ -146,6 +149,7 @@ function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["no
 
   const byKey = Map.groupBy(others, ({ id }) => documentKey(id));
   return documents.flatMap(({ id, root }) => {
+    checkBudget();
     const peers = byKey.get(documentKey(id))?.map((other) => other.root);
     return peers ? { id, root: share(root, peers) } : [];
   });
