@@ -111,8 +111,6 @@ export type Product = "Talos" | "Kubernetes";
 /** What a report has to know about a note, besides its code. No code reads that from the message. */
 export type NoteSubject =
   | { readonly kind: "version"; readonly product: Product; readonly to?: string }
-  // `upgrades` names what tuppr takes to a newer version, such as `3 nodes`.
-  | { readonly kind: "tuppr"; readonly product: Product; readonly upgrades?: string }
   | { readonly kind: "foreign-installer" };
 
 export interface UserErrorOptions {

@@ -17,10 +17,11 @@ const base: Files = { ...smallTalhelper(), ...tuppr };
 const toTalos = (version: string, files = base) => edit(files, talosPath, "v1.11.5", version);
 
 describe("a new version in one of tuppr's objects", () => {
-  test("is an upgrade of the nodes, and the configs are behind", async () => {
+  test("is named, and the configs are behind", async () => {
     const { headline, notes, comment, getsComment } = await diff(base, toTalos("v1.11.6"));
 
-    expect(headline).toBe("Talos 1.11.5 → 1.11.6, tuppr upgrades 2 nodes after the merge");
+    expect(headline).toBe("Talos 1.11.5 → 1.11.6");
+    expect(comment).toContain("tuppr's object asks for Talos 1.11.6");
     expect(notes).toContain("warning: The configs still name Talos 1.11.5");
     expect(comment).toContain("releases/tag/v1.11.6");
     expect(getsComment).toBe(true);
@@ -29,7 +30,7 @@ describe("a new version in one of tuppr's objects", () => {
   test("is said once if the configs get it too", async () => {
     const { headline, notes, comment } = await diff(base, edit(toTalos("v1.11.6"), talenv, "v1.11.5", "v1.11.6"));
 
-    expect(headline).toBe("Talos 1.11.5 → 1.11.6, tuppr upgrades 2 nodes after the merge");
+    expect(headline).toBe("Talos 1.11.5 → 1.11.6, 2 nodes reboot");
     expect(notes.filter((note) => note.startsWith("warning"))).toEqual([]);
     expect(comment.split("1.11.5 → 1.11.6")).toHaveLength(2);
     expect(comment).not.toContain("<details open>");
@@ -38,7 +39,7 @@ describe("a new version in one of tuppr's objects", () => {
   test("is an upgrade of Kubernetes", async () => {
     const { headline, notes } = await diff(base, edit(base, kubernetesPath, "v1.34.1", "v1.36.0"));
 
-    expect(headline).toBe("Kubernetes 1.34.1 → 1.36.0, tuppr upgrades Kubernetes after the merge");
+    expect(headline).toBe("Kubernetes 1.34.1 → 1.36.0");
     expect(notes).toContain("warning: From Kubernetes v1.34.1 to v1.36.0 skips a minor version");
     expect(notes).toContainEqual(expect.stringMatching(/^warning: Talos 1.11.5 supports Kubernetes .* not 1.36.0/));
   });
@@ -50,36 +51,25 @@ describe("a new version in one of tuppr's objects", () => {
     expect(conclusion).toBe("success");
   });
 
-  test("has no count of nodes if the layout is unknown, or tuppr selects some", async () => {
-    const selecting = edit(base, talosPath, "spec:\n", "spec:\n  nodeSelector:\n    matchLabels: { bed: north }\n");
-
-    expect((await diff(tuppr, toTalos("v1.11.6", tuppr))).headline).toContain("tuppr upgrades the nodes after");
-    expect((await diff(selecting, toTalos("v1.11.6", selecting))).headline).toContain("the nodes that it selects");
-  });
-
-  test("counts the nodes of the cluster that the object belongs to", async () => {
+  test("is named in the cluster that the object belongs to", async () => {
     const inFolder = (folder: string) =>
       Object.entries(base).map(([path, text]) => [`${folder}/${path}`, text.replace("lab", folder)]);
     const both = Object.fromEntries([...inFolder("east"), ...inFolder("west")]);
 
     const plans = await diffAll(both, edit(both, `west/${talosPath}`, "v1.11.5", "v1.11.6"));
 
-    expect(plans.map(({ headline }) => headline)).toEqual(["no changes", expect.stringContaining("upgrades 2 nodes")]);
+    expect(plans.map(({ headline }) => headline)).toEqual(["no changes", "Talos 1.11.5 → 1.11.6"]);
   });
 
-  test("names no cluster's nodes if the object is as near to two", async () => {
+  test("is compared with no cluster's configs if the object is as near to two", async () => {
     const inFolder = (folder: string) =>
       Object.entries(smallTalhelper()).map(([path, text]) => [`${folder}/${path}`, text.replace("lab", folder)]);
     const both = { ...Object.fromEntries([...inFolder("east"), ...inFolder("west")]), ...tuppr };
 
     const [east] = await diffAll(both, toTalos("v1.11.6", both));
 
-    expect(east?.headline).toContain("the nodes in the cluster that applies this file");
+    expect(east?.headline).toBe("Talos 1.11.5 → 1.11.6");
     expect(east?.notes.join()).not.toContain("The configs");
-  });
-
-  test("is no upgrade if it is older", async () => {
-    expect((await diff(base, toTalos("v1.10.9"))).headline).toContain("tuppr brings 2 nodes to v1.10.9");
   });
 });
 
@@ -87,7 +77,7 @@ describe("what decides whether Flux applies tuppr's object", () => {
   const list = "kubernetes/apps/upgrades/kustomization.yaml";
   const disabled = { ...base, [list]: "resources:\n  - api.yaml\n  # - os.yaml\n" };
 
-  test("keeps tuppr from upgrading", async () => {
+  test("doesn't change what is said", async () => {
     expect((await diff(disabled, toTalos("v1.11.6", disabled))).headline).toBe("Talos 1.11.5 → 1.11.6");
   });
 
@@ -103,21 +93,21 @@ test("a version that Flux fills in from another file is never 'no changes'", asy
   expect(await diff(variable, edit(variable, settings, "v1.34.1", "v1.34.2"))).toMatchObject({ files: [settings] });
 });
 
-test("no node reboots if the configs only follow tuppr", async () => {
+test("the nodes reboot even if tuppr's object has the version, because tuppr may not run", async () => {
   const upgraded = toTalos("v1.11.6");
   const { headline } = await diff(upgraded, edit(upgraded, talenv, "v1.11.5", "v1.11.6"));
 
-  expect(headline).toBe("Talos 1.11.5 → 1.11.6, tuppr already has this version for the nodes");
+  expect(headline).toBe("Talos 1.11.5 → 1.11.6, 2 nodes reboot");
 });
 
 test("a new object of tuppr with the configs' version is no news", async () => {
   expect((await diff(smallTalhelper(), base)).headline).toBe("2 files change");
 });
 
-test("a new object of tuppr names the version that the nodes will run", async () => {
-  const { headline, notes } = await diff(smallTalhelper(), toTalos("v1.11.6"));
+test("a new object of tuppr names its version", async () => {
+  const { comment, notes } = await diff(smallTalhelper(), toTalos("v1.11.6"));
 
-  expect(headline).toContain("tuppr brings 2 nodes to v1.11.6 after the merge");
+  expect(comment).toContain("tuppr's object asks for Talos 1.11.6");
   expect(notes).toContain("warning: The configs still name Talos 1.11.5");
 });
 
@@ -131,5 +121,5 @@ test("another edit of tuppr's object is shown, and isn't an upgrade", async () =
 test("warns if only the configs get a new version", async () => {
   const { notes } = await diff(base, edit(base, talenv, "v1.34.1", "v1.34.2"));
 
-  expect(notes).toContain("warning: tuppr's object has Kubernetes 1.34.1, and the configs have 1.34.2");
+  expect(notes).toContain("warning: tuppr's object asks for Kubernetes 1.34.1, and the configs have 1.34.2");
 });

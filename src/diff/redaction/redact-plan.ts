@@ -164,7 +164,6 @@ function redactNote(note: Note, text: RedactText): SafeNote {
 /** Only the texts from the repository are redacted. A secret that equals a kind or a product must not change a report. */
 function redactSubject(subject: NoteSubject, text: RedactText): Safe<NoteSubject> {
   if (subject.kind === "version") return { ...subject, to: redactData(subject.to, text) };
-  if (subject.kind === "tuppr") return { ...subject, upgrades: redactData(subject.upgrades, text) };
   return subject;
 }
 

@@ -73,7 +73,7 @@ function describeImage({ upgrade, reasons, liveVersion, liveSchematic, desiredSc
 }
 
 function listNotes(plan: SafePlan): readonly Highlight[] {
-  const notes = collectNotes(plan).filter(({ note }) => isHighlight(note) && note.code !== "tuppr_upgrade");
+  const notes = collectNotes(plan).filter(({ note }) => isHighlight(note));
 
   // Only some nodes may have a hint, such as the control plane nodes.
   return [...Map.groupBy(notes, ({ note }) => note.message)].map(([title, shared]) => {

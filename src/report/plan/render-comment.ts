@@ -63,7 +63,7 @@ function renderPages(
     ...composeDiffs(part, context),
   ];
 
-  const hasTuppr = plan.notes.some(({ code }) => code === "tuppr_upgrade");
+  const hasTuppr = plan.notes.some(({ code }) => code === "tuppr_version");
   const pieces = [
     ...composeLead(plan, context),
     ...(forecast

@@ -84,7 +84,7 @@ const newsCodes = [
   "settings_changed",
 ];
 
-/** Lists what the headline names first: the new versions, and re-encrypted secrets. Live, only what tuppr installs. */
+/** Lists what the headline names first: the new versions, and re-encrypted secrets. Live, only those in tuppr's objects. */
 export function listTopics(plan: SafePlan): readonly string[] {
   const isOffline = plan.mode === "offline";
   const upgrades = isOffline ? plan.nodes.filter(needsUpgrade).map(({ image }) => nameUpgrade(image)) : [];
@@ -119,26 +119,12 @@ function headline(plan: SafePlan, counts: Counts): string {
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
 
-/** `Talos 1.13.8 → 1.13.9, tuppr upgrades 3 nodes after the merge` */
+/** `Talos 1.13.8 → 1.13.9` */
 function subjectOf(plan: SafePlan): string {
   const topics = listTopics(plan).map((topic) =>
     topic.replace(/^(?!Talos|Kubernetes)./, (first) => first.toLowerCase()),
   );
-  return [shortList(topics, 3), describeTuppr(plan)].filter(Boolean).join(", ");
-}
-
-/** Says what tuppr does. Several upgrades share one sentence. */
-function describeTuppr({ notes }: SafePlan): string {
-  const upgrades = new Set<string>();
-  const others = new Set<string>();
-  for (const { subject, message } of notes) {
-    if (subject?.kind !== "tuppr") continue;
-    if (subject.upgrades === undefined) others.add(message);
-    else upgrades.add(subject.upgrades);
-  }
-
-  const upgrading = upgrades.size === 0 ? [] : [`tuppr upgrades ${[...upgrades].join(" and ")} after the merge`];
-  return [...upgrading, ...others].join(", ");
+  return shortList(topics, 3);
 }
 
 function liveParts(plan: SafePlan, counts: Counts): readonly string[] {
@@ -181,10 +167,7 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
 }
 
 function rebootParts(changed: readonly SafeNodeDiff[], plan: SafePlan): readonly string[] {
-  const isByTuppr = plan.notes.some(({ subject }) => subject?.kind === "tuppr" && subject.product === "Talos");
-  const rebooting = changed.filter(
-    (node) => rebootCause(node) !== undefined && !(isByTuppr && rebootCause(node) === "upgrade"),
-  );
+  const rebooting = changed.filter((node) => rebootCause(node) !== undefined);
   return rebooting.length === 0 ? [] : [nodesDo("reboot", rebooting, plan)];
 }
 

@@ -9,7 +9,7 @@ export function findTupprFiles(texts: Texts): readonly string[] {
 }
 
 /** Returns the path of the file that decides whether Flux applies a file. */
-export function kustomizationOf(file: string): string {
+function kustomizationOf(file: string): string {
   return posix.join(posix.dirname(file), "kustomization.yaml");
 }
 
