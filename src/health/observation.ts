@@ -3,7 +3,7 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { BootFacts } from "../diff/install-record.ts";
 import type { LiveExtension, NodeProblem } from "../diff/live-nodes.ts";
-import type { Problem } from "../shared/errors.ts";
+import type { Problem, Product } from "../shared/errors.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
 import type { Role } from "../talos/role.ts";
 
@@ -82,6 +82,8 @@ export interface NodeFacts extends BootFacts {
   readonly stagedConfig: boolean;
   /** The cluster's virtual IPs that this node holds. */
   readonly virtualAddresses: readonly string[];
+  /** The link to Omni. Undefined if neither the config nor a kernel argument sets one up. */
+  readonly sideroLink?: "connected" | "disconnected";
   /** Undefined on workers, and if etcd doesn't answer. */
   readonly etcd?: EtcdFacts;
 }
@@ -147,6 +149,31 @@ export interface KubernetesFacts {
   readonly nodes: readonly KubernetesNode[];
   readonly pods: readonly KubernetesPod[];
   readonly budgets: readonly DisruptionBudget[];
+  /** Undefined in a reading of one Node. */
+  readonly upgraders?: UpgradersReading;
+}
+
+export type UpgradersReading =
+  | { readonly kind: "read"; readonly found: readonly Upgrader[] }
+  | { readonly kind: "problem"; readonly problem: KubernetesProblem };
+
+/** An object that tells another tool to upgrade nodes. */
+export interface Upgrader {
+  readonly tool: "tuppr" | "system-upgrade-controller";
+  /** `TalosUpgrade` */
+  readonly kind: string;
+  readonly namespace?: string;
+  readonly name: string;
+  /** Undefined if it is about something else. */
+  readonly product?: Product;
+  /** What it asks for, `v1.13.8`. */
+  readonly version?: string;
+  /** Names of the Nodes that it selects. */
+  readonly nodes: readonly string[];
+  /** Its controller runs, and it isn't suspended. */
+  readonly isActive: boolean;
+  /** Names of the Nodes that it is changing. Empty if it names none, as between two nodes. Undefined if it is idle. */
+  readonly work?: readonly string[];
 }
 
 export interface KubernetesNode {

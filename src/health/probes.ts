@@ -75,7 +75,7 @@ export interface LogSource {
 
 /** Narrows a reading of Kubernetes, by the names of Nodes. The reading may have more than this. */
 export interface KubernetesScope {
-  /** Only this Node, and no budgets. Default: all Nodes. */
+  /** Only this Node, and no budgets or upgraders. Default: all Nodes. */
   readonly node?: string;
   /** Only the pods on these Nodes. Default: all pods. */
   readonly podsOn?: readonly string[];

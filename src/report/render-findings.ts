@@ -3,6 +3,7 @@
 import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import type { GateFinding } from "../health/gate.ts";
+import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
 import { logText } from "../shared/plain-text.ts";
 import { isGrant } from "./render-grants.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
@@ -16,6 +17,11 @@ type Findings = readonly Safe<GateFinding>[];
 /** Checks whether a finding stops the operation. */
 export function isBlocking({ severity }: Pick<GateFinding, "severity">): boolean {
   return severity === "error";
+}
+
+/** Separates the findings that a plan shows before everything else. */
+export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest", Findings>> {
+  return { lead: findings.filter(isUpgraderConflict), rest: findings.filter((one) => !isUpgraderConflict(one)) };
 }
 
 /** Writes one alert for each finding. Of many with the same code, the later ones are folded. */

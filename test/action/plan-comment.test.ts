@@ -1,6 +1,8 @@
 /** What reviewers read before they merge, from the built action. */
-import { describe, expect, it } from "vitest";
+
+import { assert, describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { installUpgrader, tupprObject } from "../../simulators/kubernetes/install-upgraders.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { expectNoSecrets, openPull, shows } from "../support/drive-action.ts";
 
@@ -43,6 +45,18 @@ describe.concurrent("the plan comment", () => {
     expect(own).toContain("may change | `Deployment kube-system/coredns`");
     expect(own).toContain("<summary>⚠️ talos-m01 ");
     expect(check?.output.summary).toMatch(/receipt \d+ \S+ \w{64} \w{16}(,\w{16})+ -->/);
+  });
+
+  it("starts with an upgrader that the cluster has", async () => {
+    const scene = await startChatops({ settings: (text) => `${text}    onMerge: sync\n` });
+    const { kubernetes } = scene.cluster;
+    assert(kubernetes);
+    installUpgrader(kubernetes, "tuppr");
+    kubernetes.apply(tupprObject("Talos", "v1.11.5"));
+    const change = (text: string) => text.replaceAll("v1.11.5", "v1.11.6");
+    const { own } = await plan(scene, openPull(scene, { branch: "renovate", path, change }));
+
+    expect(own?.split("\n\n")[1]).toMatch(/`upgrader_conflict`.*v1\.11\.5/s);
   });
 
   it("estimates from an earlier operation, and names a lock", async () => {

@@ -37,6 +37,16 @@ it("renderComment() says what a merge starts, and keeps pending changes apart", 
   expectGolden("forecast-pending.md", commentOf(forecast, { base }));
 });
 
+it("renderComment() names another upgrader first, and promises no sync", () => {
+  const message = "tuppr also upgrades Talos on w1";
+  const conflicts = [{ code: "upgrader_conflict", severity: "warning", message, evidence: [] }] as const;
+  const comment = commentOf({ onMerge: "sync", conflicts });
+
+  expect(comment.split("\n\n")[1]).toContain(message);
+  expect(comment).toContain("the sync waits until the other upgrader is turned off");
+  expect(comment).not.toContain("Nothing blocks it");
+});
+
 it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; line: string }>([
   {
     name: "that nothing blocks the plan",

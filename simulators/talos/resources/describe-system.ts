@@ -59,6 +59,10 @@ export const systemDescribers = {
   "PlatformMetadatas.talos.dev": ({ platform, name }: Machine) => [
     describeResource("PlatformMetadatas.talos.dev", "platformmetadata", { platform, hostname: name }),
   ],
+  "SiderolinkStatuses.siderolink.talos.dev": ({ sideroLink }: Machine) =>
+    sideroLink === undefined
+      ? []
+      : [describeResource("SiderolinkStatuses.siderolink.talos.dev", "siderolink-status", sideroLink)],
   "SystemDisks.block.talos.dev": (machine: Machine) =>
     !machine.disk.installed
       ? []

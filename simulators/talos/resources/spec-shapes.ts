@@ -221,6 +221,12 @@ export const filledTypes = {
     shape: { platform: [1, "string"], hostname: [2, "string"] },
     columns: { Platform: "{.platform}", Type: "{.instanceType}", Region: "{.region}", Zone: "{.zone}" },
   },
+  "SiderolinkStatuses.siderolink.talos.dev": {
+    namespace: "config",
+    owner: "siderolink.StatusController",
+    shape: { host: [1, "string"], connected: [2, "bool"] },
+    columns: { Host: "{.host}", Connected: "{.connected}" },
+  },
   "ResourceDefinitions.meta.cosi.dev": {
     namespace: "meta",
     owner: "",

@@ -175,6 +175,8 @@ export class Machine {
   storedConfigSinceBoot = false;
   /** Version of the active MachineConfig. It counts changes that nobody has read, too. */
   configVersion = 1;
+  /** Set if it has joined Omni. The simulator has no such server. */
+  sideroLink: { readonly host: string; readonly connected: boolean } | undefined;
   /** When the active MachineConfig was created and last updated. */
   configTimes: { readonly created: Date; readonly updated: Date };
   /** The boot medium, used while nothing is installed. */

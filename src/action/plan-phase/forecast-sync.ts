@@ -3,6 +3,7 @@
 import { formatCommand } from "../../chatops/format-command.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
+import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import { type OperationPlan, type OperationSpec, prepareOperation } from "../../operations/operate.ts";
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
@@ -97,7 +98,7 @@ function describePlan(
   { nodes, taskKinds = [], estimate, runCount, objects, findings, redactor }: OperationPlan,
   lock: LockState | undefined,
 ) {
-  const waits = ["outside_window", "budget_blocks_drain"].flatMap((code) =>
+  const waits = ["outside_window", "budget_blocks_drain", "upgrader_at_work"].flatMap((code) =>
     findings.filter((finding) => finding.code === code),
   );
   const delays: string[] = waits.filter((finding) => !isBlocking(finding)).map(({ message }) => message);
@@ -112,6 +113,7 @@ function describePlan(
       runCount,
     },
     objects,
+    conflicts: findings.filter(isUpgraderConflict),
     losses: findings.filter(({ code }) => code.startsWith("drain_")),
     writeIds: writeIds(objects),
     blockers: findings.filter(isBlocking).map(({ message }) => message),

@@ -20,6 +20,7 @@ import { createLeftovers } from "./leftovers/create-leftovers.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
 import { createProbe } from "./reading/create-probe.ts";
+import { createUpgraderReader } from "./reading/create-upgrader-reader.ts";
 import { isServing } from "./reading/is-serving.ts";
 
 export interface KubernetesOptions {
@@ -57,7 +58,10 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
 
   return {
     probe: {
-      ...createProbe(call),
+      ...createProbe(
+        call,
+        createUpgraderReader(call, () => timers.elapsedMs()),
+      ),
       isServing: ({ address }, abortable) => isServing(address, credentials, limits, abortable),
       readObject: control.readObject,
       previewObject: control.previewObject,

@@ -8,6 +8,7 @@ import { gateEtcdHealth, gateRedundancy } from "./gate-etcd-health.ts";
 import { gateFragmentation } from "./gate-fragmentation.ts";
 import { gateKubernetesApi, gateSkew } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
+import { gateUpgraderWork } from "./gate-upgraders.ts";
 
 /** Runs the gates for `health`, when nothing is planned. An error means that the cluster is unhealthy. */
 export function gateCluster(
@@ -26,6 +27,7 @@ export function gateCluster(
     ...gateFragmentation(nodes),
     ...gateKubernetesApi(observation, "error"),
     ...gateSkew(observation),
+    ...gateUpgraderWork(observation).map(asWarning),
     ...nodes.flatMap((observed) => gateBudgets(observation, observed, drain).map(asWarning)),
     ...gateAccess(access, nodes),
   ]);

@@ -16,6 +16,7 @@ import { gateIdentity, gateNodeRole } from "./gate-identity.ts";
 import { gateImageChange } from "./gate-images.ts";
 import { gateApiRestart, gateKubernetesApi } from "./gate-kubernetes.ts";
 import { gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
+import { gateUpgraderWork } from "./gate-upgraders.ts";
 import { gateTalosVersion } from "./gate-versions.ts";
 import { gateWorkerLimit } from "./gate-worker-limit.ts";
 
@@ -39,6 +40,7 @@ export function gateNode(seen: ClusterObservation, node: Node, intent: Operation
     ...gatePlannedNode(observation, observed, planned, intent),
     ...gateApiRestart(observation, planned),
   ];
+  if (intent.traits.lock !== "none") findings.push(...gateUpgraderWork(observation, intent.consents));
   if (facts) {
     if (planned.target) findings.push(...gateTalosVersion(observation, observed, facts, planned.target, intent));
     findings.push(...gateBootEntries(facts, planned, intent), ...gateImageChange(facts, planned, intent.consents));

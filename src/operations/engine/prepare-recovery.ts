@@ -1,8 +1,9 @@
 /** Plans the commands that bring nodes or a cluster back, or wipe it for a new start. Read-only. */
 
 import { etcdSources } from "../../health/etcd-members.ts";
-import type { GateFinding } from "../../health/gate.ts";
+import { asWarning, type GateFinding } from "../../health/gate.ts";
 import { gateIdentity, gateNodeRole } from "../../health/gates/gate-identity.ts";
+import { gateUpgraderWork } from "../../health/gates/gate-upgraders.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import { runRecovery } from "../steps/recovery-steps.ts";
 import { gateRunnerNode, gateTalosLimits } from "./gates/gate-plan.ts";
@@ -43,6 +44,8 @@ export async function prepareRecovery(
     ...involved.flatMap((observed) => [...gateIdentity(observation, observed, intent), ...gateNodeRole(observed)]),
     ...gateTalosLimits(spec, intent.nodes, observation),
     ...gateRunner(intent, place),
+    // The other tool may be waiting for the very node that is lost.
+    ...gateUpgraderWork(observation).map(asWarning),
   ];
 
   const parts = Object.entries(plan.pending).map(([name, text]) => [`pending/${name}`, text] as const);

@@ -9,6 +9,7 @@ import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import { redactData, type Safe, type SafeText } from "../../diff/redaction/redact-data.ts";
 import { rewriteError } from "../../diff/redaction/secret-scope.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import { upgradersIn } from "../../health/gates/gate-upgraders.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeProgress, OperationProgress, StepProgress } from "../state/operation.ts";
@@ -51,7 +52,7 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
 }
 
 /** These findings quote the cluster, and of the pull request only the name of their node. */
-const aboutLiveNames = /^(budget_|drain_|etcd_foreign_member|node_(identity|not_ready))/;
+const aboutLiveNames = /^(budget_|drain_|etcd_foreign_member|node_(identity|not_ready)|upgrader_)/;
 
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
@@ -112,7 +113,8 @@ function createNameRedactor(observation: ClusterObservation, redactor: Redactor)
   };
 }
 
-function liveNames({ nodes, kubernetes }: ClusterObservation): readonly string[] {
+function liveNames(observation: ClusterObservation): readonly string[] {
+  const { nodes, kubernetes } = observation;
   const machines = nodes.flatMap(({ reading }) => (reading.kind === "read" ? [reading.facts] : []));
   const members = machines.flatMap(({ etcd }) => etcd?.members ?? []);
   const { pods = [], budgets = [] } = kubernetes.kind === "read" ? kubernetes.facts : {};
@@ -122,6 +124,9 @@ function liveNames({ nodes, kubernetes }: ClusterObservation): readonly string[]
     ...machines.flatMap(({ kubernetesName }) => kubernetesName ?? []),
     ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
     ...pods.flatMap(({ claims = [] }) => claims),
+    ...upgradersIn(observation).flatMap(({ namespace = [], name, nodes, work = [] }) =>
+      [namespace, name, nodes, work].flat(),
+    ),
     // A hint selects a blocked pod by its labels.
     ...pods.flatMap(({ labels }) => Object.entries(labels).flat()),
   ];

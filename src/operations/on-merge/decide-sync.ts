@@ -3,6 +3,7 @@
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
+import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { UserError } from "../../shared/errors.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
@@ -42,7 +43,7 @@ export interface ApprovedSync {
   readonly digest: string;
   /** The id of the operation to resume. */
   readonly resumes?: string;
-  /** What the cluster waits for under `after`. The operation only finishes the nodes that a kill has left drained. */
+  /** What the cluster waits for: a cluster under `after`, or another upgrader. The operation only finishes the nodes that a kill has left drained. */
   readonly hold?: string;
 }
 
@@ -107,12 +108,24 @@ async function decideResumable(
 
   const plan = await planSync(context);
   const decision = await decideUnfinished(journal, merge, plan, context);
-  if (decision?.kind === "execute") return { ...decision, sync: { ...decision.sync, hold } };
+  if (decision?.kind === "execute") {
+    const conflict = plan.findings.find(isUpgraderConflict)?.message;
+    if (conflict !== undefined && !mustFinishNode) return blockResume(approval, merge, plan);
+    return { ...decision, sync: { ...decision.sync, hold: hold ?? conflict } };
+  }
   if (decision !== undefined) return decision;
   if (merge === undefined) return wait(undefined, "No approved sync is waiting");
 
   const mergeHold = followsOrder ? hold : await findHold(context);
   return mergeHold === undefined ? decideMerge(merge, plan, context) : waitFor(mergeHold, merge);
+}
+
+/** Leaves an unfinished sync to a later run, and shows its pull request the plan's errors. */
+function blockResume(approval: JournalApproval, merge: Merge | undefined, plan: OperationPlan): SyncDecision {
+  const { pullRequest: number, requester: by } = approval;
+  const pull = merge ?? (number === undefined ? undefined : { number, by });
+  if (pull === undefined) return wait(undefined, "Another tool also upgrades the nodes");
+  return { kind: "notify", pull, notice: { kind: "blocked" }, plan };
 }
 
 /** Decides to wait if a cluster under `after` hasn't passed this commit. */

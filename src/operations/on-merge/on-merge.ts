@@ -40,7 +40,7 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
   if (decision.kind === "notify") {
     const { pull, notice, plan } = decision;
     if (merge) await report(merge, notice, context, plan);
-    else await history.notify(pull, notice);
+    else await history.notify(pull, notice, plan);
   }
   if (decision.kind === "execute" && merge && !decision.sync.resumes) await supersedeEarlier(merge, context);
   return decision;

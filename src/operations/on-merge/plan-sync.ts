@@ -1,4 +1,6 @@
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { errorsFirst, type GateFinding } from "../../health/gate.ts";
+import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import { recordedCommand } from "../continue-operation.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
@@ -13,7 +15,13 @@ export async function planSync(
   const files = history.filesAt(sha);
   const command = recordedCommand({ command: commandText });
   const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
-  return prepareOperation(spec, ports, { signal });
+  const plan = await prepareOperation(spec, ports, { signal });
+  return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
+}
+
+/** Only a person who has read the warning may upgrade beside another upgrader. */
+function asUnattended(finding: GateFinding): GateFinding {
+  return isUpgraderConflict(finding) ? { ...finding, severity: "error" } : finding;
 }
 
 /**

@@ -108,6 +108,12 @@ const table = {
     limit: "rebootTimeout",
     codes: ["etcd_lag", "etcd_learner", "etcd_members_differ"],
   },
+  other_upgrader: {
+    seen: "tuppr or system-upgrade-controller is at work on a node",
+    meaning: "not-yet",
+    limit: "rebootTimeout",
+    codes: ["upgrader_at_work"],
+  },
   no_spare_member: {
     seen: "etcd has no quorum, or would lose it with the next node",
     meaning: "not-yet",
@@ -141,7 +147,14 @@ const table = {
     seen: "A node, etcd or the Kubernetes API doesn't answer",
     meaning: "unknown",
     limit: "rebootTimeout",
-    codes: ["etcd_unreadable", "kubernetes_unreachable", "kubernetes_unreadable", "node_unreachable", "unreachable"],
+    codes: [
+      "etcd_unreadable",
+      "kubernetes_unreachable",
+      "kubernetes_unreadable",
+      "node_unreachable",
+      "unreachable",
+      "upgrader_unreadable",
+    ],
     refusesStart: true,
   },
 } as const satisfies Record<string, Obstacle>;

@@ -114,7 +114,7 @@ const areaCodes: Readonly<Record<string, (code: GateCode) => boolean>> = {
       "effect_unreadable",
     ].includes(code),
   etcd: (code) => code.startsWith("etcd_"),
-  Kubernetes: (code) => code.startsWith("kubernetes_") || code === "budget_blocks_drain",
+  Kubernetes: (code) => /^(kubernetes|upgrader)_/.test(code) || code === "budget_blocks_drain",
   checks: (code) => code.startsWith("check_"),
   access: (code) => code.startsWith("credential_") || code === "virtual_ip_endpoint",
 };

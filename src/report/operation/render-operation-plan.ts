@@ -3,7 +3,7 @@
 import { commandBlock } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
-import { composeFindings } from "../render-findings.ts";
+import { composeFindings, splitLead } from "../render-findings.ts";
 import { composeGrants } from "../render-grants.ts";
 import { composeObjects } from "../render-objects.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -41,11 +41,13 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
   const revision = linkRevision(plan.revision, context);
   const lead = `Requested by ${bold(requester)} at ${revision}. Affects ${describeScope(operation) ?? "no nodes"}.`;
   const introduction = [lead, nextText(operation, context), planMarker, consequencesText(operation)].filter(Boolean);
+  const findings = splitLead(operation.findings);
 
   const pieces = [
     paragraph(introduction.join("\n\n"), "the introduction"),
+    ...composeFindings(findings.lead),
     ...composeGrants(listGrants(operation, codeSpan)),
-    ...composeFindings(operation.findings),
+    ...composeFindings(findings.rest),
     ...composeOrder(operation),
     ...composeObjects(operation.objects),
     ...composeStagePlan(operation.stages ?? []),

@@ -13,7 +13,7 @@ import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { helpLine } from "../help-entries.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
-import { isBlocking, terminalFindings } from "../render-findings.ts";
+import { isBlocking, splitLead, terminalFindings } from "../render-findings.ts";
 import { terminalGrants } from "../render-grants.ts";
 import { terminalObjects } from "../render-objects.ts";
 import { isLarge, terminalNodeTable } from "../text/node-tables.ts";
@@ -36,10 +36,12 @@ import { byUrgency } from "./summarize-progress.ts";
 
 /** Renders the plan that a person confirms: the order, diffs, findings and consequences. */
 export function renderTerminalOperation(operation: OperationPlanView, options: TerminalOptions): string {
-  const { command, plan, nodes, stages, findings } = operation;
+  const { command, plan, nodes, stages } = operation;
+  const findings = splitLead(operation.findings);
   const scope = (stages ?? nodes).length === 0 ? "" : `: ${describeScope(operation) ?? "nothing to do"}`;
   return joinSections([
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
+    ...terminalFindings(findings.lead, options),
     terminalGrants(listGrants(operation, logText), options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     wrapText(logLine(operation.resumes ?? ""), options.width),
@@ -51,7 +53,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
       .join("\n"),
     ...terminalChanges(plan, options),
     terminalObjects(operation.objects ?? [], options),
-    ...terminalFindings(findings, options),
+    ...terminalFindings(findings.rest, options),
     consequenceText(operation, options),
     paint(footerText(plan), "dim", options),
   ]);

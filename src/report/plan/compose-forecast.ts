@@ -30,6 +30,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly objects?: readonly ObjectChange[];
   /** The `writeId` of each of them that is written. A merge approves only these. */
   readonly writeIds?: readonly string[];
+  /** The other tools that manage a version which it changes. They keep a merge from starting it. */
+  readonly conflicts?: readonly GateFinding[];
   /** What its drains lose or leave out. */
   readonly losses?: readonly GateFinding[];
   /** Why it would be refused now. */
@@ -43,7 +45,7 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
 interface BranchState {
   readonly hasPending: boolean;
   readonly isBehind?: boolean;
-  /** The merge starts an upgrade by tuppr. */
+  /** The pull request has a new version in one of tuppr's objects. */
   readonly hasTuppr?: boolean;
 }
 
@@ -61,18 +63,22 @@ export function composeForecast(
   if (isBehind) return paragraph(behindText, "the forecast");
 
   const { command, onMerge, work, blockers, delays, unknown } = forecast;
-  const subject = {
-    plan: `Merging ${hasTuppr ? "applies no config" : "changes no node"}. **${codeSpan(`/talos ${command}`)} applies this plan`,
+  const hasConflict = (forecast.conflicts ?? []).length > 0;
+  const byCommand = `**${codeSpan(`/talos ${command}`)} applies this plan`;
+  const subjects = {
+    plan: `Merging ${hasTuppr || hasConflict ? "applies no config" : "changes no node"}. ${byCommand}`,
     ask: "**Merging requests approval to sync this plan",
     sync: `**Merging ${hasPending ? "starts" : "approves"} a sync of this plan`,
-  }[onMerge];
+  };
+  const withConflict = `After a merge, the sync waits until the other upgrader is turned off. ${byCommand}`;
+  const subject = hasConflict && onMerge !== "plan" ? withConflict : subjects[onMerge];
   const line = [
     `${subject}${hasPending ? ", including the changes that are already pending" : ""}**${workText(work)}.`,
     ...reasonsText("⛔ **Blocked now:**", blockers),
     ...reasonsText("⏳", delays),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
-  if (line.length === 1) line.push("Nothing blocks it now.");
+  if (line.length === 1 && !hasConflict) line.push("Nothing blocks it now.");
   line.push(...orderText(forecast));
   if (hasPending && onMerge === "sync") line.push(pendingText);
   const paragraphs = [line.join(" "), approverText(forecast, runUrl), nextText(forecast)];

@@ -2,6 +2,7 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
+import { composeFindings } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
@@ -65,6 +66,7 @@ function renderPages(
 
   const hasTuppr = plan.notes.some(({ code }) => code === "tuppr_version");
   const pieces = [
+    ...composeFindings(forecast?.conflicts ?? []),
     ...composeLead(plan, context),
     ...(forecast
       ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind, hasTuppr }, context)]

@@ -30,6 +30,18 @@ async function factsOf(
 }
 
 describe.each(versions)("a node of Talos %s", (version) => {
+  test("observe() reads the link to Omni", async () => {
+    const cluster = await startCluster({ nodes: [{ name: "talos-m01", role: "controlplane", version }] });
+    const { machine } = cluster.node("talos-m01");
+    expect((await factsOf(cluster, "talos-m01")).sideroLink).toBeUndefined();
+
+    machine.sideroLink = { host: "omni.example", connected: true };
+    expect((await factsOf(cluster, "talos-m01")).sideroLink).toBe("connected");
+
+    machine.sideroLink = { host: "omni.example", connected: false };
+    expect((await factsOf(cluster, "talos-m01")).sideroLink).toBe("disconnected");
+  });
+
   test("observe() reads a control plane node with os:reader", async () => {
     const cluster = await startCluster({
       nodes: [

@@ -224,6 +224,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     fallbackPending: one.fallback === "loaded",
     stagedConfig: one.staged !== undefined,
     virtualAddresses: [],
+    sideroLink: one.sideroLink,
     reachesApi: one.node.role === "controlplane" ? world.nodes.some(listensForApi) : undefined,
     ...(isRunning &&
       one.etcdData &&
@@ -293,6 +294,7 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
         .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
         .flatMap((one) => [...one.pods, ...componentPods(one, world.proxy.imageOn(one))]),
       budgets: only === undefined ? world.currentBudgets : [],
+      upgraders: only === undefined ? world.upgraders : undefined,
     },
   };
 }

@@ -7,7 +7,14 @@ import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
 import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
-import type { CordonMark, DisruptionBudget, KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
+import type {
+  CordonMark,
+  DisruptionBudget,
+  KubernetesPod,
+  NodeFacts,
+  StaticPodFacts,
+  UpgradersReading,
+} from "../../../src/health/observation.ts";
 import type {
   ComponentFacts,
   ControllerFailure,
@@ -67,6 +74,7 @@ export interface WorldNode {
   readonly node: Node;
   /** The value of its label `topology.kubernetes.io/zone`. */
   zone?: string;
+  sideroLink?: NodeFacts["sideroLink"];
   /** How long it is down in a reboot. */
   bootMs?: number;
   /** How long each of its components takes to start with new settings, by name. Default: 12 seconds. */
@@ -221,6 +229,7 @@ export class World {
   mostDown = 0;
   /** One that allows no disruption blocks evictions. */
   budgets: readonly DisruptionBudget[] = [];
+  upgraders: UpgradersReading = { kind: "read", found: [] };
   /** By pod. Its replacement starts when its node is uncordoned. */
   readonly disruptions = new Map<string, Pick<WorldNode, "cordon"> & { budget: DisruptionBudget; from: WorldNode }>();
   /** How long a node takes to pull an image that it doesn't have yet. */

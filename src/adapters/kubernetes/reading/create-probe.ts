@@ -1,13 +1,6 @@
 /** Reads the state of Kubernetes for gates and health checks. */
 
-import type {
-  V1LabelSelectorRequirement,
-  V1Node,
-  V1ObjectMeta,
-  V1Pod,
-  V1PodDisruptionBudget,
-  VersionInfo,
-} from "@kubernetes/client-node";
+import type { V1Node, V1ObjectMeta, V1Pod, V1PodDisruptionBudget, VersionInfo } from "@kubernetes/client-node";
 import * as z from "zod/mini";
 import type {
   CordonMark,
@@ -18,17 +11,19 @@ import type {
 } from "../../../health/observation.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../../../health/probes.ts";
 import { failedCall, type UserError } from "../../../shared/errors.ts";
-import { ApiFailure, attempt, expectPresent, unexpectedResponse } from "../connection/api-failure.ts";
+import { ApiFailure, attempt, expectPresent } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
+import type { ReadUpgraders } from "./create-upgrader-reader.ts";
+import { readSelector } from "./read-selector.ts";
 
 /** The API server would wait 30 seconds for a kubelet that it has no route to. */
 const kubeletMs = 10_000;
 
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
-export function createProbe(call: CallApi): Omit<KubernetesProbe, "isServing"> {
+export function createProbe(call: CallApi, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, "isServing"> {
   return {
-    observe: (options) => observe(call, options),
+    observe: (options) => observe(call, readUpgraders, options),
     askKubelet: async (nodeName, path, { signal }) => {
       const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
       try {
@@ -65,6 +60,7 @@ function unknownKind(kind: string, apiVersion: string): UserError {
 
 async function observe(
   call: CallApi,
+  readUpgraders: ReadUpgraders,
   { signal, node, podsOn }: Abortable & KubernetesScope,
 ): Promise<KubernetesReading> {
   // If one request fails, cancel the others.
@@ -72,13 +68,15 @@ async function observe(
   const options = { signal: AbortSignal.any([signal, stop.signal]) };
 
   try {
-    const [{ gitVersion }, nodes, pods, budgets] = await Promise.all([
+    const listingNodes = listNodes(call, node, options);
+    const [{ gitVersion }, nodes, pods, budgets, upgraders] = await Promise.all([
       requestJson<VersionInfo>(call, { path: "/version" }, options),
-      listNodes(call, node, options),
+      listingNodes,
       listPods(call, podsOn, options),
       node === undefined ? listBudgets(call, options) : [],
+      node === undefined ? readUpgraders(listingNodes, options) : undefined,
     ]);
-    return { kind: "read", facts: { version: expectPresent(gitVersion), nodes, pods, budgets } };
+    return { kind: "read", facts: { version: expectPresent(gitVersion), nodes, pods, budgets, upgraders } };
   } catch (error) {
     if (!(error instanceof ApiFailure)) throw error;
     return { kind: "problem", problem: error.problem };
@@ -197,21 +195,10 @@ function readBudget({ metadata, spec, status }: V1PodDisruptionBudget): Disrupti
   return {
     namespace: expectPresent(metadata?.namespace),
     name: expectPresent(metadata?.name),
-    selector: {
-      matchLabels: selector.matchLabels ?? {},
-      matchExpressions: selector.matchExpressions?.map(readRequirement) ?? [],
-    },
+    selector: readSelector(selector),
     disruptionsAllowed: status?.disruptionsAllowed ?? 0,
     currentHealthy: status?.currentHealthy ?? 0,
     desiredHealthy: status?.desiredHealthy ?? 0,
     lacksPods: (status?.currentHealthy ?? 0) < (status?.expectedPods ?? 0) || undefined,
   };
-}
-
-type Requirement = DisruptionBudget["selector"]["matchExpressions"][number];
-
-function readRequirement({ key, operator, values = [] }: V1LabelSelectorRequirement): Requirement {
-  const known = (["In", "NotIn", "Exists", "DoesNotExist"] as const).find((candidate) => candidate === operator);
-  if (known === undefined) throw unexpectedResponse();
-  return { key, operator: known, values };
 }

@@ -59,6 +59,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     etcd,
     staticPods,
     kubePrism,
+    sideroLink,
   ] = await Promise.all([
     callApi(versionCall),
     callApi(hostnameCall),
@@ -77,6 +78,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     isControlPlane && readingServices.then((list) => readEtcd(callApi, list)),
     isControlPlane ? readStaticPods(callApi) : undefined,
     isControlPlane ? ifPresent(callApi(kubePrismCall)) : undefined,
+    readSideroLink(callApi),
   ]);
 
   const facts = {
@@ -97,6 +99,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     entry,
     stagedConfig: staged ?? false,
     virtualAddresses: virtual || [],
+    sideroLink,
     etcd: etcd || undefined,
   };
   return { ...facts, install: meta?.install === "damaged" ? unknownInstall(facts) : meta?.install };
@@ -191,6 +194,19 @@ const kubePrismCall = resourceCall(
   { namespace: "k8s", type: "KubePrismStatuses.kubernetes.talos.dev", id: "k8s-loadbalancer" },
   z.object({ healthy: z.boolean() }),
 );
+
+/** Talos has this status only if a kernel argument or the config names a SideroLink server. */
+const sideroLinkCall = resourceCall(
+  "read the status of SideroLink",
+  { namespace: "config", type: "SiderolinkStatuses.siderolink.talos.dev", id: "siderolink-status" },
+  z.object({ connected: z.boolean() }),
+);
+
+async function readSideroLink(callApi: CallTalosApi): Promise<NodeFacts["sideroLink"]> {
+  const status = await ifPresent(callApi(sideroLinkCall));
+  if (status === undefined) return undefined;
+  return status.connected ? "connected" : "disconnected";
+}
 
 /** Detects a staged config or a running try. */
 const stagedConfigCall: ApiCall<boolean> = {

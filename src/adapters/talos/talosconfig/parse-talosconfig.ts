@@ -110,7 +110,10 @@ function chooseContext(contexts: Map<string, ContextEntry>, name: string, file: 
 function refuseUnsupported(entry: ContextEntry, where: string): void {
   const withCertificate = "Use a talosconfig with a client certificate (ca, crt, key).";
   if (entry.auth?.siderov1)
-    throw invalid(`Cannot use ${where}: it signs in through Omni (auth.siderov1)`, withCertificate);
+    throw invalid(
+      `Cannot use ${where}: it signs in through Omni (auth.siderov1)`,
+      "Make changes in Omni, because it sets the nodes' configs and versions, and would undo ours. Offline diffs need no talosconfig.",
+    );
   if (entry.auth?.basic)
     throw invalid(`Cannot use ${where}: it signs in with a password (auth.basic)`, withCertificate);
 

@@ -18,6 +18,7 @@ import { gateFirewall } from "./gate-firewall.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
+import { gateOtherTools } from "./gate-other-tools.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import { gateSnapshot } from "./gate-snapshots.ts";
 import { gateSuspects } from "./gate-suspects.ts";
@@ -45,6 +46,7 @@ export async function withCommonGates(
   const settings = { verification: spec.cluster.operations, silences: listSilences(plan, spec) };
   const verified = { ...plan, prepared: { ...prepared, ...settings } };
   return replaceFindings(verified, [
+    ...gateOtherTools(plan),
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),

@@ -1,0 +1,118 @@
+/** Finds the other tools that upgrade the nodes, from their objects, their controllers and their Jobs. */
+
+import type { V1Deployment, V1Job } from "@kubernetes/client-node";
+import { matchesLabels } from "../../../health/kubernetes-objects.ts";
+import type { KubernetesNode, Upgrader, UpgradersReading } from "../../../health/observation.ts";
+import type { Abortable } from "../../../health/probes.ts";
+import { parseTalosVersion } from "../../../talos/images/talos-version.ts";
+import { ApiFailure, expectPresent, ignoreNotFound } from "../connection/api-failure.ts";
+import type { CallApi } from "../connection/call-api.ts";
+import { listAll } from "../connection/rest.ts";
+import { type UpgraderKind, type UpgraderObject, upgraderKinds } from "./upgrader-kinds.ts";
+
+/** A failure of its own requests is part of the reading, so that it doesn't hide the rest of Kubernetes from a repair. */
+export type ReadUpgraders = (
+  nodes: Promise<readonly KubernetesNode[]>,
+  abortable: Abortable,
+) => Promise<UpgradersReading>;
+
+/** Most clusters lack these kinds, and a rollout observes every few seconds. */
+const absenceMs = 60_000;
+
+/** Creates the reader for one connection. It asks for a kind that the cluster lacks only once a minute. */
+export function createUpgraderReader(call: CallApi, elapsedMs: () => number): ReadUpgraders {
+  const absentUntil = new Map<UpgraderKind, number>();
+
+  const listObjects = async (kind: UpgraderKind, abortable: Abortable) => {
+    if (elapsedMs() < (absentUntil.get(kind) ?? Number.NEGATIVE_INFINITY)) return [];
+
+    const read = (object: UpgraderObject) => readObject(object, kind);
+    const objects = await listAll(call, { path: kind.path }, read, abortable).catch(ignoreNotFound);
+    if (objects === undefined) absentUntil.set(kind, elapsedMs() + absenceMs);
+    return objects ?? [];
+  };
+
+  return async (listingNodes, abortable) => {
+    try {
+      const objects = (await Promise.all(upgraderKinds.map((kind) => listObjects(kind, abortable)))).flat();
+      if (objects.length === 0) return { kind: "read", found: [] };
+
+      const [nodes, deployments, jobs] = await Promise.all([
+        listingNodes,
+        listAll(call, { path: "/apis/apps/v1/deployments" }, readDeployment, abortable),
+        listOpenJobs(call, objects, abortable),
+      ]);
+      return { kind: "read", found: objects.map((object) => toUpgrader(object, { nodes, deployments, jobs })) };
+    } catch (error) {
+      if (!(error instanceof ApiFailure)) throw error;
+      return { kind: "problem", problem: error.problem };
+    }
+  };
+}
+
+type LiveObject = ReturnType<typeof readObject>;
+type Labels = Readonly<Record<string, string>>;
+
+function readObject(object: UpgraderObject, kind: UpgraderKind) {
+  const { name, namespace, deletionTimestamp } = object.metadata ?? {};
+  return { ...kind.read(object), kind, name: expectPresent(name), namespace, isDeleted: Boolean(deletionTimestamp) };
+}
+
+/** Charts label a controller in different ways, so its name and its images identify it. Its pod is gone during a drain. */
+function readDeployment({ metadata, spec }: V1Deployment) {
+  const images = spec?.template.spec?.containers.map(({ image = "" }) => image) ?? [];
+  return { names: [metadata?.name ?? "", ...images], replicas: spec?.replicas ?? 1 };
+}
+
+/** Lists the labels of the Jobs that haven't ended. A Job goes on if its controller is suspended or gone. */
+async function listOpenJobs(call: CallApi, objects: readonly LiveObject[], abortable: Abortable) {
+  const read = ({ metadata, status }: V1Job): readonly Labels[] => {
+    const hasEnded = status?.conditions?.some(
+      (condition) => ["Complete", "Failed"].includes(condition.type) && condition.status === "True",
+    );
+    return hasEnded ? [] : [metadata?.labels ?? {}];
+  };
+  const list = (labelSelector: string) =>
+    listAll(call, { path: "/apis/batch/v1/jobs", query: { labelSelector } }, read, abortable);
+
+  const labels = new Set(objects.map(({ kind }) => kind.jobLabels.node));
+  return (await Promise.all([...labels].map(list))).flat(2);
+}
+
+interface Surroundings {
+  readonly nodes: readonly KubernetesNode[];
+  readonly deployments: readonly ReturnType<typeof readDeployment>[];
+  readonly jobs: readonly Labels[];
+}
+
+function toUpgrader(object: LiveObject, { nodes, deployments, jobs }: Surroundings): Upgrader {
+  const { name, namespace, product, version = "" } = object;
+  const { tool, kind, jobLabels } = object.kind;
+  const hasController = deployments.some(
+    ({ names, replicas }) => replicas > 0 && names.some((text) => text.includes(tool)),
+  );
+  const isActive = hasController && !object.isSuspended && !object.isDeleted;
+
+  // Without a controller, the status stays as it was.
+  const reported = isActive ? object.work : undefined;
+  const withJobs = jobs.flatMap((labels) => (labels[jobLabels.object] === name ? (labels[jobLabels.node] ?? []) : []));
+  const isAtWork = reported !== undefined || withJobs.length > 0;
+
+  return {
+    tool,
+    kind,
+    name,
+    namespace,
+    product,
+    version: parseTalosVersion(version) ? version : undefined,
+    nodes: selectNodes(object, nodes).map((node) => node.name),
+    isActive,
+    work: isAtWork ? [...new Set([...(reported ?? []), ...withJobs])] : undefined,
+  };
+}
+
+/** `talosctl upgrade-k8s` changes all nodes, whichever one it runs for. */
+function selectNodes({ selector, product }: LiveObject, nodes: readonly KubernetesNode[]) {
+  const selected = nodes.filter(({ labels = {} }) => selector !== undefined && matchesLabels(selector, labels));
+  return product === "Kubernetes" && selected.length > 0 ? nodes : selected;
+}

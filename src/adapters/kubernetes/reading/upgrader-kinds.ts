@@ -1,0 +1,114 @@
+/** What the objects of tuppr and of system-upgrade-controller mean, by the sources of those controllers. */
+
+import type { V1LabelSelector, V1ObjectMeta } from "@kubernetes/client-node";
+import type { LabelSelector, Upgrader } from "../../../health/observation.ts";
+import type { Product } from "../../../shared/errors.ts";
+import { readSelector } from "./read-selector.ts";
+
+export interface UpgraderKind extends Pick<Upgrader, "tool" | "kind"> {
+  readonly path: string;
+  /** The labels with which a Job names its object and its node. */
+  readonly jobLabels: { readonly object: string; readonly node: string };
+  read(object: UpgraderObject): Wanted;
+}
+
+/** What an object says. It holds only while a controller runs. */
+interface Wanted extends Pick<Upgrader, "product" | "version" | "work"> {
+  /** Undefined if it selects no node. */
+  readonly selector: LabelSelector | undefined;
+  readonly isSuspended: boolean;
+}
+
+/** The fields that we read of all three kinds. */
+export interface UpgraderObject {
+  readonly metadata?: V1ObjectMeta;
+  readonly spec?: {
+    readonly nodeSelector?: V1LabelSelector;
+    readonly talos?: { readonly version?: string };
+    readonly kubernetes?: { readonly version?: string };
+    readonly version?: string;
+    readonly upgrade?: { readonly image?: string; readonly command?: string[]; readonly args?: string[] };
+  };
+  readonly status?: {
+    readonly phase?: string;
+    readonly currentNode?: string;
+    readonly currentNodes?: readonly string[];
+    readonly rebootingNodes?: readonly { readonly nodeName: string }[];
+    readonly latestVersion?: string;
+    readonly applying?: readonly string[];
+  };
+}
+
+const tuppr = {
+  tool: "tuppr",
+  jobLabels: { object: "app.kubernetes.io/instance", node: "tuppr.home-operations.com/target-node" },
+} as const;
+
+export const upgraderKinds: readonly UpgraderKind[] = [
+  {
+    ...tuppr,
+    kind: "TalosUpgrade",
+    path: "/apis/tuppr.home-operations.com/v1alpha1/talosupgrades",
+    read: (object) => readTuppr(object, "Talos", object.spec?.talos?.version),
+  },
+  {
+    ...tuppr,
+    kind: "KubernetesUpgrade",
+    path: "/apis/tuppr.home-operations.com/v1alpha1/kubernetesupgrades",
+    read: (object) => readTuppr(object, "Kubernetes", object.spec?.kubernetes?.version),
+  },
+  {
+    tool: "system-upgrade-controller",
+    kind: "Plan",
+    path: "/apis/upgrade.cattle.io/v1/plans",
+    jobLabels: { object: "upgrade.cattle.io/plan", node: "upgrade.cattle.io/node" },
+    read: readPlan,
+  },
+];
+
+/** In any other phase, such as `HealthChecking`, tuppr has a node down or is about to take the next one. */
+const idlePhases: ReadonlySet<string> = new Set(["", "Pending", "MaintenanceWindow", "Completed", "Failed"]);
+
+function readTuppr({ metadata, spec, status = {} }: UpgraderObject, product: Product, version?: string): Wanted {
+  const { phase = "", currentNode, currentNodes = [], rebootingNodes = [] } = status;
+  const current = [currentNode || [], currentNodes, rebootingNodes.map(({ nodeName }) => nodeName)].flat();
+  return {
+    product,
+    version,
+    selector: readSelector(spec?.nodeSelector ?? {}),
+    // tuppr ignores the annotation's value, so `false` suspends it too.
+    isSuspended: metadata?.annotations?.["tuppr.home-operations.com/suspend"] !== undefined,
+    work: idlePhases.has(phase) ? undefined : current,
+  };
+}
+
+function readPlan({ metadata, spec = {}, status = {} }: UpgraderObject): Wanted {
+  const version = spec.version || status.latestVersion;
+  return {
+    product: findProduct(spec.upgrade),
+    version,
+    selector: spec.nodeSelector && selectForPlan(readSelector(spec.nodeSelector), metadata?.name, version),
+    isSuspended: false,
+    work: status.applying?.length ? status.applying : undefined,
+  };
+}
+
+/** A Plan runs any container. Those for Talos run talosctl, or the Talos Node Updater, `tnu`. */
+function findProduct({ image = "", command = [], args = [] }: NonNullable<UpgraderObject["spec"]>["upgrade"] = {}) {
+  const text = [image, ...command, ...args].join(" ");
+  if (/\bupgrade-k8s\b/.test(text)) return "Kubernetes";
+
+  const upgradesTalos = /\btnu\b/.test(image) || (/talos/i.test(text) && /upgrade/i.test(text));
+  return upgradesTalos ? "Talos" : undefined;
+}
+
+/**
+ * Selects the nodes that a Plan upgrades now, or once it has another version.
+ *
+ * Many Plans leave out the nodes whose label has the Plan's version. A node can also opt out with a label.
+ */
+function selectForPlan({ matchLabels, matchExpressions }: LabelSelector, name = "", version = ""): LabelSelector {
+  const lasting = matchExpressions.filter(({ operator, values }) => operator !== "NotIn" || !values.includes(version));
+  const enabled = { key: `plan.upgrade.cattle.io/${name}`, operator: "NotIn", values: ["disabled"] } as const;
+  return { matchLabels, matchExpressions: [...lasting, enabled] };
+}
