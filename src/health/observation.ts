@@ -168,8 +168,8 @@ export interface Upgrader {
   readonly product?: Product;
   /** What it asks for, `v1.13.8`. */
   readonly version?: string;
-  /** Names of the Nodes that it selects. */
-  readonly nodes: readonly string[];
+  /** Selects Nodes. Undefined if it selects none. */
+  readonly selector?: LabelSelector;
   /** Its controller runs, and it isn't suspended. */
   readonly isActive: boolean;
   /** Names of the Nodes that it is changing. Empty if it names none, as between two nodes. Undefined if it is idle. */

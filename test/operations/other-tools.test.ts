@@ -11,9 +11,9 @@ import { needsReboot, versionedConfig } from "../support/world/sync-configs.ts";
 import type { World } from "../support/world/world.ts";
 
 function addTuppr(world: World, changes: Partial<Upgrader> = {}): void {
-  const nodes = world.nodes.map(({ node }) => node.name);
+  const selector = { matchLabels: {}, matchExpressions: [] };
   const object = { tool: "tuppr", kind: "TalosUpgrade", name: "cluster", product: "Talos" } as const;
-  world.upgraders = { kind: "read", found: [{ ...object, version: "v1.13.8", nodes, isActive: true, ...changes }] };
+  world.upgraders = { kind: "read", found: [{ ...object, version: "v1.13.8", selector, isActive: true, ...changes }] };
 }
 
 const unreadable = { kind: "problem", problem: { kind: "refused", message: "Kubernetes answered 403" } } as const;
@@ -94,7 +94,8 @@ describe("another upgrader that is idle", () => {
     [upgrade, {}, conflict],
     [upgrade, { version: "v1.13.9" }, conflict],
     [upgrade, { isActive: false }, []],
-    [upgrade, { nodes: ["m1"] }, []],
+    [upgrade, { selector: { matchLabels: { other: "node" }, matchExpressions: [] } }, []],
+    [upgrade, { selector: undefined }, []],
     [upgrade, { product: "Kubernetes" }, []],
     [upgrade, { product: undefined }, []],
     ["upgrade w1 --version v1.13.8", {}, []],

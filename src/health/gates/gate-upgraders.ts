@@ -4,6 +4,7 @@ import type { Product } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { GateFinding } from "../gate.ts";
 import type { Consents } from "../intent.ts";
+import { matchesLabels } from "../kubernetes-objects.ts";
 import type { ClusterObservation, Upgrader } from "../observation.ts";
 
 /** The names of the Nodes that an operation takes to another version. */
@@ -41,10 +42,10 @@ export function gateUpgraderWork(
  */
 export function gateUpgraderConflict(observation: ClusterObservation, changes: VersionChanges): readonly GateFinding[] {
   return upgradersIn(observation).flatMap((upgrader): readonly GateFinding[] => {
-    const { tool, product, nodes, isActive } = upgrader;
+    const { tool, product, isActive } = upgrader;
     if (!isActive || product === undefined) return [];
 
-    const shared = nodes.filter((name) => changes[product].includes(name));
+    const shared = listSelected(upgrader, observation).filter((name) => changes[product].includes(name));
     if (shared.length === 0) return [];
 
     const message = `${tool} also upgrades ${product} on ${shortList(shared, 3)}`;
@@ -62,6 +63,16 @@ export function isUpgraderConflict({ code }: { readonly code: string }): boolean
 export function upgradersIn({ kubernetes }: ClusterObservation): readonly Upgrader[] {
   const reading = kubernetes.kind === "read" ? kubernetes.facts.upgraders : undefined;
   return reading?.kind === "read" ? reading.found : [];
+}
+
+/** Names the Nodes that an upgrader changes. `talosctl upgrade-k8s` changes all, whichever one it runs for. */
+function listSelected({ selector, product }: Upgrader, { kubernetes }: ClusterObservation): readonly string[] {
+  if (selector === undefined || kubernetes.kind === "problem") return [];
+
+  const { nodes } = kubernetes.facts;
+  const selected = nodes.filter(({ labels = {} }) => matchesLabels(selector, labels));
+  const changed = product === "Kubernetes" && selected.length > 0 ? nodes : selected;
+  return changed.map(({ name }) => name);
 }
 
 function describeObject({ kind, namespace, name, version }: Upgrader): string {

@@ -124,9 +124,7 @@ function liveNames(observation: ClusterObservation): readonly string[] {
     ...machines.flatMap(({ kubernetesName }) => kubernetesName ?? []),
     ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
     ...pods.flatMap(({ claims = [] }) => claims),
-    ...upgradersIn(observation).flatMap(({ namespace = [], name, nodes, work = [] }) =>
-      [namespace, name, nodes, work].flat(),
-    ),
+    ...upgradersIn(observation).flatMap(({ namespace = [], name, work = [] }) => [namespace, name, work].flat()),
     // A hint selects a blocked pod by its labels.
     ...pods.flatMap(({ labels }) => Object.entries(labels).flat()),
   ];

@@ -11,7 +11,8 @@ import { ManualClock } from "../../support/manual-clock.ts";
 import { signer } from "../../support/signer.ts";
 import { startKubernetes } from "../../support/start-kubernetes.ts";
 
-const all = ["talos-m01", "talos-m02", "talos-m03", "talos-w01", "talos-w02"];
+const all = { matchLabels: {}, matchExpressions: [] };
+const enabled = { matchExpressions: [{ key: "plan.upgrade.cattle.io/os", operator: "NotIn", values: ["disabled"] }] };
 const onlyWorker = { matchLabels: { "kubernetes.io/hostname": "talos-w01" } };
 
 async function scene() {
@@ -38,12 +39,16 @@ describe("KubernetesProbe.observe() reads tuppr's object", () => {
   const metadata = { annotations: { "tuppr.home-operations.com/suspend": "false" } };
 
   test.each<[string, Parameters<typeof tupprObject>[2], object]>([
-    ["that has completed", {}, { product: "Talos", version: "v1.13.8", nodes: all, isActive: true, work: undefined }],
+    [
+      "that has completed",
+      {},
+      { product: "Talos", version: "v1.13.8", selector: all, isActive: true, work: undefined },
+    ],
     ["that has failed", { status: { ...status, phase: "Failed" } }, { isActive: true, work: undefined }],
     ["that reboots a node", { status }, { work: ["talos-m02"] }],
     ["between two nodes", { status: { phase: "HealthChecking" } }, { work: [] }],
     ["that is suspended", { metadata, status }, { isActive: false, work: undefined }],
-    ["that selects a node", { spec: { nodeSelector: onlyWorker } }, { nodes: ["talos-w01"] }],
+    ["that selects a node", { spec: { nodeSelector: onlyWorker } }, { selector: onlyWorker }],
   ])("%s", async (_, fields, expected) => {
     const { kubernetes, read } = await scene();
     installUpgrader(kubernetes, "tuppr");
@@ -77,13 +82,13 @@ describe("KubernetesProbe.observe() reads a Plan", () => {
   const outdated = { matchExpressions: [{ key: "kubernetes.io/os", operator: "NotIn", values: ["linux", "v1.13.8"] }] };
 
   test.each<[string, JsonObject, Parameters<typeof upgradePlan>[2], object]>([
-    ["for Talos", talosctl("upgrade"), {}, { product: "Talos", nodes: all, isActive: true, work: undefined }],
+    ["for Talos", talosctl("upgrade"), {}, { product: "Talos", selector: enabled, isActive: true, work: undefined }],
     ["that runs tnu", { image: "ghcr.io/jfroy/tnu:0.4.0" }, {}, { product: "Talos" }],
     [
       "for Kubernetes",
       talosctl("upgrade-k8s"),
       { spec: { nodeSelector: onlyWorker } },
-      { product: "Kubernetes", nodes: all },
+      { product: "Kubernetes", selector: onlyWorker },
     ],
     ["for something else", { image: "firmware", args: ["upgrade"] }, {}, { product: undefined }],
     ["that is at work", talosctl("upgrade"), { status: { applying: ["talos-w01"] } }, { work: ["talos-w01"] }],
@@ -91,7 +96,7 @@ describe("KubernetesProbe.observe() reads a Plan", () => {
       "that skips the nodes with its version",
       talosctl("upgrade"),
       { spec: { nodeSelector: outdated } },
-      { nodes: all },
+      { selector: enabled },
     ],
   ])("%s", async (_, upgrade, fields, expected) => {
     const { kubernetes, read } = await scene();

@@ -68,13 +68,12 @@ async function observe(
   const options = { signal: AbortSignal.any([signal, stop.signal]) };
 
   try {
-    const listingNodes = listNodes(call, node, options);
     const [{ gitVersion }, nodes, pods, budgets, upgraders] = await Promise.all([
       requestJson<VersionInfo>(call, { path: "/version" }, options),
-      listingNodes,
+      listNodes(call, node, options),
       listPods(call, podsOn, options),
       node === undefined ? listBudgets(call, options) : [],
-      node === undefined ? readUpgraders(listingNodes, options) : undefined,
+      node === undefined ? readUpgraders(options) : undefined,
     ]);
     return { kind: "read", facts: { version: expectPresent(gitVersion), nodes, pods, budgets, upgraders } };
   } catch (error) {

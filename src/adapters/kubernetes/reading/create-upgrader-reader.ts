@@ -1,20 +1,15 @@
 /** Finds the other tools that upgrade the nodes, from their objects, their controllers and their Jobs. */
 
 import type { V1Deployment, V1Job } from "@kubernetes/client-node";
-import { matchesLabels } from "../../../health/kubernetes-objects.ts";
-import type { KubernetesNode, Upgrader, UpgradersReading } from "../../../health/observation.ts";
+import type { Upgrader, UpgradersReading } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
-import { parseTalosVersion } from "../../../talos/images/talos-version.ts";
 import { ApiFailure, expectPresent, ignoreNotFound } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { listAll } from "../connection/rest.ts";
 import { type UpgraderKind, type UpgraderObject, upgraderKinds } from "./upgrader-kinds.ts";
 
 /** A failure of its own requests is part of the reading, so that it doesn't hide the rest of Kubernetes from a repair. */
-export type ReadUpgraders = (
-  nodes: Promise<readonly KubernetesNode[]>,
-  abortable: Abortable,
-) => Promise<UpgradersReading>;
+export type ReadUpgraders = (abortable: Abortable) => Promise<UpgradersReading>;
 
 /** Most clusters lack these kinds, and a rollout observes every few seconds. */
 const absenceMs = 60_000;
@@ -32,17 +27,16 @@ export function createUpgraderReader(call: CallApi, elapsedMs: () => number): Re
     return objects ?? [];
   };
 
-  return async (listingNodes, abortable) => {
+  return async (abortable) => {
     try {
       const objects = (await Promise.all(upgraderKinds.map((kind) => listObjects(kind, abortable)))).flat();
       if (objects.length === 0) return { kind: "read", found: [] };
 
-      const [nodes, deployments, jobs] = await Promise.all([
-        listingNodes,
+      const [deployments, jobs] = await Promise.all([
         listAll(call, { path: "/apis/apps/v1/deployments" }, readDeployment, abortable),
         listOpenJobs(call, objects, abortable),
       ]);
-      return { kind: "read", found: objects.map((object) => toUpgrader(object, { nodes, deployments, jobs })) };
+      return { kind: "read", found: objects.map((object) => toUpgrader(object, { deployments, jobs })) };
     } catch (error) {
       if (!(error instanceof ApiFailure)) throw error;
       return { kind: "problem", problem: error.problem };
@@ -80,13 +74,12 @@ async function listOpenJobs(call: CallApi, objects: readonly LiveObject[], abort
 }
 
 interface Surroundings {
-  readonly nodes: readonly KubernetesNode[];
   readonly deployments: readonly ReturnType<typeof readDeployment>[];
   readonly jobs: readonly Labels[];
 }
 
-function toUpgrader(object: LiveObject, { nodes, deployments, jobs }: Surroundings): Upgrader {
-  const { name, namespace, product, version = "" } = object;
+function toUpgrader(object: LiveObject, { deployments, jobs }: Surroundings): Upgrader {
+  const { name, namespace, product, selector, version = "" } = object;
   const { tool, kind, jobLabels } = object.kind;
   const hasController = deployments.some(
     ({ names, replicas }) => replicas > 0 && names.some((text) => text.includes(tool)),
@@ -104,15 +97,9 @@ function toUpgrader(object: LiveObject, { nodes, deployments, jobs }: Surroundin
     name,
     namespace,
     product,
-    version: parseTalosVersion(version) ? version : undefined,
-    nodes: selectNodes(object, nodes).map((node) => node.name),
+    version: /^v?\d+\.\d+\.\d+(-[a-z]+\.\d+)?$/.test(version) ? version : undefined,
+    selector,
     isActive,
     work: isAtWork ? [...new Set([...(reported ?? []), ...withJobs])] : undefined,
   };
-}
-
-/** `talosctl upgrade-k8s` changes all nodes, whichever one it runs for. */
-function selectNodes({ selector, product }: LiveObject, nodes: readonly KubernetesNode[]) {
-  const selected = nodes.filter(({ labels = {} }) => selector !== undefined && matchesLabels(selector, labels));
-  return product === "Kubernetes" && selected.length > 0 ? nodes : selected;
 }

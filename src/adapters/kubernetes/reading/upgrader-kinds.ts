@@ -13,9 +13,7 @@ export interface UpgraderKind extends Pick<Upgrader, "tool" | "kind"> {
 }
 
 /** What an object says. It holds only while a controller runs. */
-interface Wanted extends Pick<Upgrader, "product" | "version" | "work"> {
-  /** Undefined if it selects no node. */
-  readonly selector: LabelSelector | undefined;
+interface Wanted extends Pick<Upgrader, "product" | "version" | "selector" | "work"> {
   readonly isSuspended: boolean;
 }
 
