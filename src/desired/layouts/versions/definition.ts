@@ -6,7 +6,6 @@ export const versionsOnly: Layout = {
   setting: "versions",
   hasNodeList: false,
   isGenerated: false,
-  detect: async () => [],
   listNodes: async () => ({ nodes: [], ambiguous: [] }),
   readLayers: (cluster) => Promise.reject(configsMissing(cluster)),
   listInputs: async ({ config: { versions } }) => Object.values(versions ?? {}).map(({ file }) => file),
