@@ -1,6 +1,11 @@
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
-import { isSecureBootInstaller, readInstallImage } from "../talos/images/image-reference.ts";
+import {
+  type InstallImage,
+  isSecureBootInstaller,
+  parseImageReference,
+  readInstallImage,
+} from "../talos/images/image-reference.ts";
 import { atLeast, checkVersionPath } from "../talos/images/talos-version.ts";
 import { compareSchematics } from "../talos/schematic/compare-schematics.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
@@ -11,8 +16,8 @@ import type { ImageComparison } from "./node-diff.ts";
 import { runsVersion } from "./runs-version.ts";
 
 /** Compares the desired Talos version and schematic with those that the node runs, and names the upgrade it needs. */
-export function compareImages(desired: DesiredNode, live: LiveNode): ImageComparison {
-  const image = readInstallImage(desired.config);
+export function compareImages(desired: DesiredState, live: LiveNode): ImageComparison {
+  const image = desiredImage(desired);
   const desiredVersion = image?.tag;
   const desiredSchematic = image?.schematic ?? desired.schematic?.id;
 
@@ -32,6 +37,14 @@ export function compareImages(desired: DesiredNode, live: LiveNode): ImageCompar
   };
 }
 
+/** Reads the install image from the config, or else the one that was built for the node's versions. */
+function desiredImage({ config, image = "" }: DesiredState): InstallImage | undefined {
+  if (config !== undefined) return readInstallImage(config);
+
+  const reference = parseImageReference(image);
+  return reference && { ...reference, schematic: reference.installer?.schematic };
+}
+
 /** Names an upgrade after what it changes. */
 export function nameUpgrade({
   version,
@@ -44,7 +57,7 @@ export function nameUpgrade({
 }
 
 /** Explains how the schematics differ. This needs the text of the desired schematic, not only its id. */
-function explainSchematics(desired: DesiredNode, desiredId: string, live: LiveNode): readonly string[] {
+function explainSchematics(desired: DesiredState, desiredId: string, live: LiveNode): readonly string[] {
   if (live.schematicId === undefined) return ["replaces one that isn't from an Image Factory"];
   if (desired.schematic?.id !== desiredId) return [];
   return compareSchematics(live.schematic, desired.schematic.text);
@@ -52,11 +65,12 @@ function explainSchematics(desired: DesiredNode, desiredId: string, live: LiveNo
 
 /** Checks the step from a node's current Talos image to the desired one. */
 export function checkImageChange(
-  { config }: DesiredNode,
+  desired: DesiredState,
   current: Pick<LiveNode, "version" | "secureBoot">,
   { isOffline = false } = {},
 ): readonly Note[] {
-  const image = readInstallImage(config);
+  const { config } = desired;
+  const image = desiredImage(desired);
   const notes: Note[] = [];
   if (current.secureBoot && image !== undefined && isSecureBootInstaller(image.reference) === false) {
     notes.push({
@@ -68,7 +82,7 @@ export function checkImageChange(
   }
   if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag, { isOffline }));
 
-  const kernelArgs = nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
+  const kernelArgs = config && nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
   const usesInstallApi = image !== undefined && image.tag !== current.version && atLeast(current.version, "1.13");
   if (usesInstallApi && kernelArgs?.kind === "list" && kernelArgs.items.length > 0) notes.push(kernelArgsIgnored);
   return notes;

@@ -1,5 +1,5 @@
 /** Finds the Kubernetes components whose version differs between a node's desired and live config. */
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredNode, DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
 import {
   type Component,
@@ -21,19 +21,30 @@ export interface KubernetesChange {
   readonly origin: Origin | undefined;
 }
 
-/** Lists the node's Kubernetes components whose version differs between the desired and the live config. */
-export function compareKubernetes(
-  { node, config }: DesiredNode,
-  liveConfig: MachineConfig,
-): readonly KubernetesChange[] {
-  return componentsOf({ node, config })
+/** Lists the node's Kubernetes components whose version differs between the desired state and the live config. */
+export function compareKubernetes(desired: DesiredState, liveConfig: MachineConfig): readonly KubernetesChange[] {
+  const { node, config, versions } = desired;
+  if (config === undefined && versions?.kubernetes === undefined) return [];
+
+  return componentsOf({ node, config: config ?? liveConfig })
     .filter((component) => component !== "kube-proxy" || !isProxyDisabled(liveConfig))
-    .map((component) => {
-      const image = imagePlace(config, component).node;
-      const live = readVersion(imagePlace(liveConfig, component).node);
-      return { component, live, desired: readVersion(image), origin: image?.origin };
-    })
+    .map((component) => ({
+      component,
+      live: readVersion(imagePlace(liveConfig, component).node),
+      ...desiredVersionOf(desired, component),
+    }))
     .filter(({ live, desired }) => live !== desired);
+}
+
+/** Reads the version that Git gives a component, and where that is written. */
+export function desiredVersionOf(
+  { config, versions }: DesiredState,
+  component: Component,
+): Pick<KubernetesChange, "desired" | "origin"> {
+  if (config === undefined) return { desired: versions?.kubernetes?.version, origin: versions?.kubernetes?.location };
+
+  const image = imagePlace(config, component).node;
+  return { desired: readVersion(image), origin: image?.origin };
 }
 
 /** Lists the components whose version the node's config decides. */
@@ -73,7 +84,10 @@ function tagAround(image: Secret): string | undefined {
 }
 
 /** Returns one warning for each pair of versions. */
-export function describeKubernetesChanges(changes: readonly KubernetesChange[]): readonly Note[] {
+export function describeKubernetesChanges(
+  changes: readonly KubernetesChange[],
+  { hasConfig = true } = {},
+): readonly Note[] {
   return changes
     .filter((change) => change === changes.find((other) => changeText(other) === changeText(change)))
     .map((change) => ({
@@ -81,7 +95,7 @@ export function describeKubernetesChanges(changes: readonly KubernetesChange[]):
       severity: "warning",
       message: changeText(change),
       subject: { kind: "version", product: "Kubernetes", to: change.desired },
-      hint: nextStep(change),
+      hint: nextStep(change, hasConfig),
       location: change.origin,
     }));
 }
@@ -91,8 +105,9 @@ export function changeText({ live, desired }: KubernetesChange): string {
   return `Kubernetes ${[live, desired].map((version) => version?.replace(/^v/, "") ?? "Talos default").join(" → ")}`;
 }
 
-function nextStep({ live, desired = "" }: KubernetesChange): string {
+function nextStep({ live, desired = "" }: KubernetesChange, hasConfig: boolean): string {
   const isUpgrade = parseTalosVersion(desired) !== undefined && (live === undefined || atLeast(desired, live));
-  if (isUpgrade) return `Run \`sync\`, or \`upgrade-k8s ${desired}\` before you apply.`;
+  if (isUpgrade) return `Run \`sync\`, or \`upgrade-k8s ${desired}\`${hasConfig ? " before you apply" : ""}.`;
+  if (!hasConfig) return "Check that the repository isn't behind the cluster.";
   return "Set the images in the repository to the live version. To change the version, use `upgrade-k8s`.";
 }

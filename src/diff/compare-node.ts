@@ -1,14 +1,14 @@
 /** Compares one node's desired and live state, and forecasts the effect of applying the changes. */
 
 import type { Node } from "../desired/cluster/cluster.ts";
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";
 import { compareConfigs, forecastReboot } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
-import { compareKubernetes, describeKubernetesChanges } from "./compare-kubernetes.ts";
+import { compareKubernetes, describeKubernetesChanges, type KubernetesChange } from "./compare-kubernetes.ts";
 import { describeDanger } from "./dangers/danger.ts";
 import { findDesiredDangers } from "./dangers/find-dangers.ts";
 import { describeGrant } from "./dangers/find-grants.ts";
@@ -22,15 +22,18 @@ import type { NodeDiff } from "./node-diff.ts";
  * @param schematic what the factory says about the desired image's schematic, if the repository lacks it
  */
 export function compareNode(
-  desired: DesiredNode,
+  desired: DesiredState,
   live: LiveNode,
   liveConfig: LiveConfig,
   schematic?: SchematicFacts,
 ): NodeDiff {
-  const documents = compareConfigs(desired.config, liveConfig.config);
+  const documents = desired.config ? compareConfigs(desired.config, liveConfig.config) : [];
   const kubernetes = compareKubernetes(desired, liveConfig.config);
   // A new image may only pin the version that runs. The gate of `apply` asks Kubernetes about it.
-  const versionNotes = describeKubernetesChanges(kubernetes.filter((change) => change.live !== undefined));
+  const versionNotes = describeKubernetesChanges(
+    kubernetes.filter((change) => change.live !== undefined),
+    { hasConfig: desired.config !== undefined },
+  );
   const image = compareImages(desired, live);
   const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
   const { dangers, grants } = findDesiredDangers(desired, { ...live, config: liveConfig.config }, differs, schematic);
@@ -45,14 +48,25 @@ export function compareNode(
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
+      ...unpinnedNote(desired, kubernetes),
       ...describeInactive(documents, { role: desired.node.role, version: live.version }),
       ...pendingNote(live),
       ...stagedNote(liveConfig),
     ],
   };
 
-  if (documents.length === 0) return { kind: "unchanged", ...common };
+  if (documents.length + versionNotes.length === 0) return { kind: "unchanged", ...common };
   return { kind: "changed", documents, kubernetes, reboot: forecastReboot(documents, live.version), ...common };
+}
+
+/** Without a config in Git, nothing else shows that a component may change. */
+function unpinnedNote({ config }: DesiredState, changes: readonly KubernetesChange[]): readonly Note[] {
+  const unpinned = changes.filter(({ live }) => live === undefined).map(({ component }) => component);
+  if (config !== undefined || unpinned.length === 0) return [];
+
+  const message = `The node's config names no version for ${unpinned.join(", ")}, so this diff can't compare it`;
+  const hint = "Run `sync --dry-run`. It compares the versions that run.";
+  return [{ code: "kubernetes_unpinned", severity: "warning", message, hint }];
 }
 
 function pendingNote(live: LiveNode): readonly Note[] {
@@ -96,8 +110,8 @@ export function parseLiveConfig(node: Node, live: LiveNode): LiveConfig {
 }
 
 /** Warns if the config sets another hostname than the node has. The address may then belong to another node. */
-export function checkIdentity({ node, config }: DesiredNode, live: LiveNode): readonly Note[] {
-  const hostname = desiredHostname(config);
+export function checkIdentity({ node, config }: DesiredState, live: LiveNode): readonly Note[] {
+  const hostname = config && desiredHostname(config);
   // Some nodes report their fully qualified name.
   if (hostname === undefined || live.hostname === "" || firstLabel(hostname) === firstLabel(live.hostname)) return [];
 

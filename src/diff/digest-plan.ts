@@ -1,5 +1,5 @@
 import { createHash, createHmac } from "node:crypto";
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { ConfigNode } from "../talos/tree/config-node.ts";
 import { documentKey } from "../talos/tree/machine-config.ts";
 import { canonicalText } from "./compare-trees.ts";
@@ -10,7 +10,7 @@ import type { PlanDigest } from "./plan.ts";
 /** The inputs of a node's diff. A side that couldn't be read is undefined. */
 export interface NodeConfigs {
   readonly name: string;
-  readonly desired?: DesiredNode;
+  readonly desired?: DesiredState;
   readonly live?: LiveNode;
 }
 
@@ -43,7 +43,7 @@ export function extendDigest(base: PlanDigest["parts"], more: Readonly<Record<st
 }
 
 function nodeParts({ name, desired, live }: NodeConfigs, revision: string): readonly (readonly [string, string])[] {
-  const documents = desired?.config.documents.map(({ root }) => canonicalText(root, "names")) ?? [];
+  const documents = desired?.config?.documents.map(({ root }) => canonicalText(root, "names")) ?? listVersions(desired);
   const image = [desired?.image, desired?.schematic?.id, live?.version, live?.schematicId];
   const pending = live && pendingInstall(live);
   if (pending !== undefined) image.push(pending.imageHash, pending.state);
@@ -59,15 +59,20 @@ function nodeParts({ name, desired, live }: NodeConfigs, revision: string): read
   ];
 }
 
+/** Lists the versions that Git has instead of a config, as texts that can be compared. */
+export function listVersions(desired: DesiredState | undefined): readonly string[] {
+  return Object.entries(desired?.versions ?? {}).map(([name, given]) => `${name} ${given?.version}`);
+}
+
 /**
  * Hashes the node's secrets with a key from its live config.
  *
  * The prefix makes the key differ from the published hash of the live config. Without the revision and the name, one
  * commit or node could use a secret, another a guess, and the parts would match.
  */
-function secretsPart(desired: DesiredNode, live: LiveNode, revision: string): string {
+function secretsPart(desired: DesiredState, live: LiveNode, revision: string): string {
   const key = createHash("sha256").update("talos-chatops secrets of a plan\n").update(live.config).digest();
-  const secrets = desired.config.documents.map(({ id, root }) => [documentKey(id), ...secretValues(root)]);
+  const secrets = desired.config?.documents.map(({ id, root }) => [documentKey(id), ...secretValues(root)]);
   return createHmac("sha256", key)
     .update(JSON.stringify([revision, desired.node.name, secrets]))
     .digest("hex");

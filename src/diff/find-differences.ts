@@ -1,8 +1,10 @@
 /** Lists where a node differs from a desired state, so that its differences from two commits can be compared. */
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import { documentKey, type MachineConfig } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { compareImages } from "./compare-images.ts";
+import { compareKubernetes } from "./compare-kubernetes.ts";
 import { parseLiveConfig } from "./compare-node.ts";
 import { isInstallOf, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
@@ -11,7 +13,7 @@ import type { LiveNode } from "./live-nodes.ts";
 export type Difference = readonly string[];
 
 /** Compares the active and the saved config, and the running and the installed image. */
-export function findDifferences(desired: DesiredNode, live: LiveNode): readonly Difference[] {
+export function findDifferences(desired: DesiredState, live: LiveNode): readonly Difference[] {
   const { config, persistent = config } = parseLiveConfig(desired.node, live);
   const differences = [...compare("active", desired, config), ...compare("saved", desired, persistent)];
 
@@ -22,7 +24,9 @@ export function findDifferences(desired: DesiredNode, live: LiveNode): readonly 
   return differences;
 }
 
-function compare(name: string, desired: DesiredNode, live: MachineConfig): readonly Difference[] {
+function compare(name: string, desired: DesiredState, live: MachineConfig): readonly Difference[] {
+  if (desired.config === undefined) return compareKubernetes(desired, live).map(({ component }) => [name, component]);
+
   return compareConfigs(desired.config, live).flatMap(({ id, changes }) =>
     changes.map(({ path }) => {
       const list = path.findIndex((step) => typeof step === "number");

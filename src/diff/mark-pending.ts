@@ -1,17 +1,19 @@
 /** Finds the changes of a live diff that the default branch would make too. In doubt, a change is the pull request's. */
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import { documentKey } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { canonicalText } from "./compare-trees.ts";
 import type { Change, DocumentDiff, NodeDiff } from "./node-diff.ts";
 
 /** Marks the changes and the upgrade that the base would make too. Both revisions have unresolved secret references. */
-export function markPending(diff: NodeDiff, head: DesiredNode, base: DesiredNode): NodeDiff {
+export function markPending(diff: NodeDiff, head: DesiredState, base: DesiredState): NodeDiff {
   if (diff.kind !== "changed" && diff.kind !== "unchanged") return diff;
   if (head.node.address !== base.node.address) return diff;
 
-  const isUpgradePending = head.image === base.image && head.schematic?.id === base.schematic?.id;
-  if (diff.kind === "unchanged") return { ...diff, isUpgradePending };
+  const imageOf = ({ image, versions, schematic }: DesiredState) =>
+    `${image ?? versions?.talos?.version} ${schematic?.id}`;
+  const isUpgradePending = imageOf(head) === imageOf(base);
+  if (diff.kind === "unchanged" || !head.config || !base.config) return { ...diff, isUpgradePending };
 
   const edited = compareConfigs(head.config, base.config);
   const documents = diff.documents.map((document) => {

@@ -70,7 +70,7 @@ export interface UnchangedNode {
 export interface ChangedNode {
   readonly kind: "changed";
   readonly node: Node;
-  /** In an offline diff, this is empty if only the schematic file or the encryption of secrets changes. */
+  /** Empty if Git has only versions, or offline if only the schematic file or the encryption of secrets changes. */
   readonly documents: readonly DocumentDiff[];
   /** Set if only one revision of an offline diff has the node. */
   readonly presence?: "added" | "removed" | "renamed";

@@ -1,12 +1,13 @@
 /** Notes in a live diff which workers a sync does without, and whether a merge can approve what they get later. */
 
 import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
 import type { ConfigNode } from "../talos/tree/config-node.ts";
 import { documentKey } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { canonicalText } from "./compare-trees.ts";
+import { listVersions } from "./digest-plan.ts";
 import type { NodeDiff } from "./node-diff.ts";
 
 /** The code of the note on a worker that a sync may leave out. */
@@ -32,10 +33,10 @@ export function noteAbsent(diff: NodeDiff, { excluded, mayBeOff }: OptionalWorke
 interface NodeSides {
   readonly diff: NodeDiff;
   /** Both have unresolved secret references. Undefined if that revision doesn't render the node. */
-  readonly head: DesiredNode | undefined;
-  readonly base: DesiredNode | undefined;
+  readonly head: DesiredState | undefined;
+  readonly base: DesiredState | undefined;
   /** The same with their secrets. Undefined if those can't be read. */
-  readonly resolved: { readonly head: DesiredNode | undefined; readonly base: DesiredNode | undefined };
+  readonly resolved: { readonly head: DesiredState | undefined; readonly base: DesiredState | undefined };
 }
 
 /** Checks for an absent worker that can't be read. */
@@ -78,17 +79,18 @@ function listEdits({ head, base, resolved }: NodeSides): readonly string[] {
 
   const textOf = (value: ConfigNode | undefined) => value && canonicalText(value, "names");
   // The old value counts too: the same place in a list can hold another item.
-  const documents = [
-    ...compareConfigs(head.config, base.config),
-    ...compareConfigs(resolved.head.config, resolved.base.config),
-  ];
+  const documents = [...compareBoth(head, base), ...compareBoth(resolved.head, resolved.base)];
   const edits = documents.flatMap(({ id, changes }) =>
     changes.map(({ kind, path, desired, live }) => [documentKey(id), kind, path, textOf(desired), textOf(live)]),
   );
-  const placeOf = ({ node }: DesiredNode) => `${node.role} ${node.address}`;
-  const imageOf = ({ image, schematic }: DesiredNode) => `${image} ${schematic?.id}`;
+  const placeOf = ({ node }: DesiredState) => `${node.role} ${node.address}`;
+  const imageOf = (side: DesiredState) => `${side.image} ${side.schematic?.id} ${listVersions(side)}`;
   const others = [placeOf, imageOf].flatMap((read) => (read(head) === read(base) ? [] : [read(head)]));
   return [...edits.map((edit) => JSON.stringify(edit)), ...others];
+}
+
+function compareBoth(head: DesiredState, base: DesiredState) {
+  return head.config && base.config ? compareConfigs(head.config, base.config) : [];
 }
 
 function withNote(diff: NodeDiff, note: Note): NodeDiff {

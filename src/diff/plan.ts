@@ -25,6 +25,8 @@ export interface Plan {
   readonly files?: readonly FileDiff[];
   /** Set if no settings describe the cluster. */
   readonly detected?: { readonly isOnlyCluster: boolean };
+  /** Git has no configs, so only the versions were compared. */
+  readonly isVersionsOnly?: boolean;
   readonly digest: PlanDigest;
   readonly notes: readonly Note[];
 }

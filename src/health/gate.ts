@@ -21,6 +21,7 @@ export type GateCode =
   | "check_not_run"
   | "config_invalid"
   | "config_not_in_effect"
+  | "config_owner"
   | "cordoned_by_other"
   | "credential_expiring"
   | "credential_role"

@@ -1,11 +1,12 @@
 /** What the gates need to know about an operation. */
 
 import type { Node, WorkerLimit } from "../desired/cluster/cluster.ts";
-import type { DesiredNode } from "../desired/config/desired-node.ts";
+import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { ConsentName } from "../shared/consents.ts";
 import { UserError } from "../shared/errors.ts";
 import { readInstallImage } from "../talos/images/image-reference.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { GateFinding } from "./gate.ts";
 import type { ClusterObservation } from "./observation.ts";
 
@@ -118,11 +119,11 @@ export interface DrainPolicy {
 }
 
 /** Reads the Talos version, image and schematic that the repository sets for a node. Works without resolved secrets. */
-export function desiredTarget({ config, schematic }: DesiredNode): NodeTarget {
-  const image = readImage(config);
+export function desiredTarget({ config, versions, schematic }: DesiredState): NodeTarget {
+  const image = config && readImage(config);
   const schematicId = image?.schematic ?? schematic?.id;
   return {
-    version: image?.tag,
+    version: image?.tag ?? versions?.talos?.version,
     image: image?.reference,
     schematicId,
     // The text describes the image only if both name the same schematic.
@@ -131,7 +132,7 @@ export function desiredTarget({ config, schematic }: DesiredNode): NodeTarget {
 }
 
 /** Reads the install image. An invalid one counts as missing, because the config's validation reports it. */
-function readImage(config: DesiredNode["config"]): ReturnType<typeof readInstallImage> {
+function readImage(config: MachineConfig): ReturnType<typeof readInstallImage> {
   try {
     return readInstallImage(config);
   } catch (error) {

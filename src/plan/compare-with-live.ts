@@ -1,13 +1,14 @@
 /** Renders and reads the nodes in parallel, resolves the secrets, then compares each node. */
 
 import pMap from "p-map";
-import type { Node } from "../desired/cluster/cluster.ts";
+import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import type { OptionalWorkers } from "../desired/cluster/optional-workers.ts";
-import { type Desired, desireNodes, resolveDesired } from "../desired/layouts/desire-nodes.ts";
+import { configsOf, type DesiredResult, desireStates, resolveDesired } from "../desired/layouts/desire-nodes.ts";
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
 import { markReferences } from "../desired/secrets/resolve-secrets.ts";
 import { type SecretStore, storesAt } from "../desired/secrets/secret-store.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
+import { withImageForNode } from "../diff/image-for-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
@@ -39,7 +40,7 @@ export async function compareWithLive(
   if (openAccess === undefined) throw new Error("a live plan needs access to nodes");
 
   const firstRendered = Promise.withResolvers<void>();
-  const building = desireNodes(cluster, nodes, context, desireOptions(ports, nodes.length, firstRendered.resolve));
+  const building = desireStates(cluster, nodes, context, desireOptions(ports, nodes.length, firstRendered.resolve));
   // If no node renders, don't contact nodes or stores.
   const isNeeded = await Promise.race([
     firstRendered.promise.then(() => true),
@@ -66,7 +67,8 @@ export async function compareWithLive(
     const readingOf = async (node: Node) =>
       readings[nodes.findIndex(({ name }) => name === node.name)] ?? liveNodes.read(node, context);
     const live = await readKeyHolder([...built, ...others], readingOf);
-    const desired = withKeys(resolved, { others, live, isProposed: request.defaultBranch !== undefined });
+    const withImages = resolved.map((result, index) => withImage(result, readings[index], cluster));
+    const desired = withKeys(withImages, { others, live, isProposed: request.defaultBranch !== undefined });
 
     const source = request.defaultBranch ? "proposed" : "trusted";
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), source);
@@ -87,12 +89,17 @@ export async function compareWithLive(
   }
 }
 
-const isBuilt = ({ kind }: Desired): boolean => kind === "built";
+const isBuilt = ({ kind }: DesiredResult): boolean => kind === "built";
 
-function markProposals(heads: readonly Desired[], trusted: readonly Desired[]): readonly Desired[] {
+function withImage(result: DesiredResult, reading: LiveReading | undefined, { factory }: Cluster): DesiredResult {
+  if (result.kind === "failed" || reading?.kind !== "read") return result;
+  return { ...result, desired: withImageForNode(result.desired, reading.live, factory) };
+}
+
+function markProposals(heads: readonly DesiredResult[], trusted: readonly DesiredResult[]): readonly DesiredResult[] {
   const mark = createProposalMarker(configsOf(trusted));
   return heads.map((result) => {
-    if (result.kind === "failed") return result;
+    if (result.kind === "failed" || result.desired.config === undefined) return result;
     return { ...result, desired: { ...result.desired, config: mark(result.desired.config) } };
   });
 }
@@ -102,7 +109,7 @@ function markProposals(heads: readonly Desired[], trusted: readonly Desired[]): 
  *
  * Rendering reads no secret, and a store never quotes one. So their messages can only quote the repository.
  */
-function renderedTexts(result: Desired): readonly string[] {
+function renderedTexts(result: DesiredResult): readonly string[] {
   const messages = result.kind === "failed" ? [result.error] : result.desired.notes;
   const texts = messages.flatMap(({ message, hint = "", location }) => [message, hint, location?.file ?? ""]);
   return result.kind === "failed" ? texts : [...texts, result.desired.node.address];
@@ -126,7 +133,7 @@ async function learnDefaultBranch(
 
   try {
     const { cluster, nodes, context } = await openBase(request.cluster, defaultBranch, ports, signal);
-    const built = await desireNodes(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
+    const built = await desireStates(cluster, nodes, context, { concurrency: concurrencyOf(ports) });
     for (const config of configsOf(built)) redactor.addSource(markReferences(config, stores), "trusted");
     if (!built.every(isBuilt)) redactor.hideUnknown();
     return { cluster, nodes, context, built };
@@ -138,12 +145,12 @@ async function learnDefaultBranch(
   }
 }
 
-type RenderedRevision = Revision & { readonly built: readonly Desired[] };
+type RenderedRevision = Revision & { readonly built: readonly DesiredResult[] };
 
 /** Marks the changes that the default branch would make too. */
 async function withPending(
   compared: readonly Compared[],
-  heads: readonly Desired[],
+  heads: readonly DesiredResult[],
   trusted: RenderedRevision,
   request: PlanRequest,
   stores: readonly SecretStore[],
@@ -176,14 +183,10 @@ async function withPending(
   );
 }
 
-function byName(desired: readonly Desired[]) {
+function byName(desired: readonly DesiredResult[]) {
   return new Map(
     desired.flatMap((result) => (result.kind === "built" ? [[result.name, result.desired] as const] : [])),
   );
-}
-
-function configsOf(desired: readonly Desired[]) {
-  return desired.flatMap((result) => (result.kind === "built" ? [result.desired.config] : []));
 }
 
 async function readLiveNodes(
@@ -202,7 +205,7 @@ async function readLiveNodes(
 }
 
 /** Reads a node's new schematic from the factory, if the repository has only its id. */
-async function lookUpSchematic(result: Desired, reading: LiveReading | undefined, lookUp: SchematicLookup) {
+async function lookUpSchematic(result: DesiredResult, reading: LiveReading | undefined, lookUp: SchematicLookup) {
   if (result.kind === "failed" || reading?.kind !== "read") return undefined;
 
   const { image = "", schematic } = result.desired;
@@ -212,7 +215,7 @@ async function lookUpSchematic(result: Desired, reading: LiveReading | undefined
 }
 
 function compareLiveNode(
-  result: Desired,
+  result: DesiredResult,
   reading: LiveReading | undefined,
   redactor: Redactor,
   schematic?: SchematicFacts,

@@ -3,7 +3,7 @@
  * A talhelper layout does so until the node has been upgraded, because an older Talos rejects a newer form.
  */
 
-import { type Desired, desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { type DesiredResult, desireStates } from "../desired/layouts/desire-nodes.ts";
 import { layoutOf } from "../desired/layouts/table.ts";
 import type { LiveReading } from "../diff/live-nodes.ts";
 import type { FileProblem, Note } from "../shared/errors.ts";
@@ -28,16 +28,16 @@ export function followsRunningVersion({ cluster, command }: PlanRequest): boolea
 export function desireForRunning(
   { command }: PlanRequest,
   { cluster, nodes, context }: Revision,
-  built: readonly Desired[],
+  built: readonly DesiredResult[],
   readings: readonly (LiveReading | undefined)[],
-): Promise<readonly Desired[]> {
-  const desire = async (forGit: Desired, index: number): Promise<Desired> => {
+): Promise<readonly DesiredResult[]> {
+  const desire = async (forGit: DesiredResult, index: number): Promise<DesiredResult> => {
     const reading = readings[index];
     if (reading?.kind !== "read") return forGit;
 
     const { version } = reading.live;
     const running = { ...context, runningVersion: version };
-    const [forNode = forGit] = await desireNodes(cluster, nodes.slice(index, index + 1), running, { concurrency: 1 });
+    const [forNode = forGit] = await desireStates(cluster, nodes.slice(index, index + 1), running, { concurrency: 1 });
 
     const problemNow = problemOf(forNode);
     const problemAfterUpgrade = problemOf(forGit);
@@ -51,11 +51,11 @@ export function desireForRunning(
   return Promise.all(built.map(desire));
 }
 
-function problemOf(result: Desired): FileProblem | undefined {
+function problemOf(result: DesiredResult): FileProblem | undefined {
   return result.kind === "failed" ? result.error : result.desired.notes.find(({ severity }) => severity === "error");
 }
 
-function withNote(result: Desired, note: Note): Desired {
+function withNote(result: DesiredResult, note: Note): DesiredResult {
   if (result.kind === "failed") return result;
   return { ...result, desired: { ...result.desired, notes: [...result.desired.notes, note] } };
 }

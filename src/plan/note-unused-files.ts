@@ -1,4 +1,5 @@
 import { belongsToNeighbor } from "../desired/cluster/neighbors.ts";
+import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { mayBeTalosFile, talosFileKind } from "../desired/config/talos-files.ts";
 import { versionsOf } from "../diff/files/compare-file.ts";
 import { noteVersionChange } from "../diff/note-version-change.ts";
@@ -7,6 +8,16 @@ import { noteUpgrades } from "./note-upgrades.ts";
 import type { Coverage } from "./offline/compare-by-file.ts";
 import { selectsAll } from "./open-revision.ts";
 import type { PlanRequest } from "./plan-request.ts";
+
+const unused = {
+  message: "No node reads this changed file, so the plan doesn't show it",
+  hint: "If the nodes should get it, add it to the settings on the default branch.",
+};
+
+const leftToOwner = {
+  message: "The plan compares only versions, so it doesn't show this changed file",
+  hint: "Apply the change with the tool that builds your configs.",
+};
 
 /** Names the changed Talos files that a live plan hasn't read. They reach no node, unless tuppr reads them. */
 export async function noteUnusedFiles(
@@ -29,9 +40,9 @@ export async function noteUnusedFiles(
       return [...versionsOf(change).flatMap(noteVersionChange), ...upgrades];
     }
 
-    const message = "No node reads this changed file, so the plan doesn't show it";
-    const hint = "If the nodes should get it, add it to the settings on the default branch.";
-    return [{ code: "file_unused", severity: "warning", message, hint, location: { file } }];
+    return [
+      { code: "file_unused", severity: "warning", ...(hasConfigs(cluster) ? unused : leftToOwner), location: { file } },
+    ];
   };
 
   const unread = changedPaths.filter((path) => !read.has(path) && !belongsToNeighbor(cluster, path));

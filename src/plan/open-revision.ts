@@ -2,7 +2,7 @@ import { selectNodes } from "../chatops/select-nodes.ts";
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import { openRenderContext, type RenderContext } from "../desired/config/open-render-context.ts";
-import { builtOf, type Desired, type DesireOptions, desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { builtOf, type DesiredResult, type DesireOptions, desireStates } from "../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import type { NodeConfigs } from "../diff/digest-plan.ts";
@@ -75,10 +75,10 @@ export function withoutUploads(
 ): PlanPorts {
   if (ports.factory === undefined || defaultBranch === undefined) return ports;
 
-  let rendering: Promise<readonly Desired[]> | undefined;
+  let rendering: Promise<readonly DesiredResult[]> | undefined;
   const submit: ImageFactory["submit"] = async (text, { signal }) => {
     rendering ??= openBase(cluster, defaultBranch, ports, signal).then((base) =>
-      desireNodes(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
+      desireStates(base.cluster, base.nodes, base.context, { concurrency: concurrencyOf(ports) }),
     );
     const schematics = (await rendering).flatMap(builtOf).map(({ schematic }) => schematic);
     const known = schematics.find((schematic) => schematic?.text === text);

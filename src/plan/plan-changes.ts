@@ -2,17 +2,22 @@
 
 import { findOptionalWorkers } from "../desired/cluster/optional-workers.ts";
 import { type RepositoryFiles, recordReads } from "../desired/cluster/repository-files.ts";
+import { hasConfigs } from "../desired/cluster/require-configs.ts";
+import { hasConfig } from "../desired/config/desired-node.ts";
 import { templateNotes } from "../desired/layouts/desire-nodes.ts";
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
+import type { NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
 import { budgetForNodes } from "../shared/diff-budget.ts";
-import { UserError } from "../shared/errors.ts";
+import { type Product, UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
+import { noteConfigOwner } from "./note-config-owner.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
 import { compareByFile, type FileComparison } from "./offline/compare-by-file.ts";
-import { compareWithBase } from "./offline/compare-with-base.ts";
+import { compareVersions } from "./offline/compare-versions.ts";
+import { type BaseComparison, compareWithBase } from "./offline/compare-with-base.ts";
 import {
   type Compared,
   chooseNodes,
@@ -61,6 +66,7 @@ export async function planChanges(
     uncompared: comparison.uncompared,
     files: comparison.files,
     detected: cluster.detected && { isOnlyCluster: !cluster.neighborPaths?.length },
+    isVersionsOnly: !hasConfigs(cluster) || undefined,
     digest: digestPlan({ revision: files.revision, command, nodes: configs }),
     notes: [...templateNotes(cluster, head.context), ...comparison.notes],
   };
@@ -92,11 +98,20 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
   const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor, optional);
 
   const coverage = coverageOf(compared, reads);
-  return { compared, notes: [...notes, ...(await noteUnusedFiles(request, coverage, head.context))] };
+  const unused = await noteUnusedFiles(request, coverage, head.context);
+  const owner = await noteConfigOwner(request.cluster, listUpgraded(coverage.nodes), head.context);
+  return { compared, notes: [...notes, ...unused, ...owner] };
+}
+
+function listUpgraded(diffs: readonly NodeDiff[]): readonly Product[] {
+  const products: Product[] = [];
+  if (diffs.some((diff) => "image" in diff && diff.image?.upgrade !== "none")) products.push("Talos");
+  if (diffs.some((diff) => diff.kind === "changed" && diff.kubernetes?.length)) products.push("Kubernetes");
+  return products;
 }
 
 function coverageOf(compared: readonly Compared[], reads: Planning["reads"]) {
-  const built = compared.flatMap(({ configs }) => configs.desired ?? []);
+  const built = compared.flatMap(({ configs }) => configs.desired ?? []).filter(hasConfig);
   return { nodes: compared.map(({ diff }) => diff), built, read: new Set(reads.keys()) };
 }
 
@@ -114,12 +129,14 @@ function readOptionalWorkers({ cluster }: PlanRequest, { nodes }: Revision) {
 
 async function compareOffline(planning: Planning, base: RepositoryFiles): Promise<Comparison> {
   const { request, head, ports, redactor, reads } = planning;
-  const { compared, notes, uncompared, placeholders } = await compareWithBase(
-    { ...request, base },
-    head,
-    ports,
-    redactor,
-  );
+  const {
+    compared = [],
+    notes,
+    uncompared = 0,
+    placeholders,
+  }: Partial<BaseComparison> & Pick<Comparison, "notes"> = hasConfigs(request.cluster)
+    ? await compareWithBase({ ...request, base }, head, ports, redactor)
+    : { notes: await compareVersions(request.cluster, { head: head.context.files, base }, head.context.signal) };
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
   const byFile = await compareByFile(request, coverage, head.context);

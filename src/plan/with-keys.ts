@@ -2,7 +2,7 @@
 
 import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import type { RenderContext } from "../desired/config/open-render-context.ts";
-import { builtOf, type Desired, desireNodes } from "../desired/layouts/desire-nodes.ts";
+import { builtOf, configsOf, type DesiredResult, desireStates } from "../desired/layouts/desire-nodes.ts";
 import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
 import { collectKeys } from "../diff/dangers/secret-rules.ts";
@@ -12,15 +12,18 @@ import type { MachineConfig } from "../talos/tree/machine-config.ts";
 
 interface KeySources {
   /** More configs from Git. For a pull request, those of the default branch. */
-  readonly others: readonly Desired[];
+  readonly others: readonly DesiredResult[];
   /** The live config of a control plane node, if one answers. */
   readonly live: readonly MachineConfig[];
   readonly isProposed: boolean;
 }
 
 /** Adds the cluster's keys to each node, and for a pull request the node's config on the default branch. */
-export function withKeys(nodes: readonly Desired[], { others, live, isProposed }: KeySources): readonly Desired[] {
-  const written = [...nodes, ...others].flatMap(builtOf).map(({ config }) => config);
+export function withKeys(
+  nodes: readonly DesiredResult[],
+  { others, live, isProposed }: KeySources,
+): readonly DesiredResult[] {
+  const written = configsOf([...nodes, ...others]);
   const keys = collectKeys(written, live);
   const configs = new Map(others.flatMap(builtOf).map(({ node, config }) => [node.name, config]));
 
@@ -32,12 +35,12 @@ export function withKeys(nodes: readonly Desired[], { others, live, isProposed }
 }
 
 /** Renders a control plane node if `built` has none, because only those have all keys. */
-export async function renderControlPlane(built: readonly Desired[], context: RenderContext, cluster: Cluster) {
+export async function renderControlPlane(built: readonly DesiredResult[], context: RenderContext, cluster: Cluster) {
   if (built.flatMap(builtOf).some(({ node }) => node.role === "controlplane")) return [];
 
   const nodes = await identifyNodes(cluster, context);
   const first = nodes.filter((node) => "role" in node && node.role === "controlplane").slice(0, 1);
-  return desireNodes(cluster, first, context, { concurrency: 1 });
+  return desireStates(cluster, first, context, { concurrency: 1 });
 }
 
 /**
@@ -45,7 +48,7 @@ export async function renderControlPlane(built: readonly Desired[], context: Ren
  *
  * @param read returns the reading that the plan has of a node, or else asks that node
  */
-export async function readKeyHolder(nodes: readonly Desired[], read: (node: Node) => Promise<LiveReading>) {
+export async function readKeyHolder(nodes: readonly DesiredResult[], read: (node: Node) => Promise<LiveReading>) {
   for (const { node } of nodes.flatMap(builtOf).filter(({ node }) => node.role === "controlplane")) {
     const reading = await read(node);
     try {

@@ -75,7 +75,7 @@ async function running(files: RepositoryFiles, off?: string): Promise<LiveNodes>
   return {
     async read({ name }) {
       const desired = configs.find((node) => node.name === name)?.desired;
-      if (desired === undefined || name === off) return silent;
+      if (desired?.config === undefined || name === off) return silent;
       const config = Buffer.from(encodeMachineConfig(desired.config, { secrets: "reveal" }));
       return { kind: "read", live: { ...facts, hostname: name, config } };
     },

@@ -6,7 +6,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { unknownLayoutName } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import { editsCommands, mayBuildConfigs } from "../../desired/config/talos-files.ts";
-import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
@@ -162,7 +162,7 @@ async function buildClusters(clusters: readonly Cluster[], { base, head: files }
     budgetForNodes((await clusterAt(cluster, base, { signal })).nodes.length);
 
     const { nodes, context } = await openOffline(cluster, files, {}, signal);
-    const results = await desireNodes(cluster, nodes, context, desireOptions({}, nodes.length));
+    const results = await desireStates(cluster, nodes, context, desireOptions({}, nodes.length));
     if (results.some(({ kind }) => kind === "failed")) isComplete = false;
     placeholders.push(...listPlaceholders(results));
   }

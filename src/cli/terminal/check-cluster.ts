@@ -3,7 +3,7 @@
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Cluster, JobSetting } from "../../desired/cluster/cluster.ts";
 import { parseJob } from "../../desired/config/parse-job.ts";
-import { type Desired, desireNodes, templateNotes } from "../../desired/layouts/desire-nodes.ts";
+import { type DesiredResult, desireStates, templateNotes } from "../../desired/layouts/desire-nodes.ts";
 import { discoverNodes } from "../../desired/layouts/discover-nodes.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { layoutOf } from "../../desired/layouts/table.ts";
@@ -17,7 +17,7 @@ import { errorLines, errorObject, formatNote } from "./show-error.ts";
 
 export interface ValidationFinding {
   readonly cluster: string;
-  readonly nodes: readonly Desired[];
+  readonly nodes: readonly DesiredResult[];
   /** Notes about the whole cluster. */
   readonly notes: readonly Note[];
 }
@@ -33,7 +33,7 @@ export async function checkCluster(
   const selectors = args.length === 0 ? ["all"] : args;
   const nodes = selectNodes(cluster.name, await identifyNodes(cluster, context), selectors);
 
-  const built = await desireNodes(cluster, nodes, context, {
+  const built = await desireStates(cluster, nodes, context, {
     concurrency: 8,
     onRendered: (node) => output.progress(`rendered ${node}`),
   });
@@ -51,7 +51,7 @@ export async function checkCluster(
  *
  * Not part of rendering, because the offline diff works without stores, and warns only of new dangers.
  */
-function withMoreNotes(node: Desired, { secrets }: Cluster): Desired {
+function withMoreNotes(node: DesiredResult, { secrets }: Cluster): DesiredResult {
   if (node.kind === "failed") return node;
 
   const { config, notes } = node.desired;
@@ -59,7 +59,7 @@ function withMoreNotes(node: Desired, { secrets }: Cluster): Desired {
     ...node,
     desired: {
       ...node.desired,
-      notes: [...notes, ...checkStores(config, secrets), ...warnOfBootDangers(node.desired)],
+      notes: [...notes, ...(config ? checkStores(config, secrets) : []), ...warnOfBootDangers(node.desired)],
     },
   };
 }
@@ -90,12 +90,12 @@ async function strayFiles(cluster: Cluster, { files }: Repository): Promise<read
 }
 
 /** Checks whether the node didn't render, or has a note that is an error. */
-export function hasFailed(node: Desired): boolean {
+export function hasFailed(node: DesiredResult): boolean {
   return node.kind === "failed" || node.desired.notes.some(({ severity }) => severity === "error");
 }
 
 /** Returns a node's notes. A node that didn't render has none. */
-export function notesOf(node: Desired): readonly Note[] {
+export function notesOf(node: DesiredResult): readonly Note[] {
   return node.kind === "built" ? node.desired.notes : [];
 }
 
@@ -104,18 +104,18 @@ export function describeFinding({ cluster, nodes, notes }: ValidationFinding) {
   return { cluster, nodes: nodes.map(describeNode), notes };
 }
 
-function describeNode(node: Desired) {
+function describeNode(node: DesiredResult) {
   if (node.kind === "built") return { name: node.name, ok: !hasFailed(node), notes: node.desired.notes };
   return { name: node.name, ok: false, error: errorObject(node.error) };
 }
 
 /** Formats a cluster's result for the terminal. `passed` is the label of a node without errors. */
 export function formatFinding({ cluster, nodes, notes }: ValidationFinding, color: boolean, passed = "ok"): string {
-  const details = (node: Desired) => {
+  const details = (node: DesiredResult) => {
     const notes = notesOf(node).map((note) => formatNote(note, color));
     return (node.kind === "failed" ? errorLines(node.error, { color, stack: false }) : notes).join("\n");
   };
-  const state = (node: Desired) =>
+  const state = (node: DesiredResult) =>
     hasFailed(node) ? paint("failed", "red", { color }) : paint(passed.padEnd(6), "green", { color });
 
   // Details that consecutive nodes share are printed once, below the last of them.

@@ -5,8 +5,3 @@ export function groupOf({ name, address }: Node): string | undefined {
   const ending = `-${address.match(/[\w.]+/g)?.join("-")}`;
   return name.endsWith(ending) ? name.slice(0, -ending.length) : undefined;
 }
-
-/** Checks whether an entry stands for all nodes of its role. Its address never resolves, so no command can reach it. */
-export function standsForRole({ address }: { readonly address?: string }): boolean {
-  return address?.endsWith(".invalid") ?? false;
-}

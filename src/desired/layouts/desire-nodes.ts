@@ -19,13 +19,16 @@ export type Desired<State extends DesiredState = DesiredNode> =
   | { readonly kind: "built"; readonly name: string; readonly desired: State }
   | { readonly kind: "failed"; readonly name: string; readonly error: UserError };
 
+/** A result that may have only versions. */
+export type DesiredResult = Desired<DesiredState>;
+
 /** Returns a node's desired state as a list for `flatMap`. It is empty if the node has failed. */
 export function builtOf<State extends DesiredState>(result: Desired<State>): readonly State[] {
   return result.kind === "built" ? [result.desired] : [];
 }
 
 /** Lists the configs that could be built. */
-export function configsOf(results: readonly Desired<DesiredState>[]): readonly MachineConfig[] {
+export function configsOf(results: readonly DesiredResult[]): readonly MachineConfig[] {
   return results.flatMap(builtOf).flatMap(({ config }) => config ?? []);
 }
 
@@ -46,7 +49,7 @@ export function desireNodes(...args: Arguments): Promise<readonly Desired[]> {
 }
 
 /** Reads what Git says about each node: its config as `desireNodes` does, or else its versions. */
-export async function desireStates(...args: Arguments): Promise<readonly Desired<DesiredState>[]> {
+export async function desireStates(...args: Arguments): Promise<readonly DesiredResult[]> {
   if (hasConfigs(args[0])) return desireNodes(...args);
   return desireEach((await import("./versions/desire-versions.ts")).desireVersions, ...args);
 }

@@ -1,7 +1,7 @@
 /** What a node has and what it will get come in. The changes that need consent or grant access go out. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import type { DesiredNode, DesiredState } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
 import { imagePlace } from "../../talos/images/kubernetes-images.ts";
@@ -69,7 +69,7 @@ export function findDangers(node: Node, current: CurrentNode, change: NodeConfig
  * @param fromFactory what the factory says about the image's schematic, if the repository lacks it
  */
 export function findDesiredDangers(
-  { node, config, image, schematic, keys, trusted }: DesiredNode,
+  { node, config, image, schematic, keys, trusted }: DesiredState,
   current: CurrentNode,
   differs: { readonly config: boolean; readonly image: boolean },
   fromFactory?: SchematicFacts,
@@ -80,7 +80,7 @@ export function findDesiredDangers(
     image: differs.image ? image : undefined,
     schematic: describesImage ? schematic?.text : fromFactory?.schematic,
     schematicProblem: fromFactory?.schematicProblem,
-    bootConfig: config,
+    bootConfig: config ?? current.config,
     keys,
     trusted,
   });
@@ -93,7 +93,8 @@ export function findGrantsOfNew(desired: DesiredNode, peer: Pick<CurrentNode, "c
 }
 
 /** Warns of what can break a machine's boot, where there is no earlier config to compare with. */
-export function warnOfBootDangers({ node, config }: Pick<DesiredNode, "node" | "config">): readonly Note[] {
+export function warnOfBootDangers({ node, config }: Pick<DesiredState, "node" | "config">): readonly Note[] {
+  if (config === undefined) return [];
   return findConfigDangers(node.role, { live: { ...config, documents: [] }, desired: config, hostname: node.name })
     .filter(({ rule }) => rule.consent === "boot")
     .map(explainDanger);

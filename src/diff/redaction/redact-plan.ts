@@ -43,6 +43,7 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
     command: text(plan.command),
     mode: plan.mode,
     detected: plan.detected,
+    isVersionsOnly: plan.isVersionsOnly,
     uncompared: plan.uncompared,
     nodes: plan.nodes.map(redact),
     files: plan.files?.map((file) => redactFile(file, secrets)),

@@ -91,7 +91,7 @@ export interface SafeFileDiff extends Pick<FileDiff, "kind" | "content" | "progr
   readonly notes: readonly SafeNote[];
 }
 
-export interface SafePlan extends Pick<Plan, "detected" | "uncompared"> {
+export interface SafePlan extends Pick<Plan, "detected" | "isVersionsOnly" | "uncompared"> {
   readonly cluster: SafeText;
   readonly revision: SafeText;
   readonly command: SafeText;

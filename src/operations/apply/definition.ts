@@ -1,5 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
+import { requireConfigs } from "../../desired/cluster/require-configs.ts";
 import { compareImages } from "../../diff/compare-images.ts";
 import { expectEffects } from "../../diff/effects.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
@@ -31,6 +32,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
   async plan(spec, inputs, ports, abortable) {
     const { command, cluster } = spec;
     const { bound, observation } = inputs;
+    requireConfigs(cluster);
 
     return planNodes(spec, inputs, ports, abortable, {
       planNode: (node, known) =>
@@ -53,7 +55,7 @@ export const applyOperation: OperationDefinition<OperationCommandOf<"apply">> = 
 
 function configChange(node: Node, known: NodeInputs): ConfigChange {
   const { diff, configs } = known;
-  if (configs?.desired === undefined || configs.live === undefined) throw unread(node);
+  if (configs?.desired?.config === undefined || configs.live === undefined) throw unread(node);
 
   const documents = diff?.kind === "changed" ? diff.documents : [];
   const awaitsImage = compareImages(configs.desired, configs.live).upgrade !== "none";

@@ -60,7 +60,7 @@ export function openOperation(context: Omit<OperationContext, "progress">): Oper
   const { plan, ports } = context;
   const { redactor, configs, findings, nodes, stages } = plan.prepared;
   // From now on, the nodes' errors and logs can quote the desired configs.
-  for (const { desired } of configs) if (desired) redactor.learn(desired.config);
+  for (const { desired } of configs) if (desired?.config) redactor.learn(desired.config);
 
   const initial: OperationProgress = {
     ...headerOf(context),

@@ -3,6 +3,7 @@
 import type { OperationCommand } from "../../chatops/command.ts";
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { errorsFirst } from "../../health/gate.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
@@ -64,8 +65,8 @@ async function readInputs(
   ports: PreparePorts,
   { signal, lock: knownLock }: Abortable & { readonly lock?: LockReading },
 ): Promise<PlanInputs & { readonly lock: LockReading; readonly attendance: Attendance }> {
-  const { traits } = definition;
   const { command, cluster } = spec;
+  const traits = hasConfigs(cluster) ? definition.traits : { ...definition.traits, appliesConfig: false };
   const { access, runner, ...planPorts } = ports;
 
   const revision = await openRevision(cluster, spec.files, withoutUploads(planPorts, spec), signal);

@@ -47,7 +47,7 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
   const live = configs.flatMap(({ desired, live }) =>
     desired && live ? parseLiveConfig(desired.node, live).config.documents : [],
   );
-  const desired = configs.flatMap((node) => node.desired?.config.documents ?? []);
+  const desired = configs.flatMap((node) => node.desired?.config?.documents ?? []);
   return { live: { documents: live }, desired: { documents: desired } };
 }
 

@@ -33,7 +33,7 @@ export function createJobRedactor(
   return async (lines, abortable) => {
     const unread = () => nodes.filter(({ name }) => !live.has(name));
     await Promise.all(unread().map((node) => readLive(node, abortable).catch(ignoreUserError)));
-    const unknown = unread().find(({ name }) => planned.get(name)?.desired === undefined);
+    const unknown = unread().find(({ name }) => planned.get(name)?.desired?.config === undefined);
     if (unknown !== undefined) return { kind: "withheld", node: unknown.name };
 
     for (const config of [...live.values(), ...desired]) redactor.learn(config);

@@ -1,4 +1,4 @@
-import { builtOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
+import { configsOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
@@ -26,7 +26,7 @@ export async function gateNewAccess(
   const current = { config: live?.config ?? { documents: [] }, schematic: live?.schematic };
 
   const others = await renderControlPlane([machine], context, cluster);
-  const written = others.flatMap(builtOf).map(({ config }) => config);
+  const written = configsOf(others);
   const grants = findGrantsOfNew({ ...machine.desired, keys: collectKeys(written, [current.config]) }, current);
   return gateGrants(
     grants.map((grant) => ({ ...grant, node })),

@@ -34,14 +34,15 @@ export function openSigner(configs: readonly NodeConfigs[]): Signer | undefined 
 
   const { parts } = digestPlan({ revision: "", command: "", nodes });
   const desired = nodes.map(({ name, desired: rendered }) => {
-    const secrets = rendered?.config.documents.map(({ root }) => secretValues(root));
+    const secrets = rendered?.config?.documents.map(({ root }) => secretValues(root));
     return [
       name,
       rendered?.node.role,
       rendered?.node.address,
       parts[`desired/${name}`],
       secrets,
-      rendered?.image,
+      // Without a config, the image depends on the node, which may be off.
+      rendered?.config && rendered.image,
       rendered?.schematic?.id,
     ];
   });

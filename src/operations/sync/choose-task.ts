@@ -9,14 +9,14 @@ import { retryNode } from "../execution/poll.ts";
 import type { Round } from "../state/operation-record.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { type UpgradeTarget, upgradeNode } from "../upgrade/upgrade-node.ts";
-import { configChangeOf, type NodeGap, timeConfig } from "./node-goal.ts";
+import { configChangeOf, type NodeGap, replacesStaged, timeConfig } from "./node-goal.ts";
 
 /** Chooses a node's work in a round: a Talos upgrade, a config change, or both with one reboot. */
 export async function chooseSyncTask(round: Round, gap: NodeGap): Promise<NodeTask> {
   const { desired, target, facts, rebootMode } = gap;
   const awaitsImage = round.kind !== "nodes" && target !== undefined && !runsTarget(facts, target);
   const change = configChangeOf(gap, awaitsImage);
-  const noChange = { ...change, config: change.live, unchanged: true, changes: [], unsaved: facts.stagedConfig };
+  const noChange = { ...change, config: change.live, unchanged: true, changes: [], unsaved: replacesStaged(gap) };
   const hasPendingInstall = pendingInstall(facts) !== undefined;
 
   if (round.kind === "talos" && target !== undefined) {

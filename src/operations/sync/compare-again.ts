@@ -1,10 +1,12 @@
 /** The last step of a sync: a new diff, because a node can change after it was processed. */
+
 import { compareConfigs } from "../../diff/compare-configs.ts";
+import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { UserError } from "../../shared/errors.ts";
 import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
-import type { NodeGap, NodeGoal } from "./node-goal.ts";
+import { type NodeGap, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { readGaps } from "./read-gaps.ts";
 
 /**
@@ -50,10 +52,11 @@ function findDifference(gap: NodeGap, withKubernetes: boolean): string | undefin
     return `${name} runs another image, with Talos ${facts.version}`;
   if (target !== undefined && pending !== undefined) return describePending(name, pending);
   if (documents.length > 0) return `${name} has another config`;
-  if (facts.stagedConfig) return `${name} has another config on disk`;
+  if (replacesStaged(gap)) return `${name} has another config on disk`;
   return withKubernetes && hasOtherKubernetes(gap) ? `${name} has another Kubernetes version` : undefined;
 }
 
 function hasOtherKubernetes({ desired, config }: NodeGap): boolean {
+  if (desired.config === undefined) return compareKubernetes(desired, config).some(({ live }) => live !== undefined);
   return compareConfigs(desired.config, config).length > 0;
 }

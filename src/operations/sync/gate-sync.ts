@@ -16,6 +16,7 @@ import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import { checkRemoved, gateUpgrade } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { kubernetesTraits } from "../upgrade-kubernetes/traits.ts";
+import { replacesStaged } from "./node-goal.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
 /** Checks the Talos version step that each node takes in each round. */
@@ -27,6 +28,21 @@ export function gateTalosRounds(
   return forecasts.flatMap(({ gap: { desired, facts }, task }) =>
     gateTalosPath(desired.node.name, facts, task?.intent.target?.version ?? facts.version, intent, nodes),
   );
+}
+
+/** Refuses to change a node on which another tool has staged a config. The plan can't show it, and must not drop it. */
+export function gateStagedByOthers(forecasts: readonly Forecast[]): readonly GateFinding[] {
+  const staged = forecasts.filter(
+    ({ gap, task }) => gap.facts.stagedConfig && !replacesStaged(gap) && !task?.unchanged,
+  );
+  return [...new Set(staged.map(({ gap }) => gap.desired.node.name))].map((node) => ({
+    code: "staged_config",
+    severity: "error",
+    message: `${node} has a different config on disk, which this plan can't show`,
+    evidence: [],
+    hint: `Run \`reboot ${node}\` first, which activates that config.`,
+    node,
+  }));
 }
 
 /** Checks that the first Kubernetes round can start, and that no round removes a feature that is in use. */
@@ -66,7 +82,10 @@ export async function gateKubernetesRounds(
     const known = group.map(async ({ gap: { desired, documents } }) => ({
       node: desired.node.name,
       facts: await access.nodes.components(desired.node, { signal }),
-      nextConfig: documents.length === 0 ? encodeMachineConfig(desired.config, { secrets: "redact" }) : undefined,
+      nextConfig:
+        desired.config && documents.length === 0
+          ? encodeMachineConfig(desired.config, { secrets: "redact" })
+          : undefined,
     }));
     findings.push(...(await checkRemoved(from, to, await Promise.all(known), access.kubernetes, { signal })));
     from = to;

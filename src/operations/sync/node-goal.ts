@@ -1,7 +1,7 @@
 /** Compares a node with the repository, and decides when its config can be applied. */
 
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
-import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import { type DesiredNode, type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
 import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
@@ -28,7 +28,7 @@ import { withImage } from "../upgrade-kubernetes/patch-image.ts";
 
 /** What the repository says about a node. */
 export interface NodeGoal {
-  readonly desired: DesiredNode;
+  readonly desired: DesiredState;
   /** Undefined if the config has no install image. */
   readonly target: UpgradeTarget | undefined;
   readonly rebootMode: RebootMode;
@@ -41,7 +41,7 @@ export interface NodeGoal {
 export interface NodeGap extends NodeGoal {
   readonly facts: NodeFacts;
   readonly live: LiveNode;
-  /** The desired config with the live Kubernetes versions. Only a Kubernetes upgrade changes those. */
+  /** The desired config with the live Kubernetes versions, or the live config if Git has none. */
   readonly config: MachineConfig;
   readonly documents: readonly DocumentDiff[];
 }
@@ -55,9 +55,20 @@ export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObse
   const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
   const liveConfig = parseLiveConfig(node, live).config;
 
-  const restoresImages = goal.isDamaged && canRestoreImages(goal.desired, liveConfig, observation);
-  const config = restoresImages ? goal.desired.config : keepKubernetes(goal.desired, liveConfig, observation);
+  const config = chooseConfig(goal, liveConfig, observation);
   return { ...goal, facts, live, config, documents: compareConfigs(config, liveConfig) };
+}
+
+function chooseConfig({ desired, isDamaged }: NodeGoal, live: MachineConfig, observation: ClusterObservation) {
+  if (!hasConfig(desired)) return live;
+  return isDamaged && canRestoreImages(desired, live, observation)
+    ? desired.config
+    : keepKubernetes(desired, live, observation);
+}
+
+/** Checks for another config on disk that the repository's replaces. One that another tool has staged is left alone. */
+export function replacesStaged({ desired, facts }: NodeGap): boolean {
+  return facts.stagedConfig && hasConfig(desired);
 }
 
 /**
@@ -133,15 +144,13 @@ export function imageIn(config: MachineConfig, component: Component): string | u
  * Turns a gap into the change that is sent to the node. Its config has the secrets in plain text.
  * @param awaitsImage the node gets the desired image only later
  */
-export function configChangeOf(
-  { desired, config, live, documents, facts }: NodeGap,
-  awaitsImage: boolean,
-): ConfigChange {
+export function configChangeOf(gap: NodeGap, awaitsImage: boolean): ConfigChange {
+  const { desired, config, live, documents, facts } = gap;
   return {
     config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
     live: live.config,
     unchanged: documents.length === 0,
-    unsaved: documents.length === 0 && facts.stagedConfig,
+    unsaved: documents.length === 0 && replacesStaged(gap),
     reboot: forecastReboot(documents, facts.version),
     changes: listChanges(documents),
     restarts: forecastRestarts(documents, desired.node.role),

@@ -46,8 +46,8 @@ import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts"
 import { type DesiredImage, lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts";
 import { gateInactiveSync } from "./gate-inactive.ts";
-import { gateCanary, gateKubernetesRounds, gateTalosRounds, gateWindow } from "./gate-sync.ts";
-import { findGap, imageIn, type NodeGap, type NodeGoal } from "./node-goal.ts";
+import { gateCanary, gateKubernetesRounds, gateStagedByOthers, gateTalosRounds, gateWindow } from "./gate-sync.ts";
+import { findGap, imageIn, type NodeGap, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { type Forecast, forecastTasks, nodesFirst, planRounds } from "./plan-rounds.ts";
 import { runRounds, type SyncPlan } from "./run-rounds.ts";
 import { sourceOfSync } from "./source-of-sync.ts";
@@ -141,7 +141,7 @@ async function findWork(spec: SyncSpec, inputs: PlanInputs, lookUp: SchematicLoo
     isDisruptive: kubernetes.target !== undefined || steps.some(({ disrupts }) => disrupts),
     stayUp: planned.filter((task) => !task.intent.disrupts).map((task) => task.intent.node.name),
     /** The nodes that run the desired config, but have another one staged. */
-    unsaved: gaps.filter((gap) => gap.facts.stagedConfig && gap.documents.length === 0).map((gap) => gap.desired),
+    unsaved: gaps.filter((gap) => replacesStaged(gap) && gap.documents.length === 0).map((gap) => gap.desired),
     findings: [
       ...blocked.flatMap((task) => (task.blocked ? [unplannable(task.intent.node.name, task.blocked)] : [])),
       ...kubernetes.findings,
@@ -164,6 +164,7 @@ async function gateWork(
 ): Promise<readonly GateFinding[]> {
   return [
     ...gateInactiveSync(ordered.map(({ name }) => [name, forecastsOf(name, forecasts)])),
+    ...gateStagedByOthers(forecasts),
     ...gateTalosRounds(forecasts, intent, observation),
     ...(await gateConfigs(bound, { upgrades: true })),
     ...gateTalosLimits(spec, steps, observation),

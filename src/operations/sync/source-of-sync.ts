@@ -19,9 +19,10 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
   if (source === undefined) return undefined;
 
   const { desired, live } = source;
-  const configs = { live: parseLiveConfig(desired.node, live).config, desired: desired.config };
+  const liveConfig = parseLiveConfig(desired.node, live).config;
+  const configs = desired.config && { live: liveConfig, desired: desired.config };
   // The dry run reaches admission webhooks before any approval, so it gets the live image with only a new version.
-  const image = imageIn(configs.live, "kube-proxy");
+  const image = imageIn(liveConfig, "kube-proxy");
   const sourceSteps = steps.filter((step) => step.desired === desired);
   const passes = sourceSteps.map(({ version, facts, documents }) => ({
     proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),

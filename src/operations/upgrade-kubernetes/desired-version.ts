@@ -1,15 +1,22 @@
-import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import { type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
 import { componentsOf, readVersion } from "../../diff/compare-kubernetes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { imagePlace } from "../../talos/images/kubernetes-images.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 
 /**
- * Reads the Kubernetes version from the desired configs.
+ * Reads the Kubernetes version from the file that the settings name, or from the desired configs.
  * @throws UserError `config_invalid` unless all images name the same one
  */
-export function desiredKubernetesVersion(nodes: readonly DesiredNode[]): string {
-  const images = nodes.flatMap((desired) =>
+export function desiredKubernetesVersion(nodes: readonly DesiredState[]): string {
+  const versions = nodes[0]?.versions;
+  if (versions?.kubernetes !== undefined) return versions.kubernetes.version;
+  if (versions !== undefined) {
+    const hint = "Set versions.kubernetes, or name the version, as in `upgrade-k8s v1.35.4`.";
+    throw new UserError("The settings name no Kubernetes version", { code: "version_invalid", hint });
+  }
+
+  const images = nodes.filter(hasConfig).flatMap((desired) =>
     componentsOf(desired).map((component) => {
       const { title, node } = imagePlace(desired.config, component);
       const version = readVersion(node) ?? "not set";

@@ -3,7 +3,8 @@
 import pMap from "p-map";
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { type Desired, desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
+import { builtOf, type DesiredResult, desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
@@ -100,9 +101,9 @@ export async function prepareKubernetes(
   };
 }
 
-const desire = ({ cluster, nodes, context }: Revision) => desireNodes(cluster, nodes, context, { concurrency: 4 });
+const desire = ({ cluster, nodes, context }: Revision) => desireStates(cluster, nodes, context, { concurrency: 4 });
 
-function requireBuilt(result: Desired) {
+function requireBuilt(result: DesiredResult) {
   if (result.kind === "failed") throw result.error;
   return result.desired;
 }
@@ -258,22 +259,24 @@ function withManifests(plans: readonly KubernetesNodePlan[], summary: string): r
 async function compareWithRepository(
   plan: KubernetesPlan,
   { files, cluster }: KubernetesSpec,
-  desired: readonly Desired[],
+  desired: readonly DesiredResult[],
   { access: _, runner: _runner, ...ports }: PreparePorts,
   signal: AbortSignal,
 ) {
   const render: RepositorySources["render"] = async (...edited) => desire(await openRevision(...edited, ports, signal));
   const suggestion = await suggestChange(plan, { cluster, files, desired, render });
+  const namesVersion = hasConfigs(cluster) || desired.flatMap(builtOf).some(({ versions }) => versions?.kubernetes);
+  if (!namesVersion) return { suggestion, notes: [], repositoryNote: "no version was read from the repository" };
   if (suggestion === undefined) return { suggestion, notes: [], repositoryNote: "the repository is up to date" };
 
-  const places = outdatedImages(plan, desired).map(({ path, before, file, line }) => {
+  const places = outdatedImages(plan, cluster, desired).map(({ path, before, file, line }) => {
     const where = file === undefined ? "" : ` (${file}${line === undefined ? "" : `:${line}`})`;
     return `${path} is ${before ?? "not set"}${where}`;
   });
   const note: GateFinding = {
     code: "repository_behind",
     severity: "warning",
-    message: `The repository doesn't have ${plan.to} yet: apply is refused until it does`,
+    message: `The repository doesn't have ${plan.to} yet${hasConfigs(cluster) ? ": apply is refused until it does" : ""}`,
     evidence: [...new Set(places)],
     hint: "Commit the suggested change after the upgrade.",
   };

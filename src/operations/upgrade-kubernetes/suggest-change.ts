@@ -1,9 +1,13 @@
 /** Finds the lines in the repository that have to change after a Kubernetes upgrade. */
+
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
+import type { DesiredVersion } from "../../desired/config/desired-node.ts";
 import { valueFiles } from "../../desired/config/node-variables.ts";
-import type { Desired } from "../../desired/layouts/desire-nodes.ts";
+import { builtOf, type DesiredResult } from "../../desired/layouts/desire-nodes.ts";
+import { asRelease } from "../../desired/layouts/versions/read-versions.ts";
 import { imageOf, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -13,9 +17,9 @@ import type { KubernetesPlan } from "./plan-kubernetes.ts";
 export interface RepositorySources {
   readonly cluster: Cluster;
   readonly files: RepositoryFiles;
-  readonly desired: readonly Desired[];
+  readonly desired: readonly DesiredResult[];
   /** Renders an edited repository, to verify a suggestion. */
-  render(cluster: Cluster, files: RepositoryFiles): Promise<readonly Desired[]>;
+  render(cluster: Cluster, files: RepositoryFiles): Promise<readonly DesiredResult[]>;
 }
 
 export interface OutdatedImage {
@@ -29,10 +33,15 @@ export interface OutdatedImage {
 }
 
 /** Lists the planned images that the repository doesn't set to the target version. */
-export function outdatedImages({ to, nodes }: KubernetesPlan, desired: readonly Desired[]): readonly OutdatedImage[] {
-  const configs = new Map(
-    desired.map((result) => [result.name, result.kind === "built" ? result.desired.config : undefined]),
-  );
+export function outdatedImages(
+  { to, nodes }: KubernetesPlan,
+  cluster: Cluster,
+  desired: readonly DesiredResult[],
+): readonly OutdatedImage[] {
+  const states = desired.flatMap(builtOf);
+  if (!hasConfigs(cluster)) return outdatedVersion(to, states[0]?.versions?.kubernetes);
+
+  const configs = new Map(states.map(({ node, config }) => [node.name, config]));
   return nodes.flatMap(({ intent: { node }, targets }) =>
     targets.flatMap(({ component, image }): readonly OutdatedImage[] => {
       const config: MachineConfig = configs.get(node.name) ?? { documents: [] };
@@ -46,6 +55,12 @@ export function outdatedImages({ to, nodes }: KubernetesPlan, desired: readonly 
   );
 }
 
+function outdatedVersion(to: string, written: DesiredVersion | undefined): readonly OutdatedImage[] {
+  if (written === undefined || written.version === to) return [];
+  const { version, location } = written;
+  return [{ path: "versions.kubernetes", before: version, after: to, ...location }];
+}
+
 /**
  * Suggests the edits that bring the repository to the new version, and lists the values that they don't reach.
  * @returns undefined if the repository is up to date
@@ -54,14 +69,17 @@ export async function suggestChange(
   plan: KubernetesPlan,
   repository: RepositorySources,
 ): Promise<SuggestedChange | undefined> {
-  const outdated = outdatedImages(plan, repository.desired);
+  const outdated = outdatedImages(plan, repository.cluster, repository.desired);
   if (outdated.length === 0) return undefined;
 
   const changes = await findChanges(plan.to, outdated, repository);
-  const remaining = outdatedImages(plan, await tryChanges(plan.to, changes, outdated, repository));
+  const remaining = outdatedImages(plan, repository.cluster, await tryChanges(plan.to, changes, outdated, repository));
   const values = new Map(remaining.map(({ path, after }) => [`${path} ${after}`, { path, value: after }]));
   return { changes, unplaced: [...values.values()] };
 }
+
+/** A value is an image, or only its version. */
+const versionIn = (value: string | undefined) => versionOf(value) ?? asRelease(value);
 
 type Change = SuggestedChange["changes"][number];
 
@@ -89,7 +107,7 @@ async function findChanges(
   };
 
   for (const { file, line, before: value } of outdated) {
-    const old = versionOf(value);
+    const old = versionIn(value);
     if (file === undefined || line === undefined || old === undefined) continue;
 
     const written = (await linesOf(file))[line - 1] ?? "";
@@ -110,7 +128,7 @@ async function findChanges(
 }
 
 /** Lists the files that a node's config was rendered from. */
-function filesOf(result: Desired): readonly string[] {
+function filesOf(result: DesiredResult): readonly string[] {
   if (result.kind === "failed") return [];
 
   const found = new Set<string>();
@@ -119,7 +137,7 @@ function filesOf(result: Desired): readonly string[] {
     if (node.kind === "list") for (const item of node.items) walk(item);
     if (node.kind === "map") for (const item of node.entries.values()) walk(item);
   };
-  for (const { root } of result.desired.config.documents) walk(root);
+  for (const { root } of result.desired.config?.documents ?? []) walk(root);
   return [...found];
 }
 
@@ -148,7 +166,7 @@ async function tryChanges(
   changes: readonly Change[],
   outdated: readonly OutdatedImage[],
   { cluster, files, render }: RepositorySources,
-): Promise<readonly Desired[]> {
+): Promise<readonly DesiredResult[]> {
   const changed: RepositoryFiles = {
     revision: files.revision,
     read: async (path, options) => {
@@ -161,7 +179,7 @@ async function tryChanges(
   const settings = changes.filter(({ file }) => file === defaultSettingsPath);
   if (settings.length === 0) return render(cluster, changed);
 
-  const old = new Set(outdated.flatMap(({ before }) => versionOf(before) ?? []));
+  const old = new Set(outdated.flatMap(({ before }) => versionIn(before) ?? []));
   const replaceIn = <T>(values: Readonly<Record<string, T | string>>): Readonly<Record<string, T | string>> =>
     Object.fromEntries(
       Object.entries(values).map(([name, value]) => {

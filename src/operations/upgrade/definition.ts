@@ -35,7 +35,10 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
 function withoutConfig(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
   if (node.kind !== "changed") return node;
 
-  const { documents: _documents, reboot: _reboot, ...rest } = node;
+  const { documents, reboot: _reboot, ...rest } = node;
+  // Only the Kubernetes version differs, which has a note of its own.
+  if (documents.length === 0) return { ...rest, kind: "unchanged" };
+
   const message = "upgrade doesn't apply the config, so it will still differ from the repository";
   return {
     ...rest,

@@ -1,13 +1,13 @@
 /** Chooses the image that a node is upgraded to. */
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import type { DesiredState } from "../../desired/config/desired-node.ts";
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
+import { imageForNode } from "../../diff/image-for-node.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import { installerImage, isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
+import { isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
 import { formatTalosVersion, parseTalosVersion } from "../../talos/images/talos-version.ts";
-import { schematicId } from "../../talos/schematic/schematic-id.ts";
 import type { UpgradeTarget } from "../steps/boot-entries.ts";
 
 /**
@@ -28,44 +28,32 @@ export function upgradeTarget(
   if (given !== undefined) return targetOf(given, `The image for ${name}`, facts.schematic, facts.schematicId);
 
   const target = configs?.desired && desiredUpgrade(configs.desired);
-  if (target === undefined) {
-    throw new UserError(`Cannot upgrade ${name}: its config has no install image`, {
-      code: "config_invalid",
-      hint: "Set machine.install.image, or run `<command> --version <version>`.",
-    });
-  }
-  return target;
+  if (target !== undefined) return target;
+
+  const [reason, setting] = configs?.desired?.versions
+    ? ["the settings name no Talos version", "versions.talos"]
+    : ["its config has no install image", "machine.install.image"];
+  const hint = `Set ${setting}, or run \`<command> --version <version>\`.`;
+  throw new UserError(`Cannot upgrade ${name}: ${reason}`, { code: "config_invalid", hint });
 }
 
 /**
  * Returns the target that the desired config names, or undefined if it has no install image.
  * @throws UserError `config_invalid` if the image's tag isn't a Talos version
  */
-export function desiredUpgrade({ node, image, schematic }: DesiredNode): UpgradeTarget | undefined {
+export function desiredUpgrade({ node, image, schematic }: DesiredState): UpgradeTarget | undefined {
   if (image === undefined) return undefined;
   return targetOf(image, `The install image of ${node.name}`, schematic?.text, schematic?.id);
 }
 
 /** Builds the installer image of a version. Keeps the node's schematic, and so its extensions. */
-function imageAtVersion(
-  version: string,
-  factory: string,
-  { platform, secureBoot, schematicId: booted }: NodeFacts,
-): string {
+function imageAtVersion(version: string, factory: string, facts: NodeFacts): string {
   const parsed = parseTalosVersion(version);
   if (parsed === undefined) {
     throw new UserError("Cannot upgrade: invalid version", { code: "input_invalid", hint: "Write it as v1.13.9." });
   }
 
-  const schematic = booted ?? plainSchematic();
-  return installerImage({ factory, schematic, platform, secureBoot, version: formatTalosVersion(parsed) });
-}
-
-/** Returns the schematic id of Talos without extensions. */
-function plainSchematic(): string {
-  const identity = schematicId("customization: {}\n", { file: "schematic" });
-  if (identity.kind === "needs-factory") throw new Error("the empty schematic has an id");
-  return identity.id;
+  return imageForNode(formatTalosVersion(parsed), factory, facts);
 }
 
 /** Reads the version and schematic id from an image. The schematic's `text` is added if `textId` is that id. */

@@ -2,7 +2,13 @@
 
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { builtOf, type Desired, desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import {
+  builtOf,
+  configsOf,
+  type Desired,
+  type DesiredResult,
+  desireNodes,
+} from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
@@ -109,8 +115,8 @@ async function findWrittenErrors(results: readonly Desired[], { context }: Revis
 }
 
 /** Lists the names of the placeholders in the configs that could be built. */
-export function listPlaceholders(results: readonly Desired[]): readonly string[] {
-  const documents = results.flatMap(builtOf).flatMap(({ config }) => config.documents);
+export function listPlaceholders(results: readonly DesiredResult[]): readonly string[] {
+  const documents = configsOf(results).flatMap((config) => config.documents);
   const namesIn = (root: ConfigNode) => {
     checkBudget();
     return scalarsOf(root).flatMap(({ text }) => placeholderNames(text));

@@ -5,7 +5,7 @@ import { type Cluster, checkJobsOf, type Node } from "../../desired/cluster/clus
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
-import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { effectNames } from "../../diff/effects.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
@@ -138,10 +138,10 @@ async function readTargets(
   context: RenderContext,
   redactor: Redactor,
 ): Promise<ReadonlyMap<string, NodeTarget>> {
-  const built = await desireNodes(cluster, nodes, context, { concurrency });
+  const built = await desireStates(cluster, nodes, context, { concurrency });
   const targets = built.flatMap((result): [string, NodeTarget][] => {
     if (result.kind === "failed") return [];
-    redactor.addSource(result.desired.config, "proposed");
+    if (result.desired.config) redactor.addSource(result.desired.config, "proposed");
     return [[result.name, desiredTarget(result.desired)]];
   });
   return new Map(targets);

@@ -124,7 +124,10 @@ function linkPlaces(locations: readonly SafeLocation[], plan: SafePlan, context:
 export function composeTable(plan: SafePlan, pending?: SafePlan): readonly Piece[] {
   const columns = plan.mode === "offline" ? 3 : 5;
   const rows = nodeRows(plan, pending).map((row) => ({ name: row.name, cells: nodeCells(row).slice(0, columns - 1) }));
-  return composeNodeTable(["Node", "Role", "Config", "Reboot", "Image"].slice(0, columns), rows);
+  return composeNodeTable(
+    ["Node", "Role", plan.isVersionsOnly ? "Versions" : "Config", "Reboot", "Image"].slice(0, columns),
+    rows,
+  );
 }
 
 function nodeCells(row: NodeRow): readonly string[] {
@@ -221,7 +224,7 @@ function problemText(node: SafeNodeDiff, plan: SafePlan, context: ReportContext)
       return ` could not be compared (${node.reason}): ${sentences(node.message, "", node.hint)}`;
     case "invalid": {
       const place = node.location === undefined ? "" : ` (${linkSource(node.location, plan, context)})`;
-      return `: invalid config. ${sentences(node.message, place, node.hint)}`;
+      return `: ${plan.isVersionsOnly ? "" : "invalid config. "}${sentences(node.message, place, node.hint)}`;
     }
     case "withheld":
       return `: ${plural(node.changes, "change")}, not shown because redaction failed.`;

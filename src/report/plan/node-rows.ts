@@ -4,7 +4,7 @@ import type { SafeText } from "../../diff/redaction/redact-data.ts";
 import type { SafeImage, SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
 import { plural, roleText } from "../../shared/plain-text.ts";
 import type { Badge } from "../text/terminal.ts";
-import { countChanges, rebootCause } from "./plan-facts.ts";
+import { countChanges, differs, rebootCause } from "./plan-facts.ts";
 
 export interface NodeRow {
   readonly name: SafeText;
@@ -33,14 +33,23 @@ const uncertainBadge: Badge = { icon: "⚪", text: "same rendered config", color
  */
 export function nodeRows(plan: SafePlan, pending?: SafePlan): readonly NodeRow[] {
   const hasMoreChanges = plan.files?.some(({ content }) => content !== "same");
+  const badgeOf = (node: SafeNodeDiff) => {
+    if (plan.isVersionsOnly) return versionBadge(node);
+    return hasMoreChanges && node.kind === "unchanged" ? uncertainBadge : configBadge(node);
+  };
   return plan.nodes.map((node) => ({
     name: node.name,
     role: "role" in node ? roleText(node.role) : undefined,
-    config: hasMoreChanges && node.kind === "unchanged" ? uncertainBadge : configBadge(node),
+    config: badgeOf(node),
     isChanged: node.kind === "changed",
     reboot: rebootCause(node) ?? pendingReboot(node, pending),
     image: "image" in node && node.image ? imageChange(node.image) : undefined,
   }));
+}
+
+function versionBadge(node: SafeNodeDiff): Badge {
+  if (differs(node)) return { icon: "🟡", text: "differ from Git", color: "yellow" };
+  return node.kind === "unchanged" ? { icon: "🟢", text: "as in Git", color: "green" } : configBadge(node);
 }
 
 function configBadge(node: SafeNodeDiff): Badge {

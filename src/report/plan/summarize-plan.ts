@@ -83,11 +83,11 @@ const newsCodes = [
   "settings_changed",
 ];
 
-/** Lists what the headline names first: the new versions, and re-encrypted secrets. Live, only those in tuppr's objects. */
+/** Lists what the headline names first: the new versions, and re-encrypted secrets. A live diff of configs counts nodes instead. */
 export function listTopics(plan: SafePlan): readonly string[] {
-  const isOffline = plan.mode === "offline";
-  const upgrades = isOffline ? plan.nodes.filter(needsUpgrade).map(({ image }) => nameUpgrade(image)) : [];
-  const notes = isOffline ? collectNotes(plan).map(({ note }) => note) : plan.notes;
+  const namesVersions = plan.mode === "offline" || plan.isVersionsOnly;
+  const upgrades = namesVersions ? plan.nodes.filter(needsUpgrade).map(({ image }) => nameUpgrade(image)) : [];
+  const notes = namesVersions ? collectNotes(plan).map(({ note }) => note) : plan.notes;
   return [
     ...new Set([...upgrades, ...notes.filter(({ code }) => topicCodes.includes(code)).map(({ message }) => message)]),
   ].slice(0, 3);
@@ -113,7 +113,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   ].filter(Boolean);
   if (parts.length > 0) return parts.join(", ");
 
-  if (nodes > 0) return "no changes";
+  if (nodes > 0) return plan.isVersionsOnly ? "no new version" : "no changes";
   if (plan.notes.some(({ code }) => code === "same_configs")) return "no value in a Talos file differs";
   return plan.files ? "no Talos file differs" : "no nodes selected";
 }
@@ -127,6 +127,8 @@ function subjectOf(plan: SafePlan): string {
 }
 
 function liveParts(plan: SafePlan, counts: Counts): readonly string[] {
+  if (plan.isVersionsOnly) return rebootParts(plan.nodes);
+
   const { nodes, changed, unchanged, upgrades } = counts;
   const needs = upgrades === 0 ? [] : [`${upgrades} ${upgrades === 1 ? "needs" : "need"} an upgrade`];
   if (changed > 0) return [changesText(changed, nodes), ...needs];

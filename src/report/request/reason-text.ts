@@ -104,6 +104,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   check_not_run: "a check Job hasn't run",
   job_invalid: "the manifest of a Job can't be used",
   job_skipped: "the operation doesn't run a Job",
+  config_owner: "another tool owns the configs",
   cordoned_by_other: "someone else cordoned a node",
   credential_expiring: "the talosconfig's certificate is about to expire",
   credential_role: "the talosconfig lacks the required role",

@@ -4,7 +4,10 @@ import { checkJobsOf } from "../../../desired/cluster/cluster.ts";
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
+import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
+import type { Revision } from "../../../plan/open-revision.ts";
+import type { Product } from "../../../shared/errors.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import type { Attendance } from "../planning/plan-absent.ts";
@@ -62,6 +65,7 @@ export async function withCommonGates(
     ...gateOnlyNode(plan),
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),
     ...gateNewerTalos(plan),
+    ...(await gateConfigOwner(plan, revision)),
     ...gateAccess(observation.access, observation.nodes),
     ...failing.map((finding) => gateCheck(finding, plan)),
   ]);
@@ -78,6 +82,17 @@ function gateOnlyNode({ nodes, runnerNode, intent }: ExecutablePlan): readonly G
   const message = `The runner is on ${runnerNode}, the only node, so the operation stops before that node goes down`;
   const hint = "Run the command from a terminal, or on a runner outside the cluster.";
   return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
+}
+
+/** Says what the tool that owns the configs finds after the upgrades of this plan. */
+async function gateConfigOwner({ passes = [] }: ExecutablePlan, { cluster, context }: Revision) {
+  const products = passes.flatMap(({ tasks, isKubernetes }): readonly Product[] => {
+    const changing = tasks.filter(({ unchanged }) => !unchanged);
+    if (isKubernetes) return changing.length > 0 ? ["Kubernetes"] : [];
+    return changing.some(({ intent }) => intent.target?.image) ? ["Talos"] : [];
+  });
+  const notes = await noteConfigOwner(cluster, [...new Set(products)], context);
+  return notes.map((note): GateFinding => ({ ...note, evidence: [] }));
 }
 
 /** Lists the alerts to silence. Undefined if there are none, or no node goes down. */

@@ -1,6 +1,6 @@
 /** Refuses configs that a node would reject, before the first node changes. */
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import type { DesiredNode } from "../../../desired/config/desired-node.ts";
+import { type DesiredNode, hasConfig } from "../../../desired/config/desired-node.ts";
 import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { warnOfBootDangers } from "../../../diff/dangers/find-dangers.ts";
@@ -25,7 +25,8 @@ export async function gateConfigs(
 ): Promise<readonly GateFinding[]> {
   const findings: GateFinding[] = [];
   for (const { name, desired, live } of configs.values()) {
-    if (desired === undefined || live === undefined || diffs.get(name)?.kind === "unchanged") continue;
+    if (desired === undefined || !hasConfig(desired) || live === undefined || diffs.get(name)?.kind === "unchanged")
+      continue;
 
     const errors = desired.notes.filter(({ severity }) => severity === "error");
     if (!upgrades) errors.push(...(await errorsOnRunningVersion(desired, live)));

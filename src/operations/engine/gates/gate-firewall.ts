@@ -65,7 +65,7 @@ export function gateFirewall(
   const tasks = passes.flatMap((pass) => pass.tasks).filter(({ changes }) => changes?.some(isFirewallChange));
   const evidence = tasks.flatMap(({ intent: { node } }) => {
     const { desired, live } = bound.configs.get(node.name) ?? {};
-    if (desired === undefined || live === undefined) return [];
+    if (desired?.config === undefined || live === undefined) return [];
 
     const firewalls = { before: readFirewall(parseLiveConfig(node, live).config), after: readFirewall(desired.config) };
     return flows.flatMap((flow) => describeClosed(flow, node, firewalls, observation));

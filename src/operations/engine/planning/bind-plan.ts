@@ -34,7 +34,7 @@ export async function planFromRepository(
   const { plan, safe, configs, redactor } = diff ?? (await planChanges(request, { ...ports, openAccess }, { signal }));
 
   return {
-    safe: { ...safe, nodes: safe.nodes.map(withoutGatedNotes) },
+    safe: { ...withoutGatedNotes(safe), nodes: safe.nodes.map(withoutGatedNotes) },
     digest: plan.digest,
     redactor,
     diffs: new Map(plan.nodes.map((diff) => [diff.node.name, diff])),
@@ -69,6 +69,7 @@ export function bind(
 
 const gatedNotes = [
   "change_not_active",
+  "config_owner",
   "dangerous_change",
   "grants_access",
   "secureboot_installer_lost",
@@ -77,8 +78,8 @@ const gatedNotes = [
 ];
 
 /** Drops the notes that the gates report too. Only the gates know what the command allows and does. */
-function withoutGatedNotes(node: SafeNodeDiff): SafeNodeDiff {
-  return { ...node, notes: node.notes.filter(({ code }) => !gatedNotes.includes(code)) };
+function withoutGatedNotes<Part extends SafePlan | SafeNodeDiff>(part: Part): Part {
+  return { ...part, notes: part.notes.filter(({ code }) => !gatedNotes.includes(code)) };
 }
 
 /** Creates the note for a difference that the command leaves as it is. */

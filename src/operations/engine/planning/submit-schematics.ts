@@ -1,7 +1,7 @@
 /** The Image Factory serves only schematics that it has been sent. The plan names a new one, and the operation sends it. */
 
 import type { DesiredSchematic } from "../../../desired/config/desired-node.ts";
-import { desireNodes } from "../../../desired/layouts/desire-nodes.ts";
+import { desireStates } from "../../../desired/layouts/desire-nodes.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import type { Abortable } from "../../../health/probes.ts";
@@ -58,7 +58,7 @@ export async function withNewSchematics(
  */
 async function findUnusedSchematics({ revision, ordered, nodes, observation }: PlanInputs, ports: PreparePorts) {
   const booted = new Set(nodes.map(({ name }) => factsIn(observation, name)?.schematicId));
-  const built = await desireNodes(revision.cluster, ordered, revision.context, { concurrency: concurrencyOf(ports) });
+  const built = await desireStates(revision.cluster, ordered, revision.context, { concurrency: concurrencyOf(ports) });
   const schematics = built.flatMap((result) => (result.kind === "built" ? (result.desired.schematic ?? []) : []));
   return schematics.filter(({ id }) => !booted.has(id));
 }

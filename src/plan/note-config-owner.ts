@@ -1,0 +1,37 @@
+/** If Git has only versions, another tool owns the configs. Says what that tool finds after an upgrade. */
+
+import type { Cluster } from "../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
+import { hasConfigs } from "../desired/cluster/require-configs.ts";
+import { findPrograms } from "../desired/layouts/programs/find-programs.ts";
+import type { Note, Product } from "../shared/errors.ts";
+
+export const configOwnerCode = "config_owner";
+
+type OwnerNote = Note & { readonly code: typeof configOwnerCode; readonly severity: "warning" };
+
+/** Returns one note for each product that is upgraded. It claims nothing of the tool's code, which isn't evaluated. */
+export async function noteConfigOwner(
+  cluster: Cluster,
+  upgraded: readonly Product[],
+  { files, signal }: { readonly files: RepositoryFiles; readonly signal: AbortSignal },
+): Promise<readonly OwnerNote[]> {
+  if (hasConfigs(cluster) || upgraded.length === 0) return [];
+
+  const [builder, another] = (await findPrograms(files, signal)).builders;
+  const tool = builder === undefined || another ? "your config tool" : builder.name;
+  const source = cluster.config.versions?.kubernetes;
+  const place = source ? `reads the new version from ${source.file}` : "has the new version";
+
+  const texts = {
+    Talos: {
+      message: `The Talos upgrade changes no machine config, so ${tool} finds the configs as it left them`,
+      hint: `Applying a config doesn't undo the upgrade. If ${tool} also installs Talos or creates machines, give it the same version.`,
+    },
+    Kubernetes: {
+      message: `The Kubernetes upgrade writes new images into the machine configs, and ${tool} can put the old ones back`,
+      hint: `Check that ${tool} ${place}. Run it only after the upgrade, or it changes Kubernetes without our checks.`,
+    },
+  };
+  return upgraded.map((product) => ({ code: configOwnerCode, severity: "warning", ...texts[product] }));
+}

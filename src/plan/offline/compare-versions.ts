@@ -1,0 +1,36 @@
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Revisions } from "../../desired/cluster/repository-files.ts";
+import { readVersions } from "../../desired/layouts/versions/read-versions.ts";
+import { noteVersionChange } from "../../diff/note-version-change.ts";
+import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
+
+/** Names the new versions of a cluster without configs. A version that the head makes unreadable is an error. */
+export async function compareVersions(
+  { config: { versions = {} } }: Cluster,
+  { head, base }: Revisions,
+  signal: AbortSignal,
+): Promise<readonly Note[]> {
+  const read = (files: Revisions["head"]) => readVersions(versions, { files, signal }).catch(keepFileError);
+  const [now, old] = await Promise.all([read(head), read(base)]);
+
+  if ("code" in now) {
+    const { code, message, hint, location } = now;
+    return [{ code, severity: "code" in old ? "warning" : "error", message, hint, location }];
+  }
+  if ("code" in old)
+    return [{ code: "base_invalid", severity: "info", message: "This change makes the versions readable" }];
+
+  const pairs = [
+    ["Talos", old.talos, now.talos],
+    ["Kubernetes", old.kubernetes, now.kubernetes],
+  ] as const;
+  return pairs.flatMap(([product, from, to]) => {
+    if (from === undefined || to === undefined || from.version === to.version) return [];
+    return noteVersionChange({ product, from: from.version.slice(1), to: to.version.slice(1), location: to.location });
+  });
+}
+
+function keepFileError(error: unknown): UserError {
+  if (isAboutFiles(error)) return error;
+  throw error;
+}
