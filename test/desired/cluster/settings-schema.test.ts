@@ -18,7 +18,7 @@ describe("docs/settings.schema.json", () => {
 
   test.each([
     { name: "an unknown key", text: "clusters: { main: { config: { base: a, bases: b } } }" },
-    { name: "a missing base", text: "clusters: { main: { config: {} } }" },
+    { name: "a version without its key", text: "clusters: { main: { versions: { talos: { file: a } } } }" },
     { name: "an absolute path", text: "clusters: { main: { config: { base: /a } } }" },
     { name: "a wrong role", text: "clusters: { main: { config: { base: a }, nodes: { m: { role: master } } } }" },
   ])("refuses $name", ({ text }) => {
