@@ -1,6 +1,6 @@
 /** Reads the structure of a Terraform file, and none of its expressions: https://github.com/hashicorp/hcl/blob/main/hclsyntax/spec.md */
 
-import type { NamedValue } from "./named-value.ts";
+import { isTooLong, type NamedValue } from "./named-value.ts";
 import { type HclToken, tokenizeHcl } from "./tokenize-hcl.ts";
 
 /** A pull request can nest brackets without end. What lies deeper has no name. */
@@ -50,6 +50,7 @@ function group(tokens: readonly HclToken[]): readonly Term[] {
 }
 
 function listBody(terms: readonly Term[], parent: readonly string[]): readonly NamedValue[] {
+  if (isTooLong(parent)) return [];
   return splitItems(terms).flatMap((item) => {
     const [name, operator, ...expression] = item;
     if (name !== undefined && operator?.kind === "assign") {

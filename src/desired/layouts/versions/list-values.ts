@@ -1,18 +1,19 @@
 /** A file comes in. Its named values go out, as they are written. No language is evaluated. */
 
 import { parse as parseToml, TomlError } from "smol-toml";
-import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type LineCounter } from "yaml";
+import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type LineCounter, visit } from "yaml";
 import { UserError } from "../../../shared/errors.ts";
 import { parseDocuments } from "../../../talos/tree/parse-documents.ts";
 import { listHclValues } from "./list-hcl-values.ts";
-import type { NamedValue } from "./named-value.ts";
+import { isTooLong, type NamedValue } from "./named-value.ts";
 
 /**
  * Lists the values of a YAML, JSON, TOML or HCL file. In any other file, it lists the lines that assign a variable.
  *
  * @throws UserError `version_invalid` if the file's syntax is wrong. It never quotes the file.
  */
-export function listValues(file: string, text: string): readonly NamedValue[] {
+export function listValues(file: string, content: string): readonly NamedValue[] {
+  const text = content.replace(/^\uFEFF/, "");
   if (/\.(ya?ml|json)$|(^|\/)(group|host)_vars\/[^.]*$/.test(file)) return listYamlValues(file, text);
   if (/\.(tf|tofu|tfvars|hcl)$/.test(file)) return listHclValues(text);
   if (file.endsWith(".toml")) return listTomlValues(file, text);
@@ -25,27 +26,34 @@ function listYamlValues(file: string, text: string): readonly NamedValue[] {
   return documents.flatMap((document) => {
     const [error] = document.errors;
     if (error !== undefined) throw unreadable(file, "YAML", lineCounter.linePos(error.pos[0]).line);
-    return listBelow(document.contents, [], { document, lineCounter });
+    return listBelow(document.contents, [], { targets: resolveAliases(document), lineCounter });
   });
 }
 
+/** Finds the target of each alias in one pass. The library searches the whole document for each. */
+function resolveAliases(document: Document): ReadonlyMap<unknown, unknown> {
+  const anchors = new Map<string, unknown>();
+  const targets = new Map<unknown, unknown>();
+  visit(document, {
+    Node: (_key, node) => {
+      if (isAlias(node)) targets.set(node, anchors.get(node.source));
+      else if (node.anchor) anchors.set(node.anchor, node);
+    },
+  });
+  return targets;
+}
+
 interface YamlSource {
-  readonly document: Document;
+  readonly targets: ReadonlyMap<unknown, unknown>;
   readonly lineCounter: LineCounter;
 }
 
 function listBelow(parent: unknown, path: readonly string[], source: YamlSource): readonly NamedValue[] {
+  if (isTooLong(path)) return [];
   return childrenOf(parent).flatMap(([name, child]) => {
     const line = source.lineCounter.linePos((isNode(child) && child.range?.[0]) || 0).line;
-    const value = {
-      path: [...path, name],
-      line,
-      // Resolving an alias searches the whole document, so it waits until the value is needed.
-      get text() {
-        const target = isAlias(child) ? child.resolve(source.document) : child;
-        return isScalar(target) ? String(target.value) : undefined;
-      },
-    };
+    const target = source.targets.get(child) ?? child;
+    const value = { path: [...path, name], line, text: isScalar(target) ? String(target.value) : undefined };
     return [value, ...listBelow(child, value.path, source)];
   });
 }
@@ -60,7 +68,7 @@ function childrenOf(node: unknown): readonly (readonly [name: string, child: unk
 function listTomlValues(file: string, text: string): readonly NamedValue[] {
   const lines = text.split("\n");
   const list = (data: unknown, parent: readonly string[]): readonly NamedValue[] => {
-    if (typeof data !== "object" || data === null) return [];
+    if (typeof data !== "object" || data === null || isTooLong(parent)) return [];
     return Object.entries(data).flatMap(([name, child]) => {
       const written = typeof child === "string" ? child : undefined;
       const value = {
@@ -85,7 +93,7 @@ function listTomlValues(file: string, text: string): readonly NamedValue[] {
 }
 
 /** As in dotenv, a shell, just, make, an Ansible inventory or a constant of a program. */
-const assignment = /^[ \t]*(?:(?:export|readonly|const|let|var) +){0,2}([A-Za-z_][\w.-]*)[ \t]*[:?]?=[ \t]*(.*)$/;
+const assignment = /^[ \t]*(?:(?:export|readonly|const|let|var) +){0,2}([A-Za-z_][\w.-]*)[ \t]*[:?]?=[ \t]*(.*)$/s;
 const literal = /^(["']?)([\w.+-]+)\1[,;]?(?:\s+(?:#|\/\/).*)?$/;
 
 function listAssignments(text: string): readonly NamedValue[] {

@@ -7,6 +7,11 @@ export interface NamedValue {
   readonly line: number;
 }
 
+/** Checks for a path that no key can name. Each value repeats its parents' names, so a long one would take too much time. */
+export function isTooLong(path: readonly string[]): boolean {
+  return path.length > 32 || path.reduce((length, name) => length + name.length, 0) > 256;
+}
+
 /** Formats a value's path as a key for the settings: `spec.talos.version`. */
 export function keyOf({ path }: NamedValue): string {
   return path.join(".");

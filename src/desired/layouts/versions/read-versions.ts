@@ -31,7 +31,7 @@ export function readVersions(sources: VersionSources, reading: Reading): Promise
   );
 }
 
-const release = /^v?(\d{1,2}\.\d{1,3}\.\d{1,3}(?:-(?:alpha|beta|rc)\.\d{1,3})?)$/;
+const release = /^v?([1-9]\d?(?:\.(?:0|[1-9]\d{0,2})){2}(?:-(?:alpha|beta|rc)\.\d{1,3})?)$/;
 
 /** Returns a release such as `1.13.9` with a leading `v`, or undefined for any other text. */
 export function asRelease(text: string | undefined): string | undefined {
@@ -79,8 +79,16 @@ async function readVersion(
   throw fail(`${key} isn't a version`, hint, found.line);
 }
 
+/** A stranger can choose the names. In a hint, backticks would make them a command to run. */
+function showKey(value: NamedValue): string {
+  return keyOf(value)
+    .slice(0, 100)
+    .replace(/[^\w.:/-]/g, "?");
+}
+
 function listKeys(values: readonly NamedValue[]): string {
   const shown = 4;
-  const describe = (value: NamedValue, index: number) => (index <= shown ? `${keyOf(value)} (line ${value.line})` : "");
+  const describe = (value: NamedValue, index: number) =>
+    index <= shown ? `${showKey(value)} (line ${value.line})` : "";
   return shortList(values.map(describe), shown);
 }

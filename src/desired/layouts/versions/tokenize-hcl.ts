@@ -6,7 +6,7 @@ export interface HclToken {
 }
 
 const next =
-  /(?<skipped>[ \t\r]+|(?:#|\/\/)[^\n]*|\/\*.*?(?:\*\/|$))|(?<open>[{[(])|(?<close>[}\])])|(?<separator>[\n,])|(?<assign>=(?![=>])|:)|<<-?(?<heredoc>[\w-]+)\r?\n|[=!<>]=|[\w.-]+|./sy;
+  /(?<skipped>[ \t\r]+|(?:#|\/\/)[^\n]*|\/\*.*?(?:\*\/|$))|(?<open>[{[(])|(?<close>[}\])])|(?<separator>[\n,])|(?<assign>=(?![=>])|:)|<<-?(?<heredoc>[\w-]{1,256})\r?\n|[=!<>]=|[\w.-]+|./sy;
 const kinds = ["open", "close", "assign", "separator"] as const;
 
 /** Splits HCL into tokens, without its comments. A heredoc is one token. Text that isn't HCL gives no error. */
