@@ -264,7 +264,7 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     name: "init",
     summary: "write the settings file from the repository's recipes",
     description:
-      "Reads the recipes of just, Task, Make and mise without running them. Then renders every node and lists what is missing.",
+      "Reads the recipes of just, Task, Make and mise without running them. Then renders every node and lists what is missing.\nIf it can't build the configs, it writes only the versions, and reads the nodes from your talosconfig's cluster.",
     options: [
       { flags: "--force", description: "replace an existing settings file" },
       { flags: "--dry-run", description: "print the file instead of writing it" },

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { proposeSettings } from "../../src/cli/init/propose-settings.ts";
 import { openRenderContext } from "../../src/desired/config/open-render-context.ts";
 import { diff, diffAll, edit, type Files } from "../support/diff-without-settings.ts";
 import { memoryFiles } from "../support/memory-files.ts";
+import { proposeConfigs } from "../support/propose-configs.ts";
 
 const patch = "talos/all/sysctls.yaml";
 const sysctls = { [patch]: 'machine:\n  sysctls:\n    vm.swappiness: "10"\n' };
@@ -39,7 +39,7 @@ tasks:
 
 async function listQuestions(files: Files) {
   const context = await openRenderContext(memoryFiles(files), { signal: new AbortController().signal });
-  const clusters: Record<string, { config: { todo?: string[] } }> = parse(await proposeSettings(context)).clusters;
+  const clusters: Record<string, { config: { todo?: string[] } }> = parse(await proposeConfigs(context)).clusters;
   return Object.values(clusters).map(({ config }) => config.todo?.[0]);
 }
 

@@ -2,12 +2,14 @@ import { join } from "node:path";
 import pMap from "p-map";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
-import { proposeSettings } from "../init/propose-settings.ts";
+import { proposeSettings, type Start } from "../init/propose-settings.ts";
+import { readLiveCluster } from "../init/read-live-cluster.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { openRepository, settingsPath } from "../terminal/open-repository.ts";
@@ -20,36 +22,76 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { root, files } = repository;
   const path = settingsPath(call, root);
   const context = await openRenderContext(await onlyTracked(root, files), { signal });
-  const text = await proposeSettings(context);
+  const start = await proposeSettings(context, () => readLiveCluster(call, repository));
+  const { text, newFiles, alternative } = start;
   const warnings = await findUpgraders(context.files, signal);
   const clusters = await readProposed(text, files);
 
   const isDryRun = options.flag("dryRun");
-  if (!isDryRun) await writeSettings(call, root, path, text);
+  if (!isDryRun) {
+    await writeSettings(call, root, path, text);
+    for (const file of newFiles) await writeFileAtomically(join(root, file.path), file.text, { replace: false });
+  }
 
   // Open questions would hide what else is missing.
-  const findings = await pMap(clusters, (cluster) =>
-    checkCluster(call, { ...cluster, config: { ...cluster.config, todo: [] } }, repository),
+  const findings = await pMap(
+    clusters.filter(({ nodes }) => nodes.length > 0),
+    (cluster) =>
+      checkCluster(
+        call,
+        { ...cluster, config: { ...cluster.config, todo: [] } },
+        { root, files: withNewFiles(files, start) },
+      ),
   );
   const questions = clusters.flatMap(({ config }) => config.todo ?? []);
   const results = findings.map(describeFinding);
   const complete = questions.length === 0 && results.every(({ nodes }) => nodes.every(({ ok }) => ok));
 
   if (output.json) {
-    output.writeJson({ path, text, complete, questions, warnings, clusters: results });
+    output.writeJson({ path, text, newFiles, alternative, complete, questions, warnings, clusters: results });
     return 0;
   }
 
   if (!isDryRun) output.say(logText(text));
   output.write(isDryRun ? text : `wrote ${path}\n`);
+  for (const file of newFiles) output.say(describeNewFile(file, isDryRun));
   const passedLabel = questions.length > 0 ? "open" : "ok";
   for (const finding of findings) output.say(formatFinding(finding, output.color.stderr, passedLabel));
   for (const warning of warnings) output.say(formatNote(warning, output.color.stderr));
   for (const question of questions) output.say(`todo: ${logText(question)}`);
 
-  if (complete) output.say("Every node renders. Next: talos-chatops diff");
-  else output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
+  output.say(describeStart(start));
+
+  if (!complete) output.say("The setup isn't complete. Fix the problems above, then run: talos-chatops validate");
+  else
+    output.say(`${start.hasConfigs ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`);
   return 0;
+}
+
+function withNewFiles(files: RepositoryFiles, { newFiles }: Start): RepositoryFiles {
+  const read: RepositoryFiles["read"] = async (path, options) =>
+    (await files.read(path, options)) ?? newFiles.find((file) => file.path === path)?.text;
+  return { ...files, read };
+}
+
+function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: boolean): string {
+  const lead = isDryRun ? `init would also write ${path}` : `wrote ${path}. Commit it too`;
+  return `${lead}. To let Renovate update it, see docs/guides/renovate.md.\n${logText(text)}`;
+}
+
+/** Says what works now, and shows the other way to describe the clusters. */
+function describeStart({ hasConfigs, alternative }: Start): string {
+  const files = alternative?.newFiles.map(({ path, text }) => `\n# ${path}\n${text}`).join("") ?? "";
+  const settings = logText((alternative?.text.replace(/^(#.*\n|\n)+/, "") ?? "") + files);
+  if (hasConfigs) {
+    return `\nTo start with upgrades only, which need no secret store, use these settings instead:\n${settings}`;
+  }
+
+  const works = "With versions only, you can use diff, status, upgrade, upgrade-k8s, sync, reboot and etcd snapshot.";
+  const next =
+    "apply and new nodes need the configs. For talosctl gen config, use the setting config.generate: see docs/guides/versions.md#add-configs.";
+  const draft = `\nThis draft has your configs, but they can't be built yet. Complete it, and check it with validate:\n${logText(alternative?.text ?? "")}`;
+  return `\n${works}\n${next}${alternative ? draft : ""}`;
 }
 
 async function writeSettings({ options }: CommandCall, root: string, path: string, text: string): Promise<void> {

@@ -17,6 +17,13 @@ const upgraders = [
   ["Omni", /^kind: *["']?SideroLinkConfig\b|\bsiderolink\.api=|\bomnictl cluster template sync\b/m],
 ] as const;
 
+const omniNote = {
+  code: "other_upgrader",
+  severity: "warning",
+  message: "Omni seems to manage this cluster. It sets the nodes' configs and versions, and would undo our changes",
+  hint: "Commands that change a node are refused while Omni manages it. Offline diffs work.",
+} as const;
+
 /** Warns of each other controller that upgrades nodes, if it has an object or a recipe in the repository. */
 export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Note[]> {
   const paths = (await files.list("", { signal })).filter(isCandidate);
@@ -25,6 +32,8 @@ export async function findUpgraders(files: RepositoryFiles, signal: AbortSignal)
   return upgraders.flatMap(([name, pattern]): readonly Note[] => {
     const [file] = texts.find(([, text]) => pattern.test(withoutComments(text))) ?? [];
     if (file === undefined) return [];
+
+    if (name === "Omni") return [{ ...omniNote, location: { file } }];
 
     const message = `${name} also upgrades nodes (${file}). It ignores the lock, so two nodes can go down at once`;
     const hint = `Turn off the upgrades of ${name} before talos-chatops changes a node. Diffs are safe.`;

@@ -1,61 +1,110 @@
 /** A repository in, the text of its settings file out. */
 
 import pMap from "p-map";
-import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import type { RenderContext } from "../../desired/config/open-render-context.ts";
-import { findPrograms } from "../../desired/layouts/programs/find-programs.ts";
+import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
+import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { formatSettings, type Proposal } from "../../desired/layouts/proposal.ts";
 import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
-import { proposeClusters } from "../../desired/settings/propose-clusters.ts";
-import { UserError } from "../../shared/errors.ts";
+import { proposeClusters, readProposed } from "../../desired/settings/propose-clusters.ts";
+import { maySetVersion } from "../../diff/files/find-version-changes.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
+import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import { askForAddresses } from "./ask-for-addresses.ts";
+import { findVersions } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
+import { proposeVersions, type VersionsProposal } from "./propose-versions.ts";
+import type { LiveCluster } from "./read-live-cluster.ts";
+
+/** One way to describe the repository's clusters. */
+export interface ProposedSettings {
+  readonly text: string;
+  /** The files that the settings need, and that the repository lacks. */
+  readonly newFiles: readonly NonNullable<VersionsProposal["newFile"]>[];
+}
+
+export interface Start extends ProposedSettings {
+  readonly hasConfigs: boolean;
+  /** The other way: versions only, or a draft with configs that can't be built yet. */
+  readonly alternative?: ProposedSettings;
+}
 
 /**
- * Finds the repository's clusters, and returns the text of a settings file for them.
+ * Proposes the settings that work now: with configs if a node's config can be built, else with versions only.
  *
- * @throws UserError `layout_unknown`
+ * @param readLive asks the cluster. It is called only if the settings will have no configs.
  */
-export async function proposeSettings(context: RenderContext): Promise<string> {
-  const texts = await readTexts(context, (await context.files.list("", context)).filter(isCandidate));
-  const proposals = await proposeClusters(texts, context);
-  if (proposals.length === 0) throw await explainNoLayout(context);
+export async function proposeSettings(
+  context: RenderContext,
+  readLive: () => Promise<LiveCluster | undefined>,
+): Promise<Start> {
+  const paths = await context.files.list("", context);
+  const texts = await readTexts(context, paths.filter(isCandidate));
+  const drafts = await proposeDrafts(texts, context);
+  const withConfigs = drafts.length === 0 ? undefined : { text: formatSettings(drafts), newFiles: [] };
 
-  const completed = await pMap(proposals, async (proposal) => {
+  const tried = await pMap(drafts, (draft) => tryDraft(draft, context));
+  const hasConfigs = tried.some(({ isBuilt }) => isBuilt);
+  // One talosconfig can't tell which of several clusters it is for.
+  const live = hasConfigs || drafts.length > 1 ? undefined : await readLive();
+
+  const withVersions = await readTexts(
+    context,
+    paths.filter((path) => texts.has(path) || isVariablesFile(path)),
+  );
+  const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [] }];
+  const proposals = clusters.map((cluster) => {
+    const own = textsOf(cluster, clusters, withVersions);
+    const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
+    const newFile = names.find((name) => !paths.includes(name)) ?? `talos/${cluster.name}-upgrade-versions.yaml`;
+    const { proposal, ...rest } = proposeVersions({ ...cluster, live, newFile, mentions: findVersions(own) });
+    return { ...rest, proposal: withSafeguards(proposal, own) };
+  });
+  const versionsOnly = {
+    text: formatSettings(proposals.map(({ proposal }) => proposal)),
+    newFiles: proposals.flatMap(({ newFile }) => newFile ?? []),
+  };
+
+  if (hasConfigs && withConfigs) return { ...withConfigs, hasConfigs, alternative: versionsOnly };
+  return { ...versionsOnly, hasConfigs, alternative: withConfigs };
+}
+
+const isVariablesFile = (path: string) => /\.(tfvars|envrc|ini)$/.test(path) && maySetVersion(path);
+
+async function proposeDrafts(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
+  const proposals = await proposeClusters(texts, context);
+  return pMap(proposals, async (proposal) => {
     const asked = await askForAddresses(proposal, context);
     return withBootstrap(withSafeguards(asked, textsOf(proposal, proposals, texts)), texts, context);
   });
-  return formatSettings(completed);
 }
 
-async function explainNoLayout({ files, signal }: RenderContext): Promise<UserError> {
-  const programs = (await findPrograms(files, signal)).builders.map(({ name }) => name);
-  if (programs.length === 0) {
-    return new UserError("Cannot find the nodes: no recipe or folder has a Talos config file for each node", {
-      code: "layout_unknown",
-      hint: `Add new files with git add, or write ${defaultSettingsPath} by hand. Start from the example in docs/reference/settings.md, or in docs/guides/topf.md for talosctl gen config.`,
-    });
-  }
+/** Builds a draft's configs in spite of its open questions, and lists its nodes if all have an IP address. */
+async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderContext) {
+  const settings = formatSettings([{ ...draft, name, folder, config: { ...draft.config, todo: [] } }]);
+  const [cluster] = (await readProposed(settings, context.files).catch(ignoreUserError)) ?? [];
+  if (cluster === undefined) return { name, folder, nodes: [], isBuilt: false };
 
-  return new UserError(
-    `Cannot find the nodes: their configs are built with ${programs.join(" and ")}, which talos-chatops doesn't evaluate`,
-    {
-      code: "layout_unknown",
-      hint: "Add the workflow examples/workflows/diff-only.yaml, which needs no settings. A pull request then shows which inputs change, and any new Talos or Kubernetes version. Commands that contact a node need each node's config or patches in Git: see docs/reference/settings.md.",
-    },
-  );
+  const identified = await identifyNodes(cluster, context);
+  const built = await desireNodes(cluster, identified, context, { concurrency: 8 });
+  const nodes = identified.filter((node): node is Node => "address" in node && isIpAddress(node.address));
+  const isBuilt = built.some(({ kind }) => kind === "built");
+  return { name, folder, isBuilt, nodes: nodes.length === identified.length ? nodes : [] };
 }
+
+type Place = Pick<Proposal, "name" | "folder">;
 
 /** Selects the files that belong to a cluster: no other cluster is nearer to them. A tie counts for both. */
-function textsOf(proposal: Proposal, all: readonly Proposal[], texts: Texts): Texts {
+function textsOf(proposal: Place, all: readonly Place[], texts: Texts): Texts {
   const isOwn = (file: string) => all.every((other) => nearness(other, file) <= nearness(proposal, file));
   return new Map([...texts].filter(([file]) => isOwn(file)));
 }
 
 /** Counts the folders that a file shares with a cluster's config. A folder with the cluster's name outweighs them. */
-function nearness(proposal: Proposal, file: string): number {
+function nearness(proposal: Place, file: string): number {
   const folders = file.split("/");
   if (folders.includes(proposal.name)) return Infinity;
 

@@ -7,6 +7,7 @@ import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
 import { proposeSettings } from "../init/propose-settings.ts";
+import { readLiveCluster } from "../init/read-live-cluster.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { SetupState } from "./setup-state.ts";
@@ -34,7 +35,14 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   let text = existing;
   if (text === undefined) {
     const tracked = await onlyTracked(local.root, local.files);
-    text = await proposeSettings(await openRenderContext(tracked, { signal }));
+    const start = await proposeSettings(await openRenderContext(tracked, { signal }), () =>
+      readLiveCluster(call, local),
+    );
+    const isUnfinished = (await readProposed(start.text, local.files)).some(
+      ({ config }) => config.versions && config.todo,
+    );
+    if (isUnfinished || start.newFiles.length > 0) throw incomplete();
+    text = start.text;
   }
   const clusters = await readProposed(text, local.files);
 
@@ -42,12 +50,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(local.files, used) });
     output.say(formatFinding(finding, output.color.stderr).trimEnd());
-    if (existing === undefined && !describeFinding(finding).nodes.every(({ ok }) => ok)) {
-      throw new UserError("Nothing was changed: the detected settings are incomplete", {
-        code: "layout_unknown",
-        hint: `Run talos-chatops init and complete ${defaultSettingsPath}. Then run setup again.`,
-      });
-    }
+    if (existing === undefined && !describeFinding(finding).nodes.every(({ ok }) => ok)) throw incomplete();
   }
 
   // topf also reads patch folders that don't exist yet.
@@ -58,6 +61,13 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
 
   const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
   return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
+}
+
+function incomplete(): UserError {
+  return new UserError("Nothing was changed: the detected settings are incomplete", {
+    code: "layout_unknown",
+    hint: `Run talos-chatops init and complete ${defaultSettingsPath}. Then run setup again.`,
+  });
 }
 
 /** Widens paths to patterns for whole folders, so that the file of a new node counts too. */

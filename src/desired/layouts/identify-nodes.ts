@@ -14,7 +14,7 @@ import { nodeVariables } from "../config/node-variables.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { watchBlanks } from "../config/watch-blanks.ts";
 import { discoverNodes } from "./discover-nodes.ts";
-import { refuseUnfinished } from "./render-node.ts";
+import { refuseOpenQuestions, refuseUnfinished } from "./render-node.ts";
 import { layoutOf } from "./table.ts";
 
 /** A node that can't be identified stays in the list, so that its error is reported. */
@@ -26,6 +26,8 @@ const concurrency = 16;
 /** Determines the role and address of every node: from the settings, its patches, topf.yaml or talconfig.yaml. */
 export async function identifyNodes(cluster: Cluster, context: RenderContext): Promise<readonly IdentifiedNode[]> {
   if (layoutOf(cluster.config).hasNodeList) return identifyListedNodes(cluster, context);
+  // `init` asks for the nodes that it can't read.
+  if (cluster.nodes.length === 0 && !context.allowsPlaceholders) refuseOpenQuestions(cluster.config);
 
   const isComplete = cluster.nodes.every((node) => node.role !== undefined && node.address !== undefined);
   const shared = isComplete ? [] : await renderShared(cluster, { name: "", variables: {} }, context);

@@ -1,6 +1,6 @@
 import { Document, isPair, visit } from "yaml";
 import type { Role } from "../../talos/role.ts";
-import type { Detection, HealthCheck } from "../cluster/cluster.ts";
+import type { Detection, HealthCheck, VersionSources } from "../cluster/cluster.ts";
 import { usableName } from "../cluster/settings-schema.ts";
 import type { ProposedSecrets } from "./propose-secrets.ts";
 
@@ -11,6 +11,7 @@ export interface Proposal {
   readonly folder: string;
   /** Where the settings come from, and what else you should know. */
   readonly remarks: readonly string[];
+  readonly versions?: VersionSources;
   readonly config: { readonly todo?: readonly string[]; readonly [setting: string]: unknown };
   readonly nodes: readonly ProposedNode[];
   readonly secrets?: ProposedSecrets;
@@ -44,7 +45,7 @@ export function formatSettings(proposals: readonly Proposal[]): string {
   visit(document, {
     Collection(_, collection, ancestors) {
       const [, , section, ...below] = ancestors.filter(isPair).map(({ key }) => String(key));
-      collection.flow = /^(nodes|secrets)$/.test(section ?? "") && below.length > 0;
+      collection.flow = /^(nodes|secrets|versions)$/.test(section ?? "") && below.length > 0;
     },
   });
 
@@ -57,8 +58,11 @@ export function formatSettings(proposals: readonly Proposal[]): string {
   return document.toString({ lineWidth: 0, nullStr: "" });
 }
 
-function clusterSettings({ name, config, nodes, secrets, operations, checks, bootstrap }: Proposal): object {
-  const settings: Record<string, unknown> = { environment: `talos-${name}`, config: withoutEmpty(config) };
+function clusterSettings({ name, versions, config, nodes, secrets, operations, checks, bootstrap }: Proposal): object {
+  const settings: Record<string, unknown> = {
+    environment: `talos-${name}`,
+    ...withoutEmpty({ versions, config: withoutEmpty(config) }),
+  };
   if (nodes.length > 0) settings["nodes"] = new Map(nodes.map(nodeEntry));
   return { ...settings, ...withoutEmpty({ secrets, operations, checks, bootstrap }) };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
 import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
+import { proposeConfigs } from "../../support/propose-configs.ts";
 
 const secret = (namespace: string, value: string) =>
   `kind: Secret\nmetadata:\n  name: site\n  namespace: ${namespace}\nstringData:\n  ZONE: ${value}\n`;
@@ -16,7 +16,7 @@ async function propose(recipe: string, more: Record<string, string> = {}) {
     "bootstrap/resources.yaml.j2": [secret("plain", "hunter2"), secret("flux", "ak://site/ZONE")].join("---\n"),
     ...more,
   });
-  const text = await proposeSettings(await openRenderContext(files, { signal: new AbortController().signal }));
+  const text = await proposeConfigs(await openRenderContext(files, { signal: new AbortController().signal }));
   return { text, bootstrap: parse(text).clusters.main.bootstrap };
 }
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { callCli } from "../../support/call-cli.ts";
+import { startCluster } from "../../support/start-cluster.ts";
 import { smallTalhelper, talconfig } from "../../support/talhelper-repository.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -17,6 +18,10 @@ const simple = {
   "talos/machineconfig.yaml.j2": "cluster: { clusterName: main }\nmachine: { token: 'ak://talos/TOKEN' }\n",
   "talos/nodes/m1.yaml.j2": node("192.0.2.1"),
 };
+
+async function draftOf(directory: string): Promise<string> {
+  return JSON.parse((await callCli(["init", "--dry-run", "--json"], { directory })).stdout).alternative.text;
+}
 
 describe("talos-chatops init", () => {
   test("writes settings, once", async () => {
@@ -50,7 +55,7 @@ describe("talos-chatops init", () => {
     expect(await readFile(join(root, "ops/settings.yaml"), "utf8")).toMatch(/^# Written by/);
   });
 
-  test("renders every node and lists what is missing, which fails validate", async () => {
+  test("starts with versions if no config can be built, and has a draft that validate explains", async () => {
     const directory = await temporaryFolder({
       ...simple,
       "talos/schematic.yaml.j2": "{{ ENV.SITE }}\n",
@@ -58,7 +63,9 @@ describe("talos-chatops init", () => {
       "talos/nodes/m2.yaml.j2": "machine: { type: worker }\n",
     });
     const { stderr } = await callCli(["init"], { directory });
-    expect(stderr).toMatch(/failed +m1.*variables.SITE.*failed +m2.*address.*todo: .*networking.yaml.*isn't complete/s);
+    expect(stderr).toMatch(/versions:.*This draft has your configs.*networking.yaml.*isn't complete/s);
+
+    await writeFile(join(directory, path), await draftOf(directory));
     expect(await callCli(["validate"], { directory })).toMatchObject({
       code: 1,
       stdout: expect.stringContaining("SITE"),
@@ -87,11 +94,10 @@ describe("talos-chatops init", () => {
       "talos/nodes/media1.yaml": hostname("media1"),
     });
 
-    const { stderr } = await callCli(["init"], { directory });
+    await callCli(["init"], { directory });
 
-    const text = await readFile(join(directory, path), "utf8");
+    const text = await draftOf(directory);
     expect(parse(text).clusters.meadow.nodes).toEqual({ cp1: {}, media1: {} });
-    expect(stderr).toMatch(/^todo: No file tells the role of cp1, media1\..*isn't complete/ms);
 
     await writeFile(join(directory, path), text.replaceAll("{}", "{ role: controlplane, address: 127.0.0.1 }"));
     await writeFile(join(directory, "talosconfig"), "");
@@ -110,21 +116,41 @@ describe("talos-chatops init", () => {
       "home/node/elm.yaml": hostname("elm"),
     });
 
-    const { text, complete, questions } = JSON.parse((await callCli(["init", "--json"], { directory })).stdout);
+    const text = await draftOf(directory);
 
     expect(Object.keys(parse(text).clusters)).toEqual(["meadow"]);
     expect(parse(text).clusters.meadow).toMatchObject({ config: { base: "home/{role}.yaml" } });
     expect(parse(text).clusters.meadow.nodes).toEqual({ ash: {}, elm: {} });
-    expect({ complete, questions }).toEqual({
-      complete: false,
-      questions: [expect.stringContaining("role of ash, elm"), expect.stringContaining("Only the file names suggest")],
-    });
+    expect(parse(text).clusters.meadow.config.todo).toEqual([
+      expect.stringContaining("role of ash, elm"),
+      expect.stringContaining("Only the file names suggest"),
+    ]);
   });
 
-  test("says what it looked for in a repository of another kind", async () => {
+  test("gives a start in a repository of any kind, and contacts no node until you have answered", async () => {
     const directory = await temporaryFolder({ "README.md": "" });
+
     const { code, stdout } = await callCli(["init", "--json"], { directory });
-    expect(code).toBe(1);
-    expect(JSON.parse(stdout).error).toMatchObject({ code: "layout_unknown" });
+
+    expect(code).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject({ complete: false, newFiles: [{ path: "talos/versions.yaml" }] });
+    expect(await readFile(join(directory, "talos/versions.yaml"), "utf8")).toContain("# renovate:");
+    expect((await callCli(["status", "--json"], { directory })).stdout).toContain("open question");
+    expect((await callCli(["validate", "--json"], { directory })).stdout).toContain("open question");
+  });
+
+  test("reads the nodes and their versions from the cluster", async () => {
+    const cluster = await startCluster();
+    const directory = await temporaryFolder({ talosconfig: cluster.talosconfig });
+
+    const { stdout } = await callCli(["init", "--json", "--talosconfig", join(directory, "talosconfig")], {
+      directory,
+    });
+
+    const { text, complete, newFiles } = JSON.parse(stdout);
+    const nodes = cluster.nodes.map(({ name, role, address }) => [name, { role, address }]);
+    expect(parse(text).clusters.main.nodes).toEqual(Object.fromEntries(nodes));
+    expect(parse(newFiles[0].text).talosVersion).toBe("v1.13.8");
+    expect(complete).toBe(true);
   });
 });

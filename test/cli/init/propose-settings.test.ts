@@ -1,13 +1,13 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the recipes are shell scripts
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
 import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
 import { desireNodes } from "../../../src/desired/layouts/desire-nodes.ts";
 import { identifyNodes } from "../../../src/desired/layouts/identify-nodes.ts";
 import { readProposed } from "../../../src/desired/settings/propose-clusters.ts";
 import { encodeMachineConfig } from "../../../src/talos/tree/machine-config.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
+import { proposeConfigs } from "../../support/propose-configs.ts";
 
 type Files = Record<string, string>;
 
@@ -15,7 +15,7 @@ const open = (files: Files) =>
   openRenderContext(memoryFiles({ ".minijinja.toml": 'autoescape = "none"', ...files }), {
     signal: new AbortController().signal,
   });
-const propose = async (files: Files) => proposeSettings(await open(files));
+const propose = async (files: Files) => proposeConfigs(await open(files));
 const clusterOf = async (files: Files) => parse(await propose(files)).clusters.main;
 
 /** Each node's config or error. The settings come from `files`, the templates from `changes` over them. */
@@ -311,17 +311,4 @@ test.each<[string, Files]>([
   ],
 ])("proposeSettings() asks for an address that %s keeps secret", async (_, files) => {
   expect((await clusterOf(files)).config.todo).toEqual([expect.stringContaining("the address of elm in")]);
-});
-
-test.each<[string, Files]>([
-  ["Terraform", { "infra/main.tf": 'resource "talos_machine_secrets" "home" {}\n' }],
-  ["Pulumi", { "Pulumi.yaml": "name: home\n", "index.ts": 'import * as talos from "@pulumiverse/talos";\n' }],
-  ["Ansible", { "site.yaml": "- hosts: all\n  tasks:\n    - command: talosctl gen config home {{ url }}\n" }],
-  ["talm", { "Chart.yaml": "name: home\ntemplateOptions: {}\n", "nodes/ash.yaml": layer("ash") }],
-])("proposeSettings() names %s, and the workflow that needs no settings", async (name, files) => {
-  await expect(propose(files)).rejects.toMatchObject({
-    code: "layout_unknown",
-    message: expect.stringContaining(`built with ${name},`),
-    hint: expect.stringContaining("diff-only.yaml"),
-  });
 });

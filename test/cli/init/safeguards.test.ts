@@ -1,11 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Flux's variables
+
 import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { findUpgraders } from "../../../src/cli/init/find-upgraders.ts";
-import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
 import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
 import { readProposed } from "../../../src/desired/settings/propose-clusters.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
+import { proposeConfigs } from "../../support/propose-configs.ts";
 import { runCli } from "../../support/run-cli.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -20,7 +21,7 @@ const pool = { apiVersion: "storage.example.test/v1", kind: "Pool", expr: "statu
 
 async function propose(texts: Record<string, string>, base = configs("talos")) {
   const files = memoryFiles({ ...base, ...texts });
-  const text = await proposeSettings(await openRenderContext(files, { signal }));
+  const text = await proposeConfigs(await openRenderContext(files, { signal }));
   const clusters = await readProposed(text, files);
   return { clusters, cluster: clusters[0], losses: text.match(/(?<=# Not carried over: ).*/g) ?? [] };
 }
@@ -110,7 +111,7 @@ describe("another controller that upgrades nodes", () => {
     ["# siderolink.api=https://example.test\n", []],
   ] as const)("is recognized by %j", async ([text, names]) => {
     const notes = await findUpgraders(memoryFiles({ "apps/a.yaml": text }), signal);
-    expect(notes.map(({ message }) => message.split(" also ")[0])).toEqual(names);
+    expect(notes.map(({ message }) => message.split(/ also | seems /)[0])).toEqual(names);
   });
 
   test("gets a warning from init and doctor", async () => {

@@ -1,0 +1,80 @@
+/** Proposes a cluster that has only versions in Git. That works for any repository. */
+
+import type { Node, VersionSource } from "../../desired/cluster/cluster.ts";
+import type { Proposal } from "../../desired/layouts/proposal.ts";
+import type { Product } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import type { VersionMention } from "./find-versions.ts";
+import type { LiveCluster } from "./read-live-cluster.ts";
+
+export interface KnownCluster extends Pick<Proposal, "name" | "folder"> {
+  /** From the repository. Empty unless it has the role and address of each. */
+  readonly nodes: readonly Node[];
+  readonly mentions: readonly VersionMention[];
+  readonly live: LiveCluster | undefined;
+  /** A path that the repository doesn't have yet. */
+  readonly newFile: string;
+}
+
+export interface VersionsProposal {
+  readonly proposal: Proposal;
+  /** The file to add, if Git lacks a version. */
+  readonly newFile?: { readonly path: string; readonly text: string };
+}
+
+/** Takes each version from the best place in Git, or else puts it into a new file. */
+export function proposeVersions(known: KnownCluster): VersionsProposal {
+  const { name, folder, live, newFile: path } = known;
+  const [talos, kubernetes] = [chooseSource("Talos", known), chooseSource("Kubernetes", known)];
+  const nodes = known.nodes.length > 0 ? known.nodes : (live?.nodes ?? []);
+
+  const remarks = [`Cluster ${name} has only versions, so each node keeps its config. See docs/guides/versions.md.`];
+  if (live?.nodes === nodes) remarks.push(`Its nodes are those of the context ${live.context} in your talosconfig.`);
+
+  const todo = [...(nodes.length === 0 ? [askForNodes] : []), ...[talos, kubernetes].flatMap(({ todo }) => todo ?? [])];
+  const versions = { talos: talos.source, kubernetes: kubernetes.source };
+  const text = [talos, kubernetes].map(({ lines = "" }) => lines).join("");
+  return {
+    proposal: { name, folder, remarks, versions, config: { todo }, nodes },
+    newFile: text === "" ? undefined : { path, text },
+  };
+}
+
+const askForNodes =
+  "Run init --force with your talosconfig, or list each node under nodes, such as talos-m01: { role: controlplane, address: 192.0.2.11 }.";
+
+interface Choice {
+  readonly source: VersionSource;
+  /** For the new file. */
+  readonly lines?: string;
+  readonly todo?: string;
+}
+
+/** Talos needs the kubelet's image, which is published later than the Kubernetes release. */
+const renovateComments: Readonly<Record<Product, string>> = {
+  Talos: "# renovate: datasource=github-releases depName=siderolabs/talos",
+  Kubernetes: "# renovate: datasource=docker depName=ghcr.io/siderolabs/kubelet",
+};
+
+function chooseSource(product: Product, { mentions: all, live, newFile }: KnownCluster): Choice {
+  const mentions = all.filter((mention) => mention.product === product);
+  const running = live?.versions[product];
+  const named = mentions.filter(({ source }) => source !== undefined);
+
+  const best = named.find(({ version }) => version === running) ?? named[0];
+  if (best?.source !== undefined) {
+    const rivals = named.filter(({ version }) => version !== best.version).map(({ file }) => file);
+    if (rivals.length === 0 || best.version === running) return { source: best.source };
+
+    const todo = `Check that ${best.file} has the ${product} version that the nodes should run. Another version is in ${shortList([...new Set(rivals)], 3)}.`;
+    return { source: best.source, todo };
+  }
+
+  const key = `${product.toLowerCase()}Version`;
+  const version = running ?? mentions[0]?.version;
+  return {
+    source: { file: newFile, key },
+    lines: `${renovateComments[product]}\n${key}: ${version ?? "TODO"}\n`,
+    todo: running === undefined ? `Check that ${key} in ${newFile} is the version that the nodes run.` : undefined,
+  };
+}

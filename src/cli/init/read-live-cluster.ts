@@ -1,0 +1,61 @@
+/** Asks the cluster of the user's talosconfig for its nodes and versions. Read-only. */
+
+import { readContext } from "../../adapters/talos/connect-talos.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { formatSettings } from "../../desired/layouts/proposal.ts";
+import { readProposed } from "../../desired/settings/propose-clusters.ts";
+import type { KubernetesNode } from "../../health/observation.ts";
+import { openInspectAccess } from "../../open-cluster.ts";
+import { ignoreUserError, type Product } from "../../shared/errors.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { clusterOptions, type Repository, talosconfigSearch } from "../terminal/open-repository.ts";
+
+export interface LiveCluster {
+  /** The talosconfig's context. */
+  readonly context: string;
+  readonly nodes: readonly Node[];
+  /** As the first control plane node runs them. */
+  readonly versions: Readonly<Record<Product, string | undefined>>;
+}
+
+const timeoutMs = 15_000;
+
+/** Returns undefined without a talosconfig, or if its cluster doesn't answer. */
+export async function readLiveCluster(call: CommandCall, repository: Repository): Promise<LiveCluster | undefined> {
+  const signal = AbortSignal.any([call.signal, AbortSignal.timeout(timeoutMs)]);
+  try {
+    return await askKubernetes({ ...call, signal }, repository);
+  } catch (error) {
+    call.signal.throwIfAborted();
+    return signal.aborted ? undefined : ignoreUserError(error);
+  }
+}
+
+async function askKubernetes(call: CommandCall, repository: Repository): Promise<LiveCluster | undefined> {
+  const { name: context, endpoints } = await readContext(talosconfigSearch(call), call.options.text("context"));
+  const cluster = await withEndpoints(endpoints, repository.files);
+  if (cluster === undefined) return undefined;
+
+  const asked = cluster.nodes.map(({ name, address = name }) => ({ name, address, role: "controlplane" }) as const);
+  const access = await openInspectAccess({ ...cluster, context }, asked, clusterOptions(call, repository));
+  const reading = await access.kubernetes.observe({ signal: call.signal, podsOn: [] }).finally(access.close);
+  if (reading.kind === "problem") return undefined;
+
+  const found = reading.facts.nodes.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane));
+  const versions = { Talos: found[0]?.talosVersion, Kubernetes: found[0]?.kubeletVersion };
+  return { context, versions, nodes: found.filter(({ talosVersion }) => talosVersion).map(toNode) };
+}
+
+/** A talosconfig's endpoints are control plane nodes, or lead to one. */
+async function withEndpoints(endpoints: readonly string[], files: RepositoryFiles) {
+  const nodes = endpoints.map((endpoint, index) => {
+    const address = endpoint.replace(/^\w+:\/\//, "").replace(/^\[(.*)\](:\d+)?$|^([^:]*):\d+$/, "$1$3");
+    return { name: `endpoint-${index + 1}`, role: "controlplane", address } as const;
+  });
+  return (await readProposed(formatSettings([{ name: "main", folder: "", remarks: [], config: {}, nodes }]), files))[0];
+}
+
+function toNode({ name, controlPlane, addresses: [address = name] }: KubernetesNode): Node {
+  return { name, role: controlPlane ? "controlplane" : "worker", address };
+}
