@@ -11,6 +11,7 @@ import { expect, test } from "vitest";
 import { localChart } from "../../simulators/helm/programs.ts";
 import { stageNames } from "../../src/chatops/command.ts";
 import type { GateFinding } from "../../src/health/gate.ts";
+import { variablesFile, variablesWith, withoutConfigs } from "../support/terraform-versions.ts";
 import { files, type MachinesScene, startMachinesScene } from "./support/machines/machines-scene.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03"];
@@ -162,12 +163,31 @@ async function drainNextToKubectl(scene: MachinesScene): Promise<void> {
 
 async function upgradeTheRest(scene: MachinesScene): Promise<void> {
   await runJobs(scene, "upgrade talos-m02 --yes");
-  await scene.cli("upgrade all --yes").exits();
+  await upgradeWithoutConfigs(scene);
 
   expect(await list(scene, "nodes", ".status.nodeInfo.osImage")).toEqual(names.map(() => `Talos (${newTalos})`));
   expect((await scene.machines.state()).violations).toEqual([]);
   await expectComplete(scene);
   await expectServing(scene);
+}
+
+/** The node that is left has a schematic of its own, which Git now doesn't know. */
+async function upgradeWithoutConfigs({ cli, read, write, machines, secretValues }: MachinesScene): Promise<void> {
+  const settings = await read(files.settings);
+  await write(files.settings, withoutConfigs(settings));
+  await write(variablesFile, variablesWith({ talos: newTalos, kubernetes: "v1.34.3" }));
+  const before = await machines.state();
+
+  const output = await cli("upgrade all --yes").exits();
+
+  const after = await machines.state();
+  expect(after.machines).toEqual(before.machines.map((machine) => ({ ...machine, version: newTalos })));
+  expect(secretValues.filter((secret) => output.includes(secret))).toEqual([]);
+  await cli("sync --dry-run").exits(0);
+
+  // The configs name the same images.
+  await write(files.settings, settings);
+  await cli("upgrade all --dry-run").exits(0);
 }
 
 async function restoreAfterLosingAll(scene: MachinesScene): Promise<void> {

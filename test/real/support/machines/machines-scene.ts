@@ -1,8 +1,8 @@
 /** The example repository, its empty machines, and the programs that an admin would run next to them. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFile, writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
 import { generateIdentity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
 import { useLocalCharts } from "../../../../simulators/helm/programs.ts";
@@ -45,8 +45,12 @@ export async function startMachinesScene(versions: readonly string[]) {
   const start = (...command: string[]) => follow(spawn("nsenter", machines.enter(root, command), { env }));
   const startCli = (line: string) => start(process.execPath, cliBundle, ...line.split(" "));
   const startKubectl = (line: string) => start("kubectl", ...line.split(" "));
-  const write = (path: string, text: string) => writeFile(join(root, path), text);
-  return { machines, secretValues, edit, write, cli: startCli, kubectl: startKubectl };
+  const read = (path: string) => readFile(join(root, path), "utf8");
+  const write = async (path: string, text: string) => {
+    await mkdir(dirname(join(root, path)), { recursive: true });
+    await writeFile(join(root, path), text);
+  };
+  return { machines, secretValues, edit, read, write, cli: startCli, kubectl: startKubectl };
 }
 
 /** The command needs no cleanup, because it is one of the machines' processes. */
