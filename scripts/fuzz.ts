@@ -3,9 +3,9 @@
 import { randomInt } from "node:crypto";
 import { runBadBatchChange, runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { runFleetSchedule } from "../test/fuzz/run-fleet-schedule.ts";
-import { runMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
+import { runMergeSchedule, runVersionsMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
-import { runBatchSchedule, runSchedule } from "../test/fuzz/run-schedule.ts";
+import { runBatchSchedule, runSchedule, runVersionsSchedule } from "../test/fuzz/run-schedule.ts";
 import { runUntidySchedule } from "../test/fuzz/run-untidy-schedule.ts";
 
 const faults = { runs: [runSchedule, runRecoverySchedule], seeds: 1000 };
@@ -15,12 +15,13 @@ const chosen = new Map([
   ["--batches", { runs: [runBatchSchedule, runBadBatchChange], seeds: 1000 }],
   ["--bad-changes", { runs: [runBadChange], seeds: 3000 }],
   ["--untidy", { runs: [runUntidySchedule], seeds: 3000 }],
+  ["--versions", { runs: [runVersionsSchedule, runVersionsMergeSchedule], seeds: 1000 }],
 ]).get(process.argv[2] ?? "");
 const { runs, seeds } = chosen ?? faults;
 const [count = seeds, first = randomInt(1e9)] = process.argv.slice(chosen ? 3 : 2).map(Number);
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(first)) {
   console.error(
-    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes | --untidy] [number of seeds] [first seed]",
+    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes | --untidy | --versions] [number of seeds] [first seed]",
   );
   process.exit(2);
 }

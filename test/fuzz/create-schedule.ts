@@ -2,7 +2,14 @@
 import fc from "fast-check";
 import type { Fault } from "../support/world/world.ts";
 import { sample, sometimes } from "./sample.ts";
-import { batchScenarios, rivalScenarios, type Scenario, scenarios, syncScenarios } from "./scenarios.ts";
+import {
+  batchScenarios,
+  rivalScenarios,
+  type Scenario,
+  scenarios,
+  syncScenarios,
+  versionScenarios,
+} from "./scenarios.ts";
 import { createPool, type Pool } from "./worker-pool.ts";
 
 export interface Schedule {
@@ -65,6 +72,12 @@ export function createSchedule(seed: number): Schedule {
   // Chosen by the seed itself, so that the seeds of past failures keep their scenarios.
   const sync = seed % 4 === 2 ? syncScenarios[Math.floor(seed / 4) % syncScenarios.length] : undefined;
   return { ...sampled, scenario: sync ?? sampled.scenario };
+}
+
+/** Draws the same faults for a cluster whose repository has only versions. */
+export function createVersionsSchedule(seed: number): Schedule {
+  const sampled = sample(schedule, seed);
+  return { ...sampled, scenario: versionScenarios[seed % versionScenarios.length] ?? sampled.scenario };
 }
 
 /** Draws the same kinds of faults for a pool of workers. They come later, because the first batches have one node. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { runSchedule } from "./run-schedule.ts";
+import { runSchedule, runVersionsSchedule } from "./run-schedule.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz` draws new ones.
 const seeds = Array.from({ length: 300 }, (_, index) => index + 1);
@@ -17,3 +17,7 @@ it.each([...seeds, ...pastFailures, ...lateCanaries, ...lostConfigs])(
     expect((await runSchedule(seed)).failure).toBeUndefined();
   },
 );
+
+it.each(seeds.slice(0, 45))("the fault schedule with seed %i breaks no invariant without configs", async (seed) => {
+  expect((await runVersionsSchedule(seed)).failure).toBeUndefined();
+});

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { basicEvents, runMergeSchedule } from "./run-merge-schedule.ts";
+import { basicEvents, runMergeSchedule, runVersionsMergeSchedule } from "./run-merge-schedule.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --merges` draws 2,000 new ones.
 const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
@@ -15,4 +15,8 @@ it.each(seeds)("the merge schedule with seed %i breaks no invariant", async (see
 
 it.each([...pastFailures, ...rareCases])("the basic merge schedule with seed %i breaks no invariant", async (seed) => {
   expect((await runMergeSchedule(seed, basicEvents)).failure).toBeUndefined();
+});
+
+it.each(seeds.slice(0, 10))("the merge schedule with seed %i breaks no invariant without configs", async (seed) => {
+  expect((await runVersionsMergeSchedule(seed)).failure).toBeUndefined();
 });

@@ -1,8 +1,11 @@
 /** Random merges, pushes, kills and window edges, against the real on-merge journey and engine. */
 import fc from "fast-check";
+import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
 import { cancelOpenMerge } from "../../src/operations/on-merge/on-merge.ts";
 import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
-import type { Process } from "../support/world/world.ts";
+import type { SceneOptions } from "../support/world/operate-scene.ts";
+import { firstVersions } from "../support/world/sync-configs.ts";
+import type { Process, WorldNode } from "../support/world/world.ts";
 
 const change = fc.constantFrom<Values>(
   { talos: "v1.13.9" },
@@ -63,12 +66,17 @@ interface Model {
 
 const hourMs = 3_600_000;
 
-export async function runMergeSchedule(seed: number, events = allEvents) {
+/** Runs the same events for a repository that has only versions. A change of a config is then an unrelated one. */
+export const runVersionsMergeSchedule = (seed: number) =>
+  runMergeSchedule(seed, allEvents, { versions: firstVersions });
+
+export async function runMergeSchedule(seed: number, events = allEvents, options: SceneOptions = {}) {
   const [sampled] = fc.sample(schedules(events), { seed, numRuns: 1, unbiased: true });
   if (sampled === undefined) throw new Error("fast-check returned no sample");
-  const model = await createModel(sampled);
+  const model = await createModel(sampled, options);
   const { world, pulls } = model.scene;
-  for (const next of sampled.events) {
+  for (const event of sampled.events) {
+    const next = options.versions && event.change.sysctl ? { ...event, change: {} } : event;
     await world.time.elapse(next.afterSeconds * 1000);
     world.log.push(`${new Date(world.time.now()).toISOString()} ${JSON.stringify(next)}`);
     await applyEvent(next, model);
@@ -83,8 +91,8 @@ export async function runMergeSchedule(seed: number, events = allEvents) {
   return { failure: problem && `Seed ${seed}: ${problem}`, log };
 }
 
-async function createModel({ window }: Schedule): Promise<Model> {
-  const scene = await mergeScene();
+async function createModel({ window }: Schedule, options: SceneOptions): Promise<Model> {
+  const scene = await mergeScene(options);
   const windows = Array.from({ length: 24 }, (_, hour) => {
     const time = (minute: number) => `${String(hour).padStart(2, "0")}:${minute}`;
     return { from: time(window.from), to: time(window.from + window.minutes), timezone: "UTC" };
@@ -160,10 +168,15 @@ function valuesOf(config: string | Uint8Array): readonly string[] {
   );
 }
 
-function findBehind(desired: string, { world }: MergeScene) {
-  return world.nodes.filter(
-    ({ config, runs }) =>
-      valuesOf(config).join() !== valuesOf(desired).join() || !desired.includes(`:${runs.version}\n`),
+/** Without configs in Git, a node's install image stays as it is, and a manual change is no difference. */
+function valuesOn({ config, runs }: WorldNode, { cluster }: MergeScene): readonly string[] {
+  if (hasConfigs(cluster)) return valuesOf(config);
+  return valuesOf(String(config).replace(firstVersions.talos, runs.version).replace("999", "1"));
+}
+
+function findBehind(desired: string, scene: MergeScene) {
+  return scene.world.nodes.filter(
+    (node) => valuesOn(node, scene).join() !== valuesOf(desired).join() || !desired.includes(`:${node.runs.version}\n`),
   );
 }
 
@@ -202,7 +215,7 @@ function checkWrite(verb: string, node: string, changesKubernetes: boolean, mode
   const minute = (time.now() % hourMs) / 60_000;
   const isOpen = minute >= window.from && minute < window.from + window.minutes;
   const coming = valuesOf(config).filter((value) =>
-    scene.world.nodes.some((one) => !valuesOf(one.config).includes(value)),
+    scene.world.nodes.some((one) => !valuesOn(one, scene).includes(value)),
   );
   return [
     ...coming

@@ -11,7 +11,13 @@ import { UserError } from "../../src/shared/errors.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 import { BatchLaws } from "./batch-laws.ts";
-import { createBatchSchedule, createSchedule, type ProcessFaults, type Schedule } from "./create-schedule.ts";
+import {
+  createBatchSchedule,
+  createSchedule,
+  createVersionsSchedule,
+  type ProcessFaults,
+  type Schedule,
+} from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
 import type { Scenario } from "./scenarios.ts";
 import { poolOptions, setUpPool } from "./worker-pool.ts";
@@ -34,6 +40,7 @@ interface Trial extends Schedule {
 const timeouts = "rebootTimeout: 4m, drainTimeout: 1m";
 
 export const runSchedule = (seed: number) => run(createSchedule(seed), `1 ${seed}`);
+export const runVersionsSchedule = (seed: number) => run(createVersionsSchedule(seed), `--versions 1 ${seed}`);
 export const runBatchSchedule = (seed: number) => run(createBatchSchedule(seed), `--batches 1 ${seed}`);
 
 /** @param repeat the arguments that repeat it */

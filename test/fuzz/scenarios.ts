@@ -1,8 +1,16 @@
 /** The commands that fault schedules run, each with what its success has to mean. */
 import { isDeepStrictEqual } from "node:util";
 import { parseAllDocuments } from "yaml";
+import type { Versions } from "../support/terraform-versions.ts";
 import { nextImage, type SceneOptions } from "../support/world/operate-scene.ts";
-import { needsNoReboot, needsReboot, since112, syncing } from "../support/world/sync-configs.ts";
+import {
+  firstVersions,
+  needsNoReboot,
+  needsReboot,
+  since112,
+  syncing,
+  versionedConfig,
+} from "../support/world/sync-configs.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 
 export interface Scenario {
@@ -84,9 +92,10 @@ export const scenarios: readonly Scenario[] = [
   },
 ];
 
+const documentsOf = (text: string) => parseAllDocuments(text).map((document) => document.toJS());
+
 function sync(command: string, ...[live, desired]: Parameters<typeof syncing>): Scenario {
   const options = syncing(live, desired);
-  const documentsOf = (text: string) => parseAllDocuments(text).map((document) => document.toJS());
   const isDone: Goal = (node) =>
     runs(desired.talos ?? options.version)(node) &&
     node.staged === undefined &&
@@ -103,6 +112,41 @@ export const syncScenarios: readonly Scenario[] = [
   { ...sync("sync", { talos: "v1.11.6" }, { talos: "v1.13.9" }), reboots: () => 2 },
   sync("sync --canary m2", {}, { machine: needsNoReboot }),
   { ...sync("sync --canary m2", {}, { talos: "v1.13.9" }), reboots: (node) => (node === "m2" ? 2 : 1) },
+];
+
+/** The nodes keep a schematic and a config that Git doesn't know. Only their Kubernetes images may change. */
+function withoutConfigs(command: string, before: Partial<Versions>, change: Partial<Versions>): Scenario {
+  const live = { ...firstVersions, ...before };
+  const versions = { ...live, ...change };
+  const schematicId = "b".repeat(64);
+  const configWith = (kubernetes: string) => versionedConfig({ talos: live.talos, kubernetes, machine: needsReboot });
+  const config = configWith(live.kubernetes);
+  const expected = {
+    controlplane: configWith(versions.kubernetes),
+    worker: config.replace(`kubelet:${live.kubernetes}`, `kubelet:${versions.kubernetes}`),
+  };
+
+  const isDone: Goal = (node) =>
+    runs(versions.talos)(node) &&
+    node.runs.schematicId === schematicId &&
+    node.staged === undefined &&
+    isDeepStrictEqual(documentsOf(String(node.config)), documentsOf(expected[node.node.role])) &&
+    [...node.components.values()].every(({ image }) => image.endsWith(`:${versions.kubernetes}`));
+  const options = { version: live.talos, schematicId, config, versions };
+  return { command, options, isDone };
+}
+
+/** The commands of a repository that has only versions. */
+export const versionScenarios: readonly Scenario[] = [
+  withoutConfigs("upgrade all", {}, { talos: "v1.13.9" }),
+  withoutConfigs("upgrade all", { talos: "v1.12.6" }, { talos: "v1.13.9" }),
+  withoutConfigs("upgrade-k8s", {}, { kubernetes: "v1.34.2" }),
+  withoutConfigs("sync", {}, { talos: "v1.13.9" }),
+  withoutConfigs("sync", {}, { kubernetes: "v1.34.2" }),
+  withoutConfigs("sync", { talos: "v1.12.6" }, { talos: "v1.13.9", kubernetes: "v1.35.1" }),
+  withoutConfigs("sync", { talos: "v1.12.6", kubernetes: "v1.30.1" }, { talos: "v1.13.9", kubernetes: "v1.31.1" }),
+  { ...withoutConfigs("sync", { talos: "v1.11.6" }, { talos: "v1.13.9" }), reboots: () => 2 },
+  { ...withoutConfigs("sync --canary m2", {}, { talos: "v1.13.9" }), reboots: (node) => (node === "m2" ? 2 : 1) },
 ];
 
 /** The commands that change all workers. */

@@ -3,6 +3,7 @@
 import { findUncompared } from "../../../src/action/plan-phase/add-receipt.ts";
 import type { Identity } from "../../../src/chatops/permission.ts";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
+import { hasConfigs } from "../../../src/desired/cluster/require-configs.ts";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
 import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
@@ -20,9 +21,10 @@ import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { memoryFiles } from "../memory-files.ts";
+import { variablesFile, variablesWith } from "../terraform-versions.ts";
 import { portsOf, readCluster, type SceneOptions } from "./operate-scene.ts";
 import { requirePlan } from "./require-plan.ts";
-import { versionedConfig } from "./sync-configs.ts";
+import { firstVersions, versionedConfig } from "./sync-configs.ts";
 import { type Process, World } from "./world.ts";
 
 export interface Values {
@@ -69,9 +71,10 @@ const personOf = (login: string): Identity => ({ login, id: Buffer.from(login).r
 const { signal } = new AbortController();
 const never = new Promise<never>(() => undefined);
 
-export async function mergeScene({ settings = "", ...options }: SceneOptions = {}): Promise<MergeScene> {
+/** @param options with `versions`, a commit has its versions in Terraform, and no config */
+export async function mergeScene({ settings = "", versions, ...options }: SceneOptions = {}): Promise<MergeScene> {
   const world = new World({ ...options, config: configOf({}) });
-  return new MergeScene(world, await readCluster(world, { settings: `${settings}    onMerge: sync\n` }));
+  return new MergeScene(world, await readCluster(world, { settings: `${settings}    onMerge: sync\n`, versions }));
 }
 
 export class MergeScene {
@@ -100,6 +103,11 @@ export class MergeScene {
     return configOf(this.#commits[Number(sha)] ?? {});
   }
 
+  #filesOf(values: Values = {}): Readonly<Record<string, string>> {
+    if (hasConfigs(this.cluster)) return { ...values.files, "talos/base.yaml": configOf(values) };
+    return { ...values.files, [variablesFile]: variablesWith({ ...firstVersions, ...values }) };
+  }
+
   push(change: Values): void {
     this.#commits.push({ ...this.#commits.at(-1), ...change });
   }
@@ -118,7 +126,7 @@ export class MergeScene {
     const { access } = portsOf(world, this.process(), {});
     const request = {
       cluster,
-      files: memoryFiles({ ...(change.files ?? this.#commits.at(-1)?.files), "talos/base.yaml": pull.config }),
+      files: memoryFiles(this.#filesOf({ ...this.#commits.at(-1), ...change })),
       selectors: ["all"],
       command: "diff all",
       defaultBranch: this.contextOf(this.process()).history.filesAt(base),
@@ -258,8 +266,7 @@ export class MergeScene {
       }),
       readSettings: async (sha) => this.#commits[Number(sha)]?.settings,
       readHead: async () => this.head,
-      filesAt: (sha) =>
-        memoryFiles({ ...this.#commits[Number(sha)]?.files, "talos/base.yaml": this.configAt(sha) }, sha),
+      filesAt: (sha) => memoryFiles(this.#filesOf(this.#commits[Number(sha)]), sha),
       mayRun: async ({ login }) => this.permitted.has(login),
       notify: ({ number }, notice) => write(number, { notice }),
     };

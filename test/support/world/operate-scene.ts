@@ -24,6 +24,7 @@ import { requirePlan } from "./require-plan.ts";
 import "../../../src/desired/cluster/check-expression.ts";
 import { memoryFiles } from "../memory-files.ts";
 import { snapshotsInMemory } from "../snapshot.ts";
+import { type Versions, variablesFile, variablesWith, versionSources } from "../terraform-versions.ts";
 import { openPorts } from "./open-ports.ts";
 import { type Process, plainConfig, World, type WorldOptions, type WorldRule } from "./world.ts";
 
@@ -38,6 +39,8 @@ export interface SceneOptions extends WorldOptions {
   readonly nodeSettings?: Readonly<Record<string, string>>;
   /** The desired config of every node. */
   readonly desired?: string;
+  /** Takes the place of `desired`: the repository has only these versions, and no configs. */
+  readonly versions?: Versions;
   /** Takes the place of `desired` and the settings. Its nodes must be the world's. */
   readonly repository?: { readonly cluster: Cluster; readonly files: Readonly<Record<string, string>> };
   /** Rules that this test may break. Any other violation fails it. */
@@ -81,7 +84,7 @@ export async function operateScene(options: SceneOptions = {}): Promise<Scene> {
   const workers = typeof maxUnavailable === "number" ? maxUnavailable : Number.parseInt(maxUnavailable, 10) * share;
   world.limit = { workers: Math.max(1, workers), hasZones: topologyKey !== undefined };
   // A test may change `options.desired` between two operations.
-  const texts = () => options.repository?.files ?? { "talos/base.yaml": desiredText(options) };
+  const texts = () => options.repository?.files ?? desiredFiles(options);
   const filesAt = (revision = "0".repeat(40)) => memoryFiles(texts(), revision);
   const request = (line: string, revision?: string): OperationSpec => {
     const command = operationOf(line);
@@ -176,20 +179,22 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
 
 export async function readCluster(
   world: World,
-  { settings = "", nodeSettings = {}, files }: SceneOptions,
+  { settings = "", nodeSettings = {}, files, versions }: SceneOptions,
 ): Promise<Cluster> {
   const nodes = world.nodes.map(
     ({ node: { name, address, role } }) =>
       `      ${name}: { address: ${address}, role: ${role}, ${nodeSettings[name] ?? ""} }\n`,
   );
-  const text = `clusters:\n  main:\n    config:\n      base: talos/base.yaml\n${settings}    nodes:\n${nodes.join("")}`;
+  const source = versions ? `versions: ${JSON.stringify(versionSources)}` : "config:\n      base: talos/base.yaml";
+  const text = `clusters:\n  main:\n    ${source}\n${settings}    nodes:\n${nodes.join("")}`;
   const [cluster] = (await readSettings(memoryFiles({ ...files, ".github/talos-chatops.yaml": text }))).clusters;
   if (cluster === undefined) throw new Error("the settings have no cluster");
   return cluster;
 }
 
-function desiredText({ desired, config }: SceneOptions): string {
-  return desired ?? config ?? plainConfig;
+function desiredFiles({ desired, config, versions }: SceneOptions): Readonly<Record<string, string>> {
+  if (versions) return { [variablesFile]: variablesWith(versions) };
+  return { "talos/base.yaml": desired ?? config ?? plainConfig };
 }
 
 function operationOf(line: string): OperationCommand {

@@ -6,10 +6,13 @@ interface ConfigValues {
   readonly documents?: string;
 }
 
-/** A config that names all versions. The defaults are those of a new world. */
+/** What a new world runs. */
+export const firstVersions = { talos: "v1.13.8", kubernetes: "v1.34.1" };
+
+/** A config that names all versions. */
 export function versionedConfig({
-  talos = "v1.13.8",
-  kubernetes = "v1.34.1",
+  talos = firstVersions.talos,
+  kubernetes = firstVersions.kubernetes,
   machine = "",
   documents = "",
 }: ConfigValues = {}) {
@@ -33,7 +36,7 @@ ${documents}`;
 /** Scene options for nodes that run `live`, and a repository that differs from it by `desired`. */
 export function syncing(live: ConfigValues, desired: ConfigValues) {
   return {
-    version: live.talos ?? "v1.13.8",
+    version: live.talos ?? firstVersions.talos,
     config: versionedConfig(live),
     desired: versionedConfig({ ...live, ...desired }),
   };
