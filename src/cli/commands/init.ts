@@ -2,13 +2,12 @@ import { join } from "node:path";
 import pMap from "p-map";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
-import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
-import { proposeSettings, type Start } from "../init/propose-settings.ts";
+import { proposeSettings, type Start, withNewFiles } from "../init/propose-settings.ts";
 import { readLiveCluster } from "../init/read-live-cluster.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -66,12 +65,6 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   else
     output.say(`${start.hasConfigs ? "Every node renders." : "The settings are complete."} Next: talos-chatops diff`);
   return 0;
-}
-
-function withNewFiles(files: RepositoryFiles, { newFiles }: Start): RepositoryFiles {
-  const read: RepositoryFiles["read"] = async (path, options) =>
-    (await files.read(path, options)) ?? newFiles.find((file) => file.path === path)?.text;
-  return { ...files, read };
 }
 
 function describeNewFile({ path, text }: Start["newFiles"][number], isDryRun: boolean): string {

@@ -72,7 +72,8 @@ async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPla
   const apps = mode === "diff" ? undefined : await planStart(call, state, { bot: bot?.app, label: runner });
   if (apps) steps.push(...apps.steps);
   // Last, so that no workflow exists before its protection.
-  const files = new Map([[defaultSettingsPath, text], ...owners, ...workflows]);
+  const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
+  const files = new Map([[defaultSettingsPath, text], ...newFiles, ...owners, ...workflows]);
   steps.push(...(await planFiles(call, state, files, bot?.complete)));
   const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
   steps.push(...(await planEnabling(call, state, kept)));

@@ -2,6 +2,7 @@
 
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
+import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { RenderContext } from "../../desired/config/open-render-context.ts";
 import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
@@ -72,6 +73,13 @@ export async function proposeSettings(
   return { ...versionsOnly, hasConfigs, alternative: withConfigs };
 }
 
+/** Returns a view of the files that also has the new ones. */
+export function withNewFiles(files: RepositoryFiles, { newFiles }: ProposedSettings): RepositoryFiles {
+  const read: RepositoryFiles["read"] = async (path, options) =>
+    (await files.read(path, options)) ?? newFiles.find((file) => file.path === path)?.text;
+  return { ...files, read };
+}
+
 const isVariablesFile = (path: string) => /\.(tfvars|envrc|ini)$/.test(path) && maySetVersion(path);
 
 async function proposeDrafts(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
@@ -82,14 +90,15 @@ async function proposeDrafts(texts: Texts, context: RenderContext): Promise<read
   });
 }
 
-/** Builds a draft's configs in spite of its open questions, and lists its nodes if all have an IP address. */
+/** Builds a draft's configs without the values that it asks for, and lists its nodes if all have an IP address. */
 async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderContext) {
   const settings = formatSettings([{ ...draft, name, folder, config: { ...draft.config, todo: [] } }]);
   const [cluster] = (await readProposed(settings, context.files).catch(ignoreUserError)) ?? [];
   if (cluster === undefined) return { name, folder, nodes: [], isBuilt: false };
 
   const identified = await identifyNodes(cluster, context);
-  const built = await desireNodes(cluster, identified, context, { concurrency: 8 });
+  const lenient = { ...context, allowsPlaceholders: true };
+  const built = await desireNodes(cluster, await identifyNodes(cluster, lenient), lenient, { concurrency: 8 });
   const nodes = identified.filter((node): node is Node => "address" in node && isIpAddress(node.address));
   const isBuilt = built.some(({ kind }) => kind === "built");
   return { name, folder, isBuilt, nodes: nodes.length === identified.length ? nodes : [] };

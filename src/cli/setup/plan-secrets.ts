@@ -4,6 +4,7 @@ import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adap
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -110,12 +111,14 @@ export function describeSecret(
   return { where, page, store };
 }
 
-function credentialsOf({
-  secrets: { akeyless, onepassword, commands },
-  snapshots,
-  permissions,
-  notifications = [],
-}: Cluster): readonly string[] {
+/** Only configs refer to a secret store. */
+function storesOf(cluster: Cluster): Cluster["secrets"] {
+  return hasConfigs(cluster) ? cluster.secrets : { commands: {} };
+}
+
+function credentialsOf(cluster: Cluster): readonly string[] {
+  const { snapshots, permissions, notifications = [] } = cluster;
+  const { akeyless, onepassword, commands } = storesOf(cluster);
   const needs = {
     TEAM_TOKEN: permissions.some(({ teams = [] }) => teams.length > 0),
     AKEYLESS_ACCESS_ID: akeyless && !akeyless.accessId,
@@ -137,10 +140,12 @@ function planCredential(name: string, value: string | undefined, { where, page, 
 }
 
 function planRunnerNeeds(clusters: readonly Cluster[]): readonly SetupStep[] {
-  const needs = clusters.flatMap(({ secrets: { commands, environment = [] } }) => [
-    ...Object.values(commands).map(([program]) => `the program ${program}`),
-    ...environment.map((name) => `$${name}`),
-  ]);
+  const needs = clusters
+    .map(storesOf)
+    .flatMap(({ commands, environment = [] }) => [
+      ...Object.values(commands).map(([program]) => `the program ${program}`),
+      ...environment.map((name) => `$${name}`),
+    ]);
   if (needs.length === 0) return [];
 
   return [

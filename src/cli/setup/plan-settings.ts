@@ -3,18 +3,18 @@ import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";
+import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
-import { proposeSettings } from "../init/propose-settings.ts";
+import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
 import { readLiveCluster } from "../init/read-live-cluster.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall } from "../terminal/command.ts";
+import type { Repository } from "../terminal/open-repository.ts";
 import type { SetupState } from "./setup-state.ts";
 
-export interface SetupLayout {
-  /** Of the settings file. */
-  readonly text: string;
+export interface SetupLayout extends ProposedSettings {
   readonly clusters: readonly Cluster[];
   /** Patterns for a workflow's `paths`. They cover every file that rendering looks for. */
   readonly paths: readonly string[];
@@ -23,7 +23,7 @@ export interface SetupLayout {
 
 /** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
 export async function findSetupLayout(call: CommandCall, { files, local }: SetupState): Promise<SetupLayout> {
-  const { output, signal } = call;
+  const { output } = call;
   const localText = await local.files.read(defaultSettingsPath, call);
   const existing = (await files.read(defaultSettingsPath, call)) ?? localText;
   if (localText !== undefined && localText !== existing) {
@@ -32,23 +32,14 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     );
   }
 
-  let text = existing;
-  if (text === undefined) {
-    const tracked = await onlyTracked(local.root, local.files);
-    const start = await proposeSettings(await openRenderContext(tracked, { signal }), () =>
-      readLiveCluster(call, local),
-    );
-    const isUnfinished = (await readProposed(start.text, local.files)).some(
-      ({ config }) => config.versions && config.todo,
-    );
-    if (isUnfinished || start.newFiles.length > 0) throw incomplete();
-    text = start.text;
-  }
-  const clusters = await readProposed(text, local.files);
+  const settings = existing === undefined ? await detectSettings(call, local) : { text: existing, newFiles: [] };
+  const planned = withNewFiles(local.files, settings);
+  const clusters = await readProposed(settings.text, planned);
+  if (existing === undefined && clusters.some(({ config }) => config.todo?.length)) throw incomplete();
 
   const used = new Map<string, string | undefined>();
   for (const cluster of clusters) {
-    const finding = await checkCluster(call, cluster, { ...local, files: recordReads(local.files, used) });
+    const finding = await checkCluster(call, cluster, { ...local, files: recordReads(planned, used) });
     output.say(formatFinding(finding, output.color.stderr).trimEnd());
     if (existing === undefined && !describeFinding(finding).nodes.every(({ ok }) => ok)) throw incomplete();
   }
@@ -59,8 +50,16 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     for (const name of ["all", "control-plane", "worker", "class", "node"]) used.set(`${name}/*`, "");
   }
 
-  const usesSops = [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
-  return { text, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
+  // A version can share its file with encrypted values, which are never decrypted.
+  const usesSops =
+    clusters.some(hasConfigs) && [...used.values()].some((file = "") => /ENC\[AES256_GCM,|ref\+sops:/.test(file));
+  return { ...settings, clusters, usesSops, paths: [...toPatterns([...used.keys()].sort()), defaultSettingsPath] };
+}
+
+async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {
+  const context = await openRenderContext(await onlyTracked(local.root, local.files), { signal: call.signal });
+  const { text, newFiles } = await proposeSettings(context, () => readLiveCluster(call, local));
+  return { text, newFiles };
 }
 
 function incomplete(): UserError {

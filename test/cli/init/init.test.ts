@@ -55,7 +55,7 @@ describe("talos-chatops init", () => {
     expect(await readFile(join(root, "ops/settings.yaml"), "utf8")).toMatch(/^# Written by/);
   });
 
-  test("starts with versions if no config can be built, and has a draft that validate explains", async () => {
+  test("renders every node and lists what is missing, which fails validate", async () => {
     const directory = await temporaryFolder({
       ...simple,
       "talos/schematic.yaml.j2": "{{ ENV.SITE }}\n",
@@ -63,9 +63,8 @@ describe("talos-chatops init", () => {
       "talos/nodes/m2.yaml.j2": "machine: { type: worker }\n",
     });
     const { stderr } = await callCli(["init"], { directory });
-    expect(stderr).toMatch(/versions:.*This draft has your configs.*networking.yaml.*isn't complete/s);
-
-    await writeFile(join(directory, path), await draftOf(directory));
+    expect(stderr).toMatch(/failed +m1.*variables.SITE.*failed +m2.*address.*todo: .*networking.yaml.*isn't complete/s);
+    expect(stderr).toMatch(/To start with upgrades only.*versions:/s);
     expect(await callCli(["validate"], { directory })).toMatchObject({
       code: 1,
       stdout: expect.stringContaining("SITE"),
