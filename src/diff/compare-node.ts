@@ -3,6 +3,7 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
+import { defaultKubernetes } from "../talos/images/default-kubernetes.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";
@@ -31,7 +32,7 @@ export function compareNode(
   const kubernetes = compareKubernetes(desired, liveConfig.config);
   // A new image may only pin the version that runs. The gate of `apply` asks Kubernetes about it.
   const versionNotes = describeKubernetesChanges(
-    kubernetes.filter((change) => change.live !== undefined),
+    kubernetes.filter((change) => change.live !== undefined || leavesDefault(desired, change, live)),
     { hasConfig: desired.config !== undefined },
   );
   const image = compareImages(desired, live);
@@ -48,7 +49,6 @@ export function compareNode(
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
-      ...unpinnedNote(desired, kubernetes),
       ...describeInactive(documents, { role: desired.node.role, version: live.version }),
       ...pendingNote(live),
       ...stagedNote(liveConfig),
@@ -59,14 +59,9 @@ export function compareNode(
   return { kind: "changed", documents, kubernetes, reboot: forecastReboot(documents, live.version), ...common };
 }
 
-/** Without a config in Git, nothing else shows that a component may change. */
-function unpinnedNote({ config }: DesiredState, changes: readonly KubernetesChange[]): readonly Note[] {
-  const unpinned = changes.filter(({ live }) => live === undefined).map(({ component }) => component);
-  if (config !== undefined || unpinned.length === 0) return [];
-
-  const message = `The node's config names no version for ${unpinned.join(", ")}, so this diff can't compare it`;
-  const hint = "Run `sync --dry-run`. It compares the versions that run.";
-  return [{ code: "kubernetes_unpinned", severity: "warning", message, hint }];
+/** Checks whether a component without an image gets another version. No config in Git would show that. */
+function leavesDefault({ config }: DesiredState, { desired }: KubernetesChange, { version }: LiveNode): boolean {
+  return config === undefined && desired !== `v${defaultKubernetes(version)}`;
 }
 
 function pendingNote(live: LiveNode): readonly Note[] {

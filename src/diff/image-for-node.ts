@@ -12,7 +12,7 @@ export function imageForNode(version: string, factory: string, { platform, secur
   return installerImage({ factory, version, platform, secureBoot, schematic: schematicId ?? emptySchematic });
 }
 
-/** Adds the install image to a state that has only versions. A state with a config has its own. */
+/** Adds the install image to a state that has only versions. A node that needs no image gets none. */
 export function withImageForNode(desired: DesiredState, live: LiveNode, factory: string): DesiredState {
   const { versions, schematic } = desired;
   if (versions === undefined || (versions.talos ?? schematic) === undefined) return desired;
@@ -21,6 +21,5 @@ export function withImageForNode(desired: DesiredState, live: LiveNode, factory:
   const schematicId = schematic?.id ?? live.schematicId;
   // A node that isn't from an Image Factory would else reboot only to get the empty schematic.
   const staysAsItIs = schematicId === undefined && version === releaseOf(live.version);
-  if (!staysAsItIs) return { ...desired, image: imageForNode(version, factory, { ...live, schematicId }) };
-  return { ...desired, image: `ghcr.io/siderolabs/installer${live.secureBoot ? "-secureboot" : ""}:${live.version}` };
+  return staysAsItIs ? desired : { ...desired, image: imageForNode(version, factory, { ...live, schematicId }) };
 }

@@ -20,7 +20,7 @@ it.each([
     `factory.talos.dev/metal-installer-secureboot/${id}:v1.13.9`,
   ],
   ["lack of extensions", {}, "v1.13.9", `factory.talos.dev/metal-installer/${emptySchematic}:v1.13.9`],
-  ["stock image, if it has the version", {}, "v1.13.8", "ghcr.io/siderolabs/installer:v1.13.8"],
+  ["stock image, if it has the version", {}, "v1.13.8", undefined],
 ])("withImageForNode() keeps a node's %s", (_, facts, version, image) => {
   const desired = { node, notes: [], versions: { talos: { version, location: { file: "versions.yaml", line: 1 } } } };
   const machine = { ...live, ...facts, config: new Uint8Array() };

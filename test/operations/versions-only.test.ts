@@ -39,6 +39,12 @@ describe("the diff of a cluster without configs", () => {
     expect(resultJson(plan)).toMatchObject({ changed: true, headline: "Kubernetes 1.34.1 → 1.34.2" });
   });
 
+  it("shows the new version of a component that has no image in the live config", async () => {
+    const config = versionedConfig().replace(/ {2}kubelet:\n.*\n/, "");
+    const plan = await (await versionsScene(terraformFiles(), { config })).diff();
+    expect(resultJson(plan)).toMatchObject({ changed: true, headline: "Kubernetes Talos default → 1.34.1" });
+  });
+
   it("names a changed patch that it doesn't compare", async () => {
     const files = { ...terraformFiles(), "talos/patches/sysctls.yaml": "machine:\n  sysctls: { a: b }\n" };
     const plan = await (await versionsScene(files)).diff({ changedPaths: ["talos/patches/sysctls.yaml"] });
@@ -115,6 +121,11 @@ describe("an operation on a cluster without configs", () => {
         unplaced: [],
       },
     });
+  });
+
+  it("warns that it can't install a node again after a reset", async () => {
+    const scene = await versionsScene(newTalos);
+    expect(codesOf((await scene.prepare("reset w1 --confirm w1")).findings)).toContain("config_owner");
   });
 
   it("refuses apply, and says how to add configs", async () => {

@@ -21,6 +21,7 @@ import { bundles } from "./bundles.ts";
 import { settings, start } from "./drive-action.ts";
 import { beforeUpdate } from "./renovate-scene.ts";
 import { cloneForSetup, textsOf } from "./setup-scene.ts";
+import { type Versions, variablesFile, variablesWith, withoutConfigs } from "./terraform-versions.ts";
 
 export type FirstDay = Awaited<ReturnType<typeof startFirstDay>>;
 
@@ -32,18 +33,28 @@ interface TriggerOptions extends Pick<RunnerOptions, "review"> {
 
 const oneOldNode: SceneOptions["drift"] = { "talos-m02": beforeUpdate["talos-m02"] };
 
+interface FirstDayOptions extends Pick<SceneOptions, "drift"> {
+  readonly isPrivate?: boolean;
+  readonly plan?: string;
+  readonly runner?: typeof runWorkflow;
+  /** The repository has these versions as Terraform variables, and no configs. */
+  readonly terraform?: Versions;
+}
+
 /** Starts with the settings only in alice's clone, as after `init`. */
 export async function startFirstDay({
   isPrivate = false,
   plan = "team",
   drift = oneOldNode,
   runner = runWorkflow,
-} = {}) {
+  terraform,
+}: FirstDayOptions = {}) {
   const scene = await start({ drift, speed: 200 });
   const { world, repository, server, from } = scene;
   Object.assign(repository, { isPrivate, plan });
   Object.assign(repository.owner, { type: "Organization" });
   for (const login of ["bob", "carol"]) world.setRole(repository, login, "write");
+  if (terraform) world.push(repository, "main", moveToTerraform(textsOf(repository), terraform));
 
   const clone = await cloneForSetup(scene);
   await clone.write(".talos/config", scene.cluster.talosconfig);
@@ -131,5 +142,13 @@ export async function startFirstDay({
       });
       atEnd(close);
     },
+  };
+}
+
+function moveToTerraform(files: Readonly<Record<string, string>>, versions: Versions) {
+  return {
+    ...Object.fromEntries(Object.keys(files).map((path) => [path, null])),
+    [settings]: withoutConfigs(files[settings] ?? ""),
+    [variablesFile]: variablesWith(versions),
   };
 }

@@ -8,10 +8,10 @@ import { UserError } from "../../shared/errors.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import { proposeSettings, type Start, withNewFiles } from "../init/propose-settings.ts";
-import { readLiveCluster } from "../init/read-live-cluster.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { openRepository, settingsPath } from "../terminal/open-repository.ts";
+import { readLiveCluster } from "../terminal/read-live-cluster.ts";
 import { formatNote } from "../terminal/show-error.ts";
 
 /** Detects the repository's layout, writes the settings file, and lists what is still missing. */

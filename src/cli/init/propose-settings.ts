@@ -17,8 +17,7 @@ import { askForAddresses } from "./ask-for-addresses.ts";
 import { findVersions } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
-import { proposeVersions, type VersionsProposal } from "./propose-versions.ts";
-import type { LiveCluster } from "./read-live-cluster.ts";
+import { type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
 
 /** One way to describe the repository's clusters. */
 export interface ProposedSettings {

@@ -5,7 +5,14 @@ import type { Proposal } from "../../desired/layouts/proposal.ts";
 import type { Product } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { VersionMention } from "./find-versions.ts";
-import type { LiveCluster } from "./read-live-cluster.ts";
+
+export interface LiveCluster {
+  /** The talosconfig's context. */
+  readonly context: string;
+  readonly nodes: readonly Node[];
+  /** As the first control plane node runs them. */
+  readonly versions: Readonly<Record<Product, string | undefined>>;
+}
 
 export interface KnownCluster extends Pick<Proposal, "name" | "folder"> {
   /** From the repository. Empty unless it has the role and address of each. */

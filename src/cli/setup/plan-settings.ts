@@ -8,10 +8,10 @@ import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
-import { readLiveCluster } from "../init/read-live-cluster.ts";
 import { checkCluster, describeFinding, formatFinding } from "../terminal/check-cluster.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { Repository } from "../terminal/open-repository.ts";
+import { readLiveCluster } from "../terminal/read-live-cluster.ts";
 import type { SetupState } from "./setup-state.ts";
 
 export interface SetupLayout extends ProposedSettings {

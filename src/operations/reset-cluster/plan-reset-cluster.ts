@@ -8,7 +8,7 @@ import { hostOf } from "../../health/gates/gate-access.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
-import { type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
+import { gateReinstall, type PlannedWipe, planWipe } from "../engine/planning/plan-wipe.ts";
 import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/recovery-plan.ts";
 import { resetCluster } from "./reset-cluster.ts";
 
@@ -50,6 +50,7 @@ export async function planResetCluster(source: RecoverySource): Promise<Recovery
     ],
     findings: [
       ...wipes.flatMap(({ findings }) => findings),
+      ...gateReinstall(revision.cluster),
       ...unread.map((node) => gateUnread(node, wiped.length === 0 ? "error" : "warning")),
     ],
     consequences: wiped.length === 0 ? [] : await describeLosses(wipes, source),

@@ -1,7 +1,7 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
-import { planWipe } from "../engine/planning/plan-wipe.ts";
+import { gateReinstall, planWipe } from "../engine/planning/plan-wipe.ts";
 import { resetNode } from "./reset-node.ts";
 
 /** Takes a node out of the cluster and wipes it. */
@@ -16,7 +16,7 @@ export const resetOperation: OperationDefinition<OperationCommandOf<"reset">> = 
 
     return planNodes({ ...spec, command }, inputs, ports, abortable, {
       planNode: (node) => resetNode(node, command),
-      findings: wipe?.findings ?? [],
+      findings: [...(wipe?.findings ?? []), ...gateReinstall(spec.cluster)],
       ignoresRebootMode: command.reboot,
     });
   },

@@ -7,7 +7,7 @@ import type { ComparedNode } from "../engine/planning/bind-plan.ts";
 import { leftUndoneNote } from "../engine/planning/bind-plan.ts";
 import { unread } from "../engine/planning/choose-tasks.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
-import { upgradeNode } from "./upgrade-node.ts";
+import { keepRunning, upgradeNode } from "./upgrade-node.ts";
 import { upgradeTarget } from "./upgrade-target.ts";
 
 /** Upgrades Talos. It doesn't apply the config. */
@@ -23,8 +23,11 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
       async planNode(node, { facts, configs, rebootMode }) {
         if (facts === undefined) throw unread(node);
 
+        const options = { ...spec.command, mode: rebootMode, facts };
+        if (configs?.desired?.versions?.talos && !configs.desired.image) return keepRunning(node, options);
+
         const target = upgradeTarget(node, spec.command, spec.cluster, facts, configs);
-        return upgradeNode(node, await lookUp(target, facts.schematicId), { ...spec.command, mode: rebootMode, facts });
+        return upgradeNode(node, await lookUp(target, facts.schematicId), options);
       },
       // Before Talos 1.13, a staged upgrade reboots a second time by itself.
       ignoresRebootMode: spec.command.stage,

@@ -77,6 +77,13 @@ export function upgradeNode(node: Node, target: UpgradeTarget, options: UpgradeO
   };
 }
 
+/** Plans that a node keeps the Talos that it runs. Nothing is installed, so there is no image to check. */
+export function keepRunning(node: Node, options: UpgradeOptions & { readonly facts: NodeFacts }): NodeTask {
+  const { version, schematicId } = options.facts;
+  const task = upgradeNode(node, { version, schematicId, image: "" }, options);
+  return { ...task, intent: { ...task.intent, target: { version, schematicId } } };
+}
+
 const hasInstallApi = ({ version }: NodeFacts): boolean => atLeast(version, "1.13");
 
 function summarize(

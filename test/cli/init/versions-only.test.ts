@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
-import type { LiveCluster } from "../../../src/cli/init/read-live-cluster.ts";
+import type { LiveCluster } from "../../../src/cli/init/propose-versions.ts";
 import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { terraformFiles } from "../../support/world/versions-scene.ts";

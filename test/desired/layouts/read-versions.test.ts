@@ -55,6 +55,8 @@ describe("readVersions()", () => {
     ["a.tf", "v", 'locals {\n  v = var.new ? "v1.13.9" : "v1.13.8"\n}\n', "v isn't a version", 2],
     ["a.tf", "v", 'locals {\n  v = "v${var.number}"\n}\n', "v isn't a version", 2],
     ["a.sh", "V", "V=${V:-v1.13.9}\n", "V isn't a version", 1],
+    ["a.tf", "v", 'variable "v" {}\nmodule "old" { v = "1.2.3" }\n', "v isn't a version", 1],
+    ["a.tf", "v", 'locals {\n  c = merge({ v = "1.2.3" }, var.c)\n}\n', "a.tf has no value for v", undefined],
     ["a.sh", "V", "V=v1.13.8\nV=v1.13.9\n", "V matches V (line 1), V (line 2)", 1],
   ])("refuses %s at %s: %j", async (file, key, text, reason, line) => {
     await expect(read(file, key, text)).rejects.toMatchObject({

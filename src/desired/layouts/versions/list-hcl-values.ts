@@ -25,7 +25,10 @@ export function listHclValues(text: string): readonly NamedValue[] {
   const defaults = below("default");
   const defaultKeys = new Set(defaults.map(({ path }) => path.join()));
   const optionals = below("type").filter(({ path, text }) => text !== undefined && !defaultKeys.has(path.join()));
-  return [...defaults, ...optionals, ...others];
+
+  // A variable without a default has no value, and its name must not lead to another attribute.
+  const unset = variables.filter(({ path }) => path.length === 2 && !defaultKeys.has(path[1] ?? ""));
+  return [...defaults, ...optionals, ...unset.map((value) => ({ ...value, path: value.path.slice(1) })), ...others];
 }
 
 /** A token. An opening bracket has all that comes before its closing one. */
@@ -59,17 +62,23 @@ function listBody(terms: readonly Term[], parent: readonly string[]): readonly N
     }
 
     const labels = item.slice(0, -1).map(({ text }) => text);
-    return listNested(item.slice(-1), [...parent, ...labels.slice(0, 3)]);
+    const path = [...parent, ...labels.slice(0, 3)];
+    const declared = path[0] === "variable" ? [{ path, text: undefined, line: name?.line ?? 1 }] : [];
+    return [...declared, ...listNested(item.slice(-1), path)];
   });
 }
 
-/** Lists the attributes of the objects in an expression. */
-function listNested(terms: readonly Term[], path: readonly string[]): readonly NamedValue[] {
-  return terms.flatMap(({ text, inner = [] }) => {
-    if (text === "{") return listBody(inner, path);
-    if (text !== "[") return inner.length === 0 ? [] : listNested(inner, path);
-    return splitItems(inner).flatMap((item, index) => listNested(item, [...path, String(index)]));
-  });
+/** Lists the attributes of an object, a list or a type. Inside any other expression, they may not be in effect. */
+function listNested([first, second, ...rest]: readonly Term[], path: readonly string[]): readonly NamedValue[] {
+  if (first === undefined || rest.length > 0) return [];
+  if (second !== undefined) {
+    const isType = /^(object|optional)$/.test(first.text);
+    return isType ? listNested(splitItems(second.inner ?? [])[0] ?? [], path) : [];
+  }
+
+  const { text, inner = [] } = first;
+  if (text === "{") return listBody(inner, path);
+  return text === "[" ? splitItems(inner).flatMap((item, index) => listNested(item, [...path, String(index)])) : [];
 }
 
 /** Reads `"v1.13.9"` and `optional(string, "v1.13.9")`. */

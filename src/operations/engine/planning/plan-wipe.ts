@@ -1,5 +1,6 @@
 /** Chooses the partitions to wipe by what the node has. Since Talos 1.14, parts of /var can have their own. */
-import type { Node } from "../../../desired/cluster/cluster.ts";
+import type { Cluster, Node } from "../../../desired/cluster/cluster.ts";
+import { hasConfigs } from "../../../desired/cluster/require-configs.ts";
 import type { MachineProbe, NodeVolume } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { Abortable } from "../../../health/probes.ts";
@@ -66,4 +67,13 @@ function unreadable({ name }: Node, cause: UserError): GateFinding {
   const message = `Cannot read the partitions of ${name}`;
   const hint = "Try again when the node answers.";
   return { code: "node_unreachable", severity: "error", message, evidence: [cause.message], hint, node: name };
+}
+
+/** Warns that no command can install a wiped node again, if Git has only versions. */
+export function gateReinstall(cluster: Cluster): readonly GateFinding[] {
+  if (hasConfigs(cluster)) return [];
+
+  const message = "Git has only versions, so talos-chatops can't give a wiped node its config again";
+  const hint = "Check that the tool that builds your configs can install the node.";
+  return [{ code: "config_owner", severity: "warning", message, evidence: [], hint }];
 }

@@ -7,17 +7,10 @@ import { formatSettings } from "../../desired/layouts/proposal.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import type { KubernetesNode } from "../../health/observation.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
-import { ignoreUserError, type Product } from "../../shared/errors.ts";
-import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions, type Repository, talosconfigSearch } from "../terminal/open-repository.ts";
-
-export interface LiveCluster {
-  /** The talosconfig's context. */
-  readonly context: string;
-  readonly nodes: readonly Node[];
-  /** As the first control plane node runs them. */
-  readonly versions: Readonly<Record<Product, string | undefined>>;
-}
+import { ignoreUserError } from "../../shared/errors.ts";
+import type { LiveCluster } from "../init/propose-versions.ts";
+import type { CommandCall } from "./command.ts";
+import { clusterOptions, type Repository, talosconfigSearch } from "./open-repository.ts";
 
 const timeoutMs = 15_000;
 

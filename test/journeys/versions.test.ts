@@ -1,0 +1,134 @@
+/** From `setup` to Renovate's merged update, in a repository whose configs Terraform writes. */
+
+import { expect, test } from "vitest";
+import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import type { Issue } from "../../simulators/github/state.ts";
+import { approvalBy, forecastOf, livePlanFooter, statesIn } from "../support/comment-facts.ts";
+import { settings } from "../support/drive-action.ts";
+import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+import { beforeUpdate } from "../support/renovate-scene.ts";
+import { textsOf } from "../support/setup-scene.ts";
+import { severitiesIn } from "../support/shown-steps.ts";
+import { variablesFile, variablesWith } from "../support/terraform-versions.ts";
+
+const running = { talos: "v1.11.4", kubernetes: "v1.34.3" };
+const updated = { talos: "v1.11.5", kubernetes: "v1.34.4" };
+
+const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\n");
+
+// The steps share one repository, because each needs what `setup` has put there.
+test("a Terraform repository gets its updates with nothing but a talosconfig", async () => {
+  const day = await startFirstDay({ drift: beforeUpdate, terraform: running });
+  const before = describeNodes(day);
+  expect(new Set(before.map(({ schematic }) => schematic)).size).toBe(2);
+
+  await setUp(day);
+  const pull = await planUpdate(day);
+  await upgradeOneNode(day, pull);
+  await mergeUpdate(day, pull);
+
+  const withNewImages = (config: string) => config.replaceAll(`:${running.kubernetes}`, `:${updated.kubernetes}`);
+  expect(describeNodes(day)).toEqual(
+    before.map((node) => ({ ...node, version: updated.talos, config: withNewImages(node.config) })),
+  );
+
+  await pushWithoutApproval(day);
+  expectNoSecrets(day);
+});
+
+async function setUp(day: FirstDay): Promise<void> {
+  const { repository } = day;
+  const text = await day.setup(`--mode approval --reviewers bob --bot ${day.app.id} --on-merge sync --yes`);
+  expect(severitiesIn(text), text).not.toContain("error");
+  expect(day.merge()).toHaveProperty([settings]);
+
+  const stored = [repository, ...repository.environments.values()].flatMap(({ secrets }) => Object.keys(secrets ?? {}));
+  expect(new Set(stored)).toEqual(new Set(["TALOSCONFIG"]));
+  await day.startBot();
+}
+
+async function planUpdate(day: FirstDay): Promise<Issue> {
+  const pull = openPull(day, "renovate[bot]", { [variablesFile]: variablesWith(updated) });
+
+  expect(await day.check(pull), textOf(pull)).toContainEqual(expect.stringMatching(/^plan done/));
+
+  expect(pull.comments).toHaveLength(1);
+  expect(textOf(pull)).toMatch(livePlanFooter);
+  expect(textOf(pull)).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
+  expect(textOf(pull)).toMatch(/1\.34\.3 → v?1\.34\.4/);
+  expect(textOf(pull)).toContain(forecastOf("sync"));
+  return pull;
+}
+
+async function upgradeOneNode(day: FirstDay, pull: Issue): Promise<void> {
+  const { repository, world, cluster } = day;
+  const request = () => [...repository.checkRuns.values()].find(({ app }) => app === day.app);
+  const waiting = () => [...repository.runs.values()].filter(({ status }) => status === "waiting");
+
+  await day.say(pull, "/talos upgrade talos-m02");
+  await expect.poll(() => waiting().length > 0 || request()?.status === "completed").toBe(true);
+  expect(cluster.writes()).toEqual([]);
+  for (const run of waiting()) world.review(run, "talos-main", "bob", "approved");
+  await expect.poll(() => request()?.status).toBe("completed");
+
+  expect(request()?.conclusion, textOf(pull)).toBe("success");
+  expect(describeNodes(day).map(({ version }) => version)).toEqual([running.talos, updated.talos, running.talos]);
+  expect(cluster.writes().map(({ method }) => method)).not.toContain("ApplyConfiguration");
+}
+
+async function mergeUpdate(day: FirstDay, pull: Issue): Promise<void> {
+  await merge(day, pull);
+
+  const result = pull.comments.at(-1)?.body;
+  expect(statesIn(result), result).toEqual([expect.stringMatching(/^done/)]);
+  expect(result).toContain(approvalBy("bob"));
+}
+
+/** Nobody has approved this version, so the next merge must not bring it to the nodes. */
+async function pushWithoutApproval(day: FirstDay): Promise<void> {
+  const { world, repository, cluster, from } = day;
+  const writes = cluster.writes().length;
+  world.push(repository, "main", { [variablesFile]: variablesWith({ ...updated, kubernetes: "v1.34.5" }) });
+
+  const unrelated = openPull(day, "alice", {
+    [variablesFile]: `# Our versions\n${textsOf(repository)[variablesFile]}`,
+  });
+  await day.check(unrelated);
+  await merge(day, unrelated);
+  await day.trigger(scheduleEvent(from, "17 5 * * *"));
+
+  expect(cluster.writes()).toHaveLength(writes);
+  const drift = [...repository.issues.values()].filter(({ labels }) => labels.has("talos-chatops"));
+  expect(drift).toMatchObject([{ state: "open", body: expect.stringContaining("1.34.5") }]);
+}
+
+function expectNoSecrets({ server, finished, secrets }: FirstDay): void {
+  const published = JSON.stringify([server.requests, finished.map(({ step }) => [step?.summary, step?.outputs])]);
+  expect(secrets.filter((secret) => published.includes(secret))).toEqual([]);
+}
+
+function openPull({ world, repository }: FirstDay, author: string, files: Record<string, string>): Issue {
+  const branch = `update-${repository.issues.size}`;
+  world.addUser(author, { type: author.endsWith("[bot]") ? "Bot" : "User" });
+  world.push(repository, branch, files, { author });
+  return world.openPullRequest({ base: repository, branch, author });
+}
+
+/** bob approves and merges, as code owner and reviewer of the environment. Nobody approves a run after that. */
+function merge(day: FirstDay, pull: Issue) {
+  const { world, repository, from } = day;
+  const before = repository.branches.get("main") ?? "";
+  world.reviewPullRequest(pull, { author: "bob", state: "APPROVED" });
+  world.mergePullRequest(pull, "bob");
+  return day.trigger(pushEvent(from, { branch: "main", before }), {
+    review: async (run, environment) => world.review(run, environment, "bob", "rejected"),
+  });
+}
+
+function describeNodes({ cluster }: FirstDay) {
+  return cluster.nodes.map(({ machine }) => ({
+    version: machine.booted.version,
+    schematic: machine.booted.schematic?.id,
+    config: Buffer.from(machine.activeConfig ?? []).toString(),
+  }));
+}
