@@ -2283,10 +2283,10 @@ var init_registries = __esm({
         this._idmap = /* @__PURE__ */ new Map();
       }
       add(schema11, ..._meta) {
-        const meta3 = _meta[0];
-        this._map.set(schema11, meta3);
-        if (meta3 && typeof meta3 === "object" && "id" in meta3) {
-          this._idmap.set(meta3.id, schema11);
+        const meta2 = _meta[0];
+        this._map.set(schema11, meta2);
+        if (meta2 && typeof meta2 === "object" && "id" in meta2) {
+          this._idmap.set(meta2.id, schema11);
         }
         return this;
       }
@@ -2296,9 +2296,9 @@ var init_registries = __esm({
         return this;
       }
       remove(schema11) {
-        const meta3 = this._map.get(schema11);
-        if (meta3 && typeof meta3 === "object" && "id" in meta3) {
-          this._idmap.delete(meta3.id);
+        const meta2 = this._map.get(schema11);
+        if (meta2 && typeof meta2 === "object" && "id" in meta2) {
+          this._idmap.delete(meta2.id);
         }
         this._map.delete(schema11);
         return this;
@@ -2501,19 +2501,6 @@ function describe(description) {
     (inst) => {
       const existing = globalRegistry.get(inst) ?? {};
       globalRegistry.add(inst, { ...existing, description });
-    }
-  ];
-  ch._zod.check = () => {
-  };
-  return ch;
-}
-// @__NO_SIDE_EFFECTS__
-function meta(metadata) {
-  const ch = new $ZodCheck({ check: "meta" });
-  ch._zod.onattach = [
-    (inst) => {
-      const existing = globalRegistry.get(inst) ?? {};
-      globalRegistry.add(inst, { ...existing, ...metadata });
     }
   ];
   ch._zod.check = () => {
@@ -2728,7 +2715,7 @@ function refine(fn, _params = {}) {
 function superRefine(fn, params) {
   return _superRefine(fn, params);
 }
-var ZodMiniType, ZodMiniString, ZodMiniStringFormat, ZodMiniNumber, ZodMiniNumberFormat, ZodMiniBoolean, ZodMiniAny, ZodMiniUnknown, ZodMiniNever, ZodMiniArray, ZodMiniObject, ZodMiniUnion, ZodMiniDiscriminatedUnion, ZodMiniRecord, ZodMiniEnum, ZodMiniLiteral, ZodMiniTransform, ZodMiniOptional, ZodMiniExactOptional, ZodMiniNullable, ZodMiniDefault, ZodMiniPipe, ZodMiniCustom, describe2, meta2;
+var ZodMiniType, ZodMiniString, ZodMiniStringFormat, ZodMiniNumber, ZodMiniNumberFormat, ZodMiniBoolean, ZodMiniAny, ZodMiniUnknown, ZodMiniNever, ZodMiniArray, ZodMiniObject, ZodMiniUnion, ZodMiniDiscriminatedUnion, ZodMiniRecord, ZodMiniEnum, ZodMiniLiteral, ZodMiniTransform, ZodMiniOptional, ZodMiniExactOptional, ZodMiniNullable, ZodMiniDefault, ZodMiniPipe, ZodMiniCustom, describe2;
 var init_schemas2 = __esm({
   "node_modules/zod/v4/mini/schemas.js"() {
     init_core2();
@@ -2776,8 +2763,8 @@ var init_schemas2 = __esm({
       brand() {
         return this;
       },
-      register(reg, meta3) {
-        reg.add(this, meta3);
+      register(reg, meta2) {
+        reg.add(this, meta2);
         return this;
       },
       apply(fn, ...args) {
@@ -2875,7 +2862,6 @@ var init_schemas2 = __esm({
       ZodMiniType.init(inst, def);
     });
     describe2 = describe;
-    meta2 = meta;
   }
 });
 
@@ -11451,7 +11437,7 @@ function optional2(schema11, description) {
 function defaultSecretOf(type) {
   return `TALOS_${type.toUpperCase()}_URL`;
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, variable, secrets, durationRule, duration3, selector, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration3, selector, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/desired/cluster/settings-schema.ts"() {
     "use strict";
@@ -11551,6 +11537,16 @@ var init_settings_schema = __esm({
         boolean2(),
         "Refuse undefined names in templates (default: from .minijinja.toml, otherwise false)."
       )
+    });
+    versionSource = strictObject({
+      file: matching2(/^(?!\/)(?!.*(^|\/)\.\.?(\/|$))[^{}?\\]+$/, "must be a path below the repository's root").check(
+        described("A YAML, JSON, TOML or Terraform file, or a file with lines such as NAME=value.")
+      ),
+      key: nonEmpty.check(described("The value's name, or its path with dots, such as spec.talos.version."))
+    });
+    versions = strictObject({
+      talos: optional2(versionSource, "Where Git has the Talos version (default: the nodes keep their version)."),
+      kubernetes: optional2(versionSource, "Where Git has the Kubernetes version (default: the cluster keeps its version).")
     });
     variable = matching2(/^[A-Za-z_][A-Za-z0-9_]*$/, "must be the name of an environment variable, without $");
     secrets = strictObject({
@@ -11839,12 +11835,8 @@ var init_settings_schema = __esm({
         matching2(/^v?\d+\.\d+(\.\d+)?(-[0-9A-Za-z.-]+)?$/, "must be a version such as v1.13.8"),
         "Talos version for patching and validation (default: from the install image)."
       ),
-      config: config2.check(
-        meta2({
-          description: "The files that make up a node's config.",
-          oneOf: ["base", "topf", "talhelper", "generate"].map((key) => ({ required: [key] }))
-        })
-      ),
+      versions: optional2(versions, "Where Git has the versions, if config names no configs (default: in the configs)."),
+      config: optional2(nullable(config2), "The files that make up a node's config (default: each node keeps its config)."),
       nodes: optional2(
         record(nodeName, nullable(node2)),
         "All nodes of the cluster (default: one for each file that matches a patch path with {node})."
@@ -11926,18 +11918,6 @@ var read_written_layers_default;
 var init_read_written_layers = __esm({
   "omitted:./read-written-layers.ts"() {
     read_written_layers_default = void 0;
-  }
-});
-
-// omitted:./propose-gen-config.ts
-var propose_gen_config_exports = {};
-__export(propose_gen_config_exports, {
-  default: () => propose_gen_config_default
-});
-var propose_gen_config_default;
-var init_propose_gen_config = __esm({
-  "omitted:./propose-gen-config.ts"() {
-    propose_gen_config_default = void 0;
   }
 });
 
@@ -15623,16 +15603,16 @@ var init_parser2 = __esm({
         return this.#meta.async ??= this.#computeIsAsync();
       }
       check(chk, ast, ctx) {
-        const meta3 = this.#meta;
-        if (meta3.alternate) return chk.check(meta3.alternate, ctx);
-        else if (meta3.macro) return meta3.macro.typeCheck(chk, meta3.macro, ctx);
-        return meta3.check(chk, ast, ctx);
+        const meta2 = this.#meta;
+        if (meta2.alternate) return chk.check(meta2.alternate, ctx);
+        else if (meta2.macro) return meta2.macro.typeCheck(chk, meta2.macro, ctx);
+        return meta2.check(chk, ast, ctx);
       }
       evaluate(ev, ast, ctx) {
-        const meta3 = this.#meta;
-        if (meta3.alternate) this.evaluate = this.#evaluateAlternate;
-        else if (meta3.macro) this.evaluate = this.#evaluateMacro;
-        else this.evaluate = meta3.evaluate;
+        const meta2 = this.#meta;
+        if (meta2.alternate) this.evaluate = this.#evaluateAlternate;
+        else if (meta2.macro) this.evaluate = this.#evaluateMacro;
+        else this.evaluate = meta2.evaluate;
         return this.evaluate(ev, ast, ctx);
       }
       #evaluateAlternate(ev, ast, ctx) {
@@ -44085,6 +44065,7 @@ function redactPlan(plan3, secrets2) {
     command: text3(plan3.command),
     mode: plan3.mode,
     detected: plan3.detected,
+    isVersionsOnly: plan3.isVersionsOnly,
     uncompared: plan3.uncompared,
     nodes: plan3.nodes.map(redact2),
     files: plan3.files?.map((file) => redactFile(file, secrets2)),
@@ -44187,7 +44168,6 @@ function redactNote(note, text3) {
 }
 function redactSubject(subject, text3) {
   if (subject.kind === "version") return { ...subject, to: redactData(subject.to, text3) };
-  if (subject.kind === "tuppr") return { ...subject, upgrades: redactData(subject.upgrades, text3) };
   return subject;
 }
 function redactError(error, text3) {
@@ -44762,7 +44742,6 @@ var genConfig = {
   setting: "generate",
   hasNodeList: false,
   isGenerated: true,
-  detect: async (survey) => (await Promise.resolve().then(() => (init_propose_gen_config(), propose_gen_config_exports))).proposeGenConfig(survey),
   listNodes: findNodeFiles,
   readLayers: async (...args) => (await Promise.resolve().then(() => (init_read_generated_layers(), read_generated_layers_exports))).readGeneratedLayers(...args),
   listInputs: async () => []
@@ -44790,8 +44769,28 @@ var topf = {
   listInputs: async (...args) => (await Promise.resolve().then(() => (init_list_topf_inputs(), list_topf_inputs_exports))).listTopfInputs(...args)
 };
 
+// src/desired/cluster/require-configs.ts
+init_errors();
+function configsMissing({ name: name3 }) {
+  return new UserError(`This command needs the machine configs, but the settings of ${name3} have none`, {
+    code: "configs_missing",
+    hint: "Use the tool that builds your configs. Or replace versions by config in the settings: see docs/guides/versions.md#add-configs."
+  });
+}
+
+// src/desired/layouts/versions/definition.ts
+var versionsOnly = {
+  setting: "versions",
+  hasNodeList: false,
+  isGenerated: false,
+  listNodes: async () => ({ nodes: [], ambiguous: [] }),
+  readLayers: (cluster3) => Promise.reject(configsMissing(cluster3)),
+  listInputs: async ({ config: { versions: versions2 } }) => Object.values(versions2 ?? {}).map(({ file }) => file)
+};
+
 // src/desired/layouts/table.ts
 function layoutOf(config5) {
+  if (config5.versions) return versionsOnly;
   if (config5.topf) return topf;
   if (config5.talhelper) return talhelper;
   return config5.generate ? genConfig : baseAndPatches;
@@ -45158,7 +45157,7 @@ function firstLine(message) {
   return message.split("\n", 1)[0] ?? message;
 }
 async function completeCluster(source, name3, raw, files, options2) {
-  const config5 = toSources(source, ["clusters", name3, "config"], raw.config);
+  const config5 = toSources(source, name3, raw);
   const wrongRule = findWrongRule(raw.permissions ?? []);
   if (wrongRule !== void 0) {
     const { index, message, hint } = wrongRule;
@@ -45166,10 +45165,13 @@ async function completeCluster(source, name3, raw, files, options2) {
   }
   const { nodesFrom = files } = options2;
   const nodes3 = raw.nodes === void 0 ? await findNodes(source, name3, config5, nodesFrom, options2) : listNodes(raw.nodes, source);
-  if (nodes3.length === 0) throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "names no node" });
+  if (raw.nodes !== void 0 && nodes3.length === 0) {
+    throw settingsError(source, { path: ["clusters", name3, "nodes"], message: "names no node" });
+  }
+  if (config5.versions) checkListedNodes(source, name3, nodes3);
   if (raw.nodes !== void 0) checkOptionalWorkers(source, name3, raw.operations, nodes3);
   const patched = nodes3.find(({ patches: patches2 }) => patches2 !== void 0);
-  const layout = layoutOf(raw.config).setting;
+  const layout = layoutOf(config5).setting;
   if (patched !== void 0 && !isUsedBy(layout, "patches")) {
     const path5 = ["clusters", name3, "nodes", patched.name, "patches"];
     throw settingsError(source, { path: path5, message: `can't be used together with ${layout}`, atKey: true });
@@ -45178,7 +45180,7 @@ async function completeCluster(source, name3, raw, files, options2) {
   if (raw.nodes === void 0 && nodesFrom !== files) {
     defaultBranchNodes = (await discoverNodes(config5, files, options2)).nodes;
   }
-  const { after, soak, ...others } = raw;
+  const { after, soak, versions: _, ...others } = raw;
   return {
     name: name3,
     ...others,
@@ -45209,33 +45211,56 @@ function checkOptionalWorkers(source, cluster3, operations2, nodes3) {
     }
   }
 }
-var settingsWithNodeList = ["secretsBundle", "variables", "todo"];
-function toSources(source, path5, raw) {
-  const { patches: patches2 = [], topf: topf2, talhelper: talhelper2, generate: generate2, base: base2 = topf2 ?? talhelper2 ?? generate2?.secretsBundle } = raw;
-  if (base2 === void 0) {
+function checkListedNodes(source, cluster3, nodes3) {
+  for (const node3 of nodes3) {
+    const missing2 = ["role", "address"].find((key) => node3[key] === void 0);
+    if (missing2 === void 0) continue;
+    const hint = "A cluster without configs needs the role and the address of each node.";
     throw settingsError(source, {
-      path: [...path5, "base"],
+      path: ["clusters", cluster3, "nodes", node3.name, missing2],
       message: "is missing",
-      hint: "Set base, topf, talhelper or generate."
+      hint
     });
   }
-  const layout = layoutOf(raw).setting;
-  const unused = Object.keys(raw).find((key) => !isUsedBy(layout, key));
-  if (unused !== void 0) {
-    const message = `can't be used together with ${layout}`;
-    throw settingsError(source, { path: [...path5, unused], message, atKey: true });
+}
+function toSources(source, name3, cluster3) {
+  const raw = cluster3.config ?? {};
+  const { patches: patches2 = [], topf: topf2, talhelper: talhelper2, generate: generate2, base: base2 = topf2 ?? talhelper2 ?? generate2?.secretsBundle } = raw;
+  if (base2 !== void 0 && cluster3.versions !== void 0) {
+    const hint = "The configs already name the versions. Remove versions, or remove config.";
+    const message = "can't be used together with configs";
+    throw settingsError(source, { path: ["clusters", name3, "versions"], message, hint, atKey: true });
   }
-  const roleNames = { controlplane: "controlplane", worker: "worker", ...raw.roleNames };
+  const versions2 = base2 === void 0 ? cluster3.versions ?? {} : void 0;
+  checkConfigKeys(source, name3, Object.keys(raw), layoutOf({ ...raw, versions: versions2 }).setting);
   return {
     variables: {},
     definitions: {},
     ...raw,
-    base: base2,
-    roleNames,
+    ...versions2 && { versions: versions2 },
+    base: base2 ?? (versions2?.talos ?? versions2?.kubernetes)?.file ?? source.path,
+    roleNames: { controlplane: "controlplane", worker: "worker", ...raw.roleNames },
     patches: patches2.map((patch) => toLayer(patch, source))
   };
 }
+function checkConfigKeys(source, name3, keys, layout) {
+  const unused = keys.find((key) => !isUsedBy(layout, key));
+  if (unused === void 0) return;
+  const path5 = ["clusters", name3, "config"];
+  if (layout === "versions") {
+    const hint = `Set base, topf, talhelper or generate, or remove ${unused}.`;
+    throw settingsError(source, { path: [...path5, "base"], message: "is missing", hint });
+  }
+  throw settingsError(source, {
+    path: [...path5, unused],
+    message: `can't be used together with ${layout}`,
+    atKey: true
+  });
+}
+var settingsWithNodeList = ["secretsBundle", "variables", "todo"];
+var settingsForSchematic = ["schematic", "roleNames", "variables", "definitions", "definitionFiles", "strict"];
 function isUsedBy(layout, key) {
+  if (layout === "versions") return key === "todo" || settingsForSchematic.includes(key);
   if (key === "envFiles") return layout === "talhelper";
   if (layout === "topf" || layout === "talhelper") return key === layout || settingsWithNodeList.includes(key);
   if (key === "base") return layout === "base";
@@ -45253,13 +45278,14 @@ function listNodes(raw, source) {
   });
 }
 async function findNodes(source, cluster3, config5, files, options2) {
+  if (config5.versions && config5.todo?.length) return [];
   const place = ["clusters", cluster3, "config", "patches"];
   const patterns = config5.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
   if (patterns.length === 0 && !layoutOf(config5).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster3],
       message: "names no nodes",
-      hint: "List them as nodes, or give a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
+      hint: config5.versions ? "List them as nodes, each with its role and address." : "List them as nodes, or give a patch path with {node}, such as talos/nodes/{node}.yaml.j2.",
       atKey: true
     });
   }
@@ -50163,9 +50189,9 @@ function reference2(state, startLine, _endLine, silent) {
   const token2 = state.push("reference_definition", "", 0);
   token2.map = [startLine, nextLine];
   token2.hidden = true;
-  const meta3 = /* @__PURE__ */ Object.create(null);
-  meta3.label = label;
-  token2.meta = meta3;
+  const meta2 = /* @__PURE__ */ Object.create(null);
+  meta2.label = label;
+  token2.meta = meta2;
   state.line = nextLine;
   return true;
 }
@@ -51038,9 +51064,9 @@ function link3(state, silent) {
     token_o.attrs = attrs;
     if (title) attrs.push(["title", title]);
     if (label) {
-      const meta3 = /* @__PURE__ */ Object.create(null);
-      meta3.label = label;
-      token_o.meta = meta3;
+      const meta2 = /* @__PURE__ */ Object.create(null);
+      meta2.label = label;
+      token_o.meta = meta2;
     }
     state.linkLevel++;
     state.md.inline.tokenize(state);
@@ -51124,9 +51150,9 @@ function image2(state, silent) {
     token2.content = content;
     if (title) attrs.push(["title", title]);
     if (label) {
-      const meta3 = /* @__PURE__ */ Object.create(null);
-      meta3.label = label;
-      token2.meta = meta3;
+      const meta2 = /* @__PURE__ */ Object.create(null);
+      meta2.label = label;
+      token2.meta = meta2;
     }
   }
   state.pos = pos;
@@ -52618,6 +52644,7 @@ var gateTexts = {
   check_not_run: "a check Job hasn't run",
   job_invalid: "the manifest of a Job can't be used",
   job_skipped: "the operation doesn't run a Job",
+  config_owner: "another tool owns the configs",
   cordoned_by_other: "someone else cordoned a node",
   credential_expiring: "the talosconfig's certificate is about to expire",
   credential_role: "the talosconfig lacks the required role",
@@ -52675,6 +52702,7 @@ var gateTexts = {
   node_not_ready: "a node is not ready",
   node_still_running: "the old machine still runs",
   node_unreachable: "a node cannot be reached",
+  omni_managed: "Omni manages the cluster",
   operation_unfinished: "an earlier operation is unfinished",
   order_skipped: "an earlier cluster hasn't been healthy with this commit yet",
   outside_window: "no maintenance window is open",
@@ -52700,6 +52728,9 @@ var gateTexts = {
   change_not_verified: "a change can't be verified",
   config_not_in_effect: "a node's config isn't in effect",
   effect_unreadable: "a node doesn't show whether its config is in effect",
+  upgrader_at_work: "another tool is upgrading a node",
+  upgrader_conflict: "another tool also upgrades the nodes",
+  upgrader_unreadable: "the objects of other upgraders can't be read",
   version_kept: "a machine keeps its installed Talos version",
   staged_upgrade: "a node has a staged upgrade",
   version_unchecked: "a version is newer than talos-chatops knows",
