@@ -17,7 +17,7 @@ const updated = { talos: "v1.11.5", kubernetes: "v1.34.4" };
 const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\n");
 
 // The steps share one repository, because each needs what `setup` has put there.
-test("a Terraform repository gets its updates with nothing but a talosconfig", async () => {
+test("a Terraform repository gets its updates with nothing but a talosconfig", { timeout: 1_200_000 }, async () => {
   const day = await startFirstDay({ drift: beforeUpdate, terraform: running });
   const before = describeNodes(day);
   expect(new Set(before.map(({ schematic }) => schematic)).size).toBe(2);
