@@ -102,6 +102,8 @@ export interface ServiceFacts {
   readonly id: string;
   readonly state: string;
   readonly healthy: boolean;
+  /** How often in a row its process has ended with an error right after its start. Undefined if it runs well. */
+  readonly failedStarts?: number;
 }
 
 /** One member's view. Ids are hexadecimal, as etcd prints them. */
@@ -185,6 +187,8 @@ export interface KubernetesNode {
   readonly ready: boolean;
   /** The kubelet runs, and reports that the pod network is missing. */
   readonly awaitsCni?: true;
+  /** The conditions that say that it lacks something, such as `DiskPressure`. Undefined if there are none. */
+  readonly pressure?: readonly string[];
   readonly unschedulable: boolean;
   readonly cordon?: CordonMark;
   readonly kubeletVersion: string;
@@ -212,11 +216,16 @@ export interface KubernetesPod {
   readonly labels: Readonly<Record<string, string>>;
   /** Kind of the controlling owner, `DaemonSet`. */
   readonly owner?: string;
+  readonly ownerName?: string;
+  /** When `ready` last changed, in Unix milliseconds. */
+  readonly readyChangedAt?: number;
+  /** When a container last started again after it had crashed, in Unix milliseconds. A reboot isn't a crash. */
+  readonly recoveredAt?: number;
   /** A static pod's mirror. */
   readonly mirror: boolean;
   /** For a mirror: the manifest that runs, as in `StaticPodFacts`. */
   readonly manifestVersion?: string;
-  /** How often its first container has restarted. */
+  /** How often its containers have restarted, in all. */
   readonly restarts?: number;
   readonly deleting: boolean;
   /** The grace period of a terminating pod. `endsAt` is in Unix milliseconds, by the API server's clock. */

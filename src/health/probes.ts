@@ -14,7 +14,7 @@ export interface NodeProbe {
 }
 
 /** Needs the role os:admin. All methods throw UserError `unreachable` or `credential_invalid`. */
-export interface ComponentProbe extends EffectProbe {
+export interface ComponentProbe extends EffectProbe, OutboundProbe {
   components(node: Node, abortable: Abortable): Promise<ComponentFacts>;
   /** The bootstrap manifests that a control plane node generates from its config. */
   manifests(node: Node, abortable: Abortable): Promise<readonly Manifest[]>;
@@ -35,6 +35,23 @@ export interface EffectProbe {
   endpointsOf(node: Node, hostname: string, abortable: Abortable): Promise<NodeEndpoints>;
   /** Checks that each of these endpoints accepts a new connection, and that a new run would reach the node. */
   acceptsConnection(node: Node, endpoints: readonly string[], abortable: Abortable): Promise<boolean>;
+}
+
+/**
+ * Lets a node call other hosts. Nothing is stored on the node, and no call takes longer than ten seconds.
+ *
+ * Each method returns whether the host has answered the node.
+ * @throws UserError `unreachable` or `credential_invalid` if the node itself can't be asked
+ */
+export interface OutboundProbe {
+  /** Asks for a new name, which no cache has. "No such host" is an answer. */
+  reachesNameserver(node: Node, abortable: Abortable): Promise<boolean>;
+  reachesTimeServer(node: Node, server: string, abortable: Abortable): Promise<boolean>;
+  /**
+   * Asks for a tag that doesn't exist, with the node's mirrors and credentials. Only "not found" is an answer.
+   * @param repository `ghcr.io/siderolabs/kubelet`
+   */
+  reachesRegistry(node: Node, repository: string, abortable: Abortable): Promise<boolean>;
 }
 
 export interface NodeEndpoints {
@@ -86,6 +103,19 @@ export interface KubernetesProbe {
   observe(options: Abortable & KubernetesScope): Promise<KubernetesReading>;
   /** Checks that the API server on this very node answers over a new connection. Rejects only if the signal aborts. */
   isServing(node: Node, abortable: Abortable): Promise<boolean>;
+  /** Checks that the cluster's endpoint answers over a new connection. Rejects only if the signal aborts. */
+  reachesEndpoint(abortable: Abortable): Promise<boolean>;
+  /**
+   * Checks that the API server on this very node lets a client read what it needs. Rejects only if the signal aborts.
+   * @returns undefined if there is no answer
+   */
+  admits(node: Node, client: ApiClient, abortable: Abortable): Promise<boolean | undefined>;
+  /**
+   * Reads the Lease by which the instances of a component elect their leader.
+   * @returns undefined if there is none
+   * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
+   */
+  leaderLease(component: ElectedComponent, abortable: Abortable): Promise<LeaderLease | undefined>;
   /**
    * Asks the kubelet of a Node through the API server, as `kubectl logs` does. Rejects only if the signal aborts.
    * @returns undefined if there is no answer
@@ -105,6 +135,24 @@ export interface KubernetesProbe {
     },
     abortable: Abortable,
   ): Promise<readonly unknown[]>;
+}
+
+/** A part of Kubernetes, as the API server knows it, and a request that it can't work without. */
+export interface ApiClient {
+  readonly user: string;
+  readonly group?: string;
+  /** A list or an object: `/api/v1/nodes/talos-m01`. */
+  readonly path: string;
+}
+
+/** Only one instance of such a component works. The others wait, and are ready whatever their config says. */
+export type ElectedComponent = Exclude<StaticPod, "kube-apiserver">;
+
+export interface LeaderLease {
+  /** The leader's hostname, `_`, and an id that is new with each start. Empty if there is no leader. */
+  readonly holder: string;
+  /** It changes every two seconds while the leader runs. */
+  readonly renewedAt: string;
 }
 
 /** Reads single Kubernetes objects. Both methods throw UserError `kubernetes_failed` or `kubernetes_unreachable`. */

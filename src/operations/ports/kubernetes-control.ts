@@ -1,6 +1,6 @@
 /** The port that writes to Kubernetes. Search for `kubernetesControl` to find its callers. */
 import type { CordonMark, KubernetesPod } from "../../health/observation.ts";
-import type { Abortable, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
+import type { Abortable, ElectedComponent, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
 import type { JobControl } from "./job-control.ts";
 
 export type Eviction =
@@ -43,6 +43,12 @@ export interface KubernetesControl extends ManifestControl, JobControl {
   cordon(nodeName: string, mark: CordonMark, abortable: Abortable): Promise<"cordoned" | "cordoned-by-other">;
   /** Does nothing without our mark. */
   uncordon(nodeName: string, abortable: Abortable): Promise<void>;
+  /**
+   * Starts a new election, by putting our name into the component's Lease. We never renew it.
+   *
+   * The leader exits after 10 seconds, and another instance takes the Lease after 15. So two never lead at once.
+   */
+  startElection(component: ElectedComponent, abortable: Abortable): Promise<void>;
   podsOn(nodeName: string, abortable: Abortable): Promise<readonly KubernetesPod[]>;
   /** The volumes in the Node's status. `inUse` are those that the kubelet hasn't unmounted. */
   volumesOn(nodeName: string, abortable: Abortable): Promise<Readonly<Record<"attached" | "inUse", readonly string[]>>>;

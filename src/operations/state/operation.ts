@@ -49,6 +49,7 @@ export interface StepProgress {
   readonly detail?: string;
 }
 
+/** If a node was done, and its change then fails on another node, it ends as `reverted` or `keeps-bad-change`. */
 export type NodeState =
   | "waiting"
   | "running"
@@ -56,6 +57,8 @@ export type NodeState =
   | "done"
   | "unchanged"
   | "failed"
+  | "reverted"
+  | "keeps-bad-change"
   | "not-started"
   | "handed-over";
 

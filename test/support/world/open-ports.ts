@@ -120,6 +120,9 @@ export function openPorts(world: World, process: Process): WorldPorts {
       resources: (node, { type }) => read(() => world.talosResources(world.at(node.name), type)),
       endpointsOf: () => read(() => ({ own: [], hasSilent: false })),
       acceptsConnection: ({ name }) => read(() => !world.isCutOff(name)),
+      reachesNameserver: () => read(() => true),
+      reachesTimeServer: () => read(() => true),
+      reachesRegistry: () => read(() => true),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },
     machines: {
@@ -140,6 +143,9 @@ export function openPorts(world: World, process: Process): WorldPorts {
       askKubelet: (name) =>
         read(() => (world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable) ? undefined : "ok")),
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
+      reachesEndpoint: () => read(() => world.hasApi),
+      admits: () => read(() => true),
+      leaderLease: () => read(() => undefined),
       // The world has no labels from a config, so there is no Node to compare them with.
       resources: (query) => read(() => (query.kind === "Node" && query.name ? [] : world.resources(query))),
       ...objectProbe(world, read),
@@ -542,6 +548,7 @@ function kubernetesControl(world: World, write: Write, read: Read): Omit<Kuberne
           if (one.cordon !== "other") one.cordon = undefined;
         }),
       ),
+    startElection: async () => undefined,
     kubeconfig: () => read(() => ask(() => ({ text: "", server: "https://vip", endpoint: "https://vip" }))),
     volumesOn: (name) => read(() => ask(() => world.at(name).volumes)),
     podsOn: (name) =>
