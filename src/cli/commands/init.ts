@@ -21,15 +21,14 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { root, files } = repository;
   const path = settingsPath(call, root);
   const context = await openRenderContext(await onlyTracked(root, files), { signal });
-  const start = await proposeSettings(context, () => readLiveCluster(call, repository));
+  const start = await proposeSettings(context, () => readLiveCluster(call, repository), files);
   const { text, newFiles, alternative } = start;
   const warnings = await findUpgraders(context.files, signal);
   const clusters = await readProposed(text, files);
 
   const isDryRun = options.flag("dryRun");
   if (!isDryRun) {
-    await writeSettings(call, root, path, text);
-    for (const file of newFiles) await writeFileAtomically(join(root, file.path), file.text, { replace: false });
+    for (const file of [{ path, text }, ...newFiles]) await writeFile(call, root, file);
   }
 
   // Open questions would hide what else is missing.
@@ -87,7 +86,7 @@ function describeStart({ hasConfigs, alternative }: Start): string {
   return `\n${works}\n${next}${alternative ? draft : ""}`;
 }
 
-async function writeSettings({ options }: CommandCall, root: string, path: string, text: string): Promise<void> {
+async function writeFile({ options }: CommandCall, root: string, { path, text }: Start["newFiles"][number]) {
   const isWritten = await writeFileAtomically(join(root, path), text, { replace: options.flag("force") });
   if (isWritten) return;
 

@@ -14,10 +14,10 @@ import { maySetVersion } from "../../diff/files/find-version-changes.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/parse-scalar.ts";
 import { askForAddresses } from "./ask-for-addresses.ts";
-import { findVersions } from "./find-versions.ts";
+import { findVersions, type VersionMention } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
-import { type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
+import { isWrittenByInit, type LiveCluster, proposeVersions, type VersionsProposal } from "./propose-versions.ts";
 
 /** One way to describe the repository's clusters. */
 export interface ProposedSettings {
@@ -36,10 +36,12 @@ export interface Start extends ProposedSettings {
  * Proposes the settings that work now: with configs if a node's config can be built, else with versions only.
  *
  * @param readLive asks the cluster. It is called only if the settings will have no configs.
+ * @param workTree also has the files that Git doesn't track. A new file must not replace one of them.
  */
 export async function proposeSettings(
   context: RenderContext,
   readLive: () => Promise<LiveCluster | undefined>,
+  workTree = context.files,
 ): Promise<Start> {
   const paths = await context.files.list("", context);
   const texts = await readTexts(context, paths.filter(isCandidate));
@@ -56,11 +58,12 @@ export async function proposeSettings(
     paths.filter((path) => texts.has(path) || isVariablesFile(path)),
   );
   const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [] }];
-  const proposals = clusters.map((cluster) => {
+  const proposals = await pMap(clusters, async (cluster) => {
     const own = textsOf(cluster, clusters, withVersions);
     const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
-    const newFile = names.find((name) => !paths.includes(name)) ?? `talos/${cluster.name}-upgrade-versions.yaml`;
-    const { proposal, ...rest } = proposeVersions({ ...cluster, live, newFile, mentions: findVersions(own) });
+    const mentions = findVersions(own);
+    const newFile = (await findFreePath(names, mentions, workTree)) ?? `talos/${cluster.name}-upgrade-versions.yaml`;
+    const { proposal, ...rest } = proposeVersions({ ...cluster, live, newFile, mentions });
     return { ...rest, proposal: withSafeguards(proposal, own) };
   });
   const versionsOnly = {
@@ -75,8 +78,18 @@ export async function proposeSettings(
 /** Returns a view of the files that also has the new ones. */
 export function withNewFiles(files: RepositoryFiles, { newFiles }: ProposedSettings): RepositoryFiles {
   const read: RepositoryFiles["read"] = async (path, options) =>
-    (await files.read(path, options)) ?? newFiles.find((file) => file.path === path)?.text;
+    newFiles.find((file) => file.path === path)?.text ?? files.read(path, options);
   return { ...files, read };
+}
+
+/** Finds a path without a file, or with one that an earlier `init` wrote and from which no version was read. */
+async function findFreePath(paths: readonly string[], mentions: readonly VersionMention[], workTree: RepositoryFiles) {
+  for (const path of paths) {
+    const text = await workTree.read(path);
+    if (text === undefined) return path;
+    if (isWrittenByInit(text) && !mentions.some(({ file }) => file === path)) return path;
+  }
+  return undefined;
 }
 
 const isVariablesFile = (path: string) => /\.(tfvars|envrc|ini)$/.test(path) && maySetVersion(path);

@@ -30,7 +30,8 @@ export interface VersionsProposal {
 }
 
 /** Takes each version from the best place in Git, or else puts it into a new file. */
-export function proposeVersions(known: KnownCluster): VersionsProposal {
+export function proposeVersions(given: KnownCluster): VersionsProposal {
+  const known = isOtherCluster(given) ? { ...given, live: undefined } : given;
   const { name, folder, live, newFile: path } = known;
   const [talos, kubernetes] = [chooseSource("Talos", known), chooseSource("Kubernetes", known)];
   const nodes = known.nodes.length > 0 ? known.nodes : (live?.nodes ?? []);
@@ -45,6 +46,12 @@ export function proposeVersions(known: KnownCluster): VersionsProposal {
     proposal: { name, folder, remarks, versions, config: { todo }, nodes },
     newFile: text === "" ? undefined : { path, text },
   };
+}
+
+/** The talosconfig's current context can be any cluster of its owner. */
+function isOtherCluster({ nodes, live }: KnownCluster): boolean {
+  const isLive = (node: Node) => live?.nodes.some(({ address }) => address === node.address);
+  return nodes.length > 0 && !nodes.some(isLive);
 }
 
 const askForNodes =
@@ -63,19 +70,20 @@ const renovateComments: Readonly<Record<Product, string>> = {
   Kubernetes: "# renovate: datasource=docker depName=ghcr.io/siderolabs/kubelet",
 };
 
+/** Checks whether a file has nothing but what `proposeVersions` writes into a new one. */
+export function isWrittenByInit(text: string): boolean {
+  const isOurs = (line: string) =>
+    Object.values(renovateComments).includes(line) || /^(talos|kubernetes)Version: \S+$/.test(line);
+  return text.startsWith("# renovate: ") && text.trim().split("\n").every(isOurs);
+}
+
 function chooseSource(product: Product, { mentions: all, live, newFile }: KnownCluster): Choice {
   const mentions = all.filter((mention) => mention.product === product);
   const running = live?.versions[product];
   const named = mentions.filter(({ source }) => source !== undefined);
 
   const best = named.find(({ version }) => version === running) ?? named[0];
-  if (best?.source !== undefined) {
-    const rivals = named.filter(({ version }) => version !== best.version).map(({ file }) => file);
-    if (rivals.length === 0 || best.version === running) return { source: best.source };
-
-    const todo = `Check that ${best.file} has the ${product} version that the nodes should run. Another version is in ${shortList([...new Set(rivals)], 3)}.`;
-    return { source: best.source, todo };
-  }
+  if (best?.source !== undefined) return { source: best.source, todo: doubtSource(best, named, running) };
 
   const key = `${product.toLowerCase()}Version`;
   const version = running ?? mentions[0]?.version;
@@ -84,4 +92,15 @@ function chooseSource(product: Product, { mentions: all, live, newFile }: KnownC
     lines: `${renovateComments[product]}\n${key}: ${version ?? "TODO"}\n`,
     todo: running === undefined ? `Check that ${key} in ${newFile} is the version that the nodes run.` : undefined,
   };
+}
+
+/** Asks about a version that the nodes don't run, or that has rivals. Many were only used to create the machines. */
+function doubtSource(best: VersionMention, named: readonly VersionMention[], running: string | undefined) {
+  if (best.version === running) return undefined;
+
+  const check = `Check that ${best.file} has the ${best.product} version that the nodes should run.`;
+  if (running !== undefined) return `${check} It has ${best.version}, but they run ${running}.`;
+
+  const rivals = named.filter(({ version }) => version !== best.version).map(({ file }) => file);
+  return rivals.length === 0 ? undefined : `${check} Another version is in ${shortList([...new Set(rivals)], 3)}.`;
 }

@@ -58,7 +58,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
 
 async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {
   const context = await openRenderContext(await onlyTracked(local.root, local.files), { signal: call.signal });
-  const { text, newFiles } = await proposeSettings(context, () => readLiveCluster(call, local));
+  const { text, newFiles } = await proposeSettings(context, () => readLiveCluster(call, local), local.files);
   return { text, newFiles };
 }
 

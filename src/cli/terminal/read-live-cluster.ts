@@ -7,22 +7,30 @@ import { formatSettings } from "../../desired/layouts/proposal.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
 import type { KubernetesNode } from "../../health/observation.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
-import { ignoreUserError } from "../../shared/errors.ts";
+import { type Problem, UserError } from "../../shared/errors.ts";
 import type { LiveCluster } from "../init/propose-versions.ts";
 import type { CommandCall } from "./command.ts";
 import { clusterOptions, type Repository, talosconfigSearch } from "./open-repository.ts";
+import { formatNote } from "./show-error.ts";
 
 const timeoutMs = 15_000;
 
-/** Returns undefined without a talosconfig, or if its cluster doesn't answer. */
+/** Without a talosconfig, or if its cluster doesn't answer, it says why and returns undefined. */
 export async function readLiveCluster(call: CommandCall, repository: Repository): Promise<LiveCluster | undefined> {
   const signal = AbortSignal.any([call.signal, AbortSignal.timeout(timeoutMs)]);
   try {
     return await askKubernetes({ ...call, signal }, repository);
   } catch (error) {
     call.signal.throwIfAborted();
-    return signal.aborted ? undefined : ignoreUserError(error);
+    if (signal.aborted) return warn(call, { message: `It didn't answer within ${timeoutMs / 1000} seconds` });
+    if (error instanceof UserError) return warn(call, error);
+    throw error;
   }
+}
+
+function warn({ output }: CommandCall, { message: cause, hint }: Problem): undefined {
+  const message = `Cannot read the nodes and their versions from the cluster. ${cause}`;
+  output.say(formatNote({ code: "unreachable", severity: "warning", message, hint }, output.color.stderr));
 }
 
 async function askKubernetes(call: CommandCall, repository: Repository): Promise<LiveCluster | undefined> {
@@ -33,7 +41,7 @@ async function askKubernetes(call: CommandCall, repository: Repository): Promise
   const asked = cluster.nodes.map(({ name, address = name }) => ({ name, address, role: "controlplane" }) as const);
   const access = await openInspectAccess({ ...cluster, context }, asked, clusterOptions(call, repository));
   const reading = await access.kubernetes.observe({ signal: call.signal, podsOn: [] }).finally(access.close);
-  if (reading.kind === "problem") return undefined;
+  if (reading.kind === "problem") return warn(call, reading.problem);
 
   const found = reading.facts.nodes.toSorted((a, b) => Number(b.controlPlane) - Number(a.controlPlane));
   const versions = { Talos: found[0]?.talosVersion, Kubernetes: found[0]?.kubeletVersion };

@@ -1,9 +1,15 @@
+import { execFileSync } from "node:child_process";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { proposeSettings } from "../../../src/cli/init/propose-settings.ts";
-import type { LiveCluster } from "../../../src/cli/init/propose-versions.ts";
+import { type LiveCluster, proposeVersions } from "../../../src/cli/init/propose-versions.ts";
 import { openRenderContext } from "../../../src/desired/config/open-render-context.ts";
+import { callCli } from "../../support/call-cli.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
+import { startCluster } from "../../support/start-cluster.ts";
+import { temporaryFolder } from "../../support/temporary-folder.ts";
 import { terraformFiles } from "../../support/world/versions-scene.ts";
 
 const live: LiveCluster = {
@@ -40,6 +46,22 @@ describe("proposeSettings() without configs", () => {
     expect(main.config.todo).toEqual([expect.stringContaining("nodes"), expect.stringContaining("infra/variables.tf")]);
   });
 
+  it("asks about a version in Git that the nodes don't run", async () => {
+    const { main } = await propose(terraformFiles({ talos: "v1.9.5" }), live);
+
+    expect(main.config.todo).toEqual([expect.stringMatching(/v1\.9\.5.*v1\.13\.8/)]);
+  });
+
+  it.each([
+    ["192.0.2.11", "v1.13.8"],
+    ["198.51.100.1", "TODO"],
+  ])("takes versions only from the repository's own cluster: with a node at %s, %s", async (address, version) => {
+    const node = { name: "apple", role: "controlplane", address } as const;
+    const known = { name: "main", folder: "", nodes: [node], mentions: [], live, newFile: "versions.yaml" };
+
+    expect(parse(proposeVersions(known).newFile?.text ?? "").talosVersion).toBe(version);
+  });
+
   it.each([
     ["no version", { justfile: "gen:\n  talosctl gen config orchard https://192.0.2.10:6443\n" }],
     [
@@ -60,5 +82,43 @@ describe("proposeSettings() without configs", () => {
     expect(newFiles.map(({ text }) => parse(text))).toEqual([
       { talosVersion: "v1.13.8", kubernetesVersion: "v1.34.1" },
     ]);
+  });
+});
+
+describe("init without configs", () => {
+  async function createRepository(untracked: Record<string, string> = {}) {
+    const directory = await temporaryFolder({ "README.md": "My cluster\n", ...untracked });
+    const git = (...args: string[]) => execFileSync("git", args, { cwd: directory });
+    git("init", "--quiet");
+    git("add", "README.md");
+    return { directory, git };
+  }
+
+  it.each(["untracked", "tracked"])("fills in its own %s file once it has a talosconfig", async (state) => {
+    const { directory, git } = await createRepository();
+    await callCli(["init"], { directory });
+    if (state === "tracked") git("add", "--all");
+
+    const talosconfig = join(await temporaryFolder(), "talosconfig");
+    await writeFile(talosconfig, (await startCluster()).talosconfig);
+    const { stdout } = await callCli(["init", "--force", "--json", "--talosconfig", talosconfig], { directory });
+
+    expect(JSON.parse(stdout).complete).toBe(true);
+    expect(await readdir(join(directory, "talos"))).toEqual(["versions.yaml"]);
+    expect(await readFile(join(directory, "talos/versions.yaml"), "utf8")).not.toContain("TODO");
+  });
+
+  it("neither uses nor replaces another untracked file of that name", async () => {
+    const { directory } = await createRepository({ "talos/versions.yaml": "cilium: 1.18.0\n" });
+    const { stdout } = await callCli(["init", "--force", "--json"], { directory });
+
+    expect(JSON.parse(stdout).newFiles).toMatchObject([{ path: "talos/main-versions.yaml" }]);
+    expect(await readFile(join(directory, "talos/versions.yaml"), "utf8")).toBe("cilium: 1.18.0\n");
+  });
+
+  it("says why it couldn't ask the cluster", async () => {
+    const { stderr } = await callCli(["init", "--talosconfig", "/no/such/file"], await createRepository());
+
+    expect(stderr).toMatch(/^warning: .*\/no\/such\/file/m);
   });
 });
