@@ -9,7 +9,8 @@ const releases = [
 ];
 const oldestEtcd = 5;
 
-export const pinEtcdHint = "Set `cluster.etcd.image` to the running etcd before you go back to the older Talos.";
+export const pinEtcdHint =
+  "In the machine config, set `cluster.etcd.image` to the running etcd before you go back to the older Talos.";
 
 /** Checks whether the default etcd of an older Talos may be unable to start on the node. */
 export function isEtcdTooOld(talosVersion: string, { version, etcd, services }: NodeFacts): boolean {

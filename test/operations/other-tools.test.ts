@@ -102,6 +102,8 @@ describe("another upgrader that is idle", () => {
     ["upgrade-k8s v1.34.2", { product: "Kubernetes" }, conflict],
     ["upgrade-k8s v1.34.2", {}, []],
     ["reboot w1", {}, []],
+    ["rollback w1", {}, conflict],
+    ["rollback w1", { product: "Kubernetes" }, []],
   ])("gives `%s` with %j the findings %j", async (line, changes, expected) => {
     const scene = await operateScene();
     addTuppr(scene.world, changes);

@@ -133,6 +133,14 @@ describe("an operation on a cluster without configs", () => {
     await expect(scene.prepare("apply all")).rejects.toMatchObject({ code: "configs_missing" });
   });
 
+  it("gives one reason, and not one for each node, if the settings name no versions", async () => {
+    const { findings, nodes } = await (await versionsScene({}, { settings: "" })).prepare("sync");
+    const messages = errorsOf(findings).map(({ message }) => message);
+
+    expect(messages).toHaveLength(1);
+    expect(JSON.stringify(nodes)).not.toContain(messages[0]);
+  });
+
   it("needs no versions for a command that names its own", async () => {
     const scene = await versionsScene({}, { settings: "" });
 

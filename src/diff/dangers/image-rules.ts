@@ -85,7 +85,8 @@ export const imageRules: readonly ImageRule[] = [
   {
     consent: "kubernetes-version",
     change: "The new Talos may also change the Kubernetes version",
-    reason: "A component without an image follows Talos' default. Pin the running version, and apply that first.",
+    reason:
+      "A component without an image follows Talos' default. Pin the running version in the node's machine config first.",
     findInUpgrade: findOtherKubernetes,
   },
 ];

@@ -74,7 +74,7 @@ async function gateConfig(
     {
       ...refusal(node, `its other boot entry ${entry}, which can't read its config`),
       evidence: errors.map(({ message }) => message),
-      hint: "Set the older version and its config in the repository, then run `sync`.",
+      hint: "Give the node a config that the older Talos can read, then run `<command>`.",
     },
   ];
 }

@@ -1,6 +1,7 @@
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateOmni } from "../../../health/gates/gate-omni.ts";
 import { gateUpgraderConflict } from "../../../health/gates/gate-upgraders.ts";
+import type { NodeIntent } from "../../../health/intent.ts";
 import { findKubernetesNode, runningComponents } from "../../../health/kubernetes-objects.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
@@ -13,14 +14,22 @@ export function gateOtherTools(plan: ExecutablePlan): readonly GateFinding[] {
   return [...gateOmni(observation), ...gateUpgraderConflict(observation, changes)];
 }
 
-function listTalosChanges({ passes = [], prepared: { observation } }: ExecutablePlan): readonly string[] {
+function listTalosChanges({
+  intent: { traits },
+  passes = [],
+  prepared: { observation },
+}: ExecutablePlan): readonly string[] {
   const work = passes.flatMap(({ tasks }) => tasks.map(({ intent }) => intent));
   const byNode = Map.groupBy(work, ({ node }) => node.name);
 
   return observation.nodes.flatMap((observed) => {
     const { node, reading } = observed;
-    const targets = byNode.get(node.name)?.flatMap(({ target }) => target?.version ?? []) ?? [];
-    const changes = reading.kind === "read" && targets.some((version) => version !== reading.facts.version);
+    if (reading.kind !== "read") return [];
+
+    // The other boot entry can have any version.
+    const changesVersion = ({ target }: NodeIntent) =>
+      traits.choosesBootEntry || (target?.version ?? reading.facts.version) !== reading.facts.version;
+    const changes = byNode.get(node.name)?.some(changesVersion);
     return changes ? (findKubernetesNode(observed, observation.kubernetes)?.name ?? []) : [];
   });
 }

@@ -35,7 +35,7 @@ export function blockedNode(node: Node, error: UserError): ChosenTask {
     throw new UserError(error.message, { code: "gate_refused" });
   };
   const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
-  return { intent, summary: error.message, unchanged: false, status: fail, run: fail, blocked: error };
+  return { intent, summary: "can't be planned", unchanged: false, status: fail, run: fail, blocked: error };
 }
 
 /**
