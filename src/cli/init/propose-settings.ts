@@ -57,7 +57,7 @@ export async function proposeSettings(
     context,
     paths.filter((path) => texts.has(path) || isVariablesFile(path)),
   );
-  const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [] }];
+  const clusters = tried.length > 0 ? tried : [{ name: "main", folder: "", nodes: [], isBuilt: false }];
   const proposals = await pMap(clusters, async (cluster) => {
     const own = textsOf(cluster, clusters, withVersions);
     const names = [...(clusters.length === 1 ? ["talos/versions.yaml"] : []), `talos/${cluster.name}-versions.yaml`];
