@@ -37,9 +37,10 @@ export function readManifests(node: Node, options: Options): Promise<readonly Ma
   return queryOrThrow(node, (callApi) => callApi(manifestsCall), options);
 }
 
-/** Reads the last ten lines that a service or container has logged. They aren't redacted. */
-export function readLogTail(node: Node, source: LogSource, options: Options): Promise<readonly string[]> {
-  return queryOrThrow(node, (callApi) => callApi(logCall(source)), options);
+/** Reads the last ten lines that a service or container has logged, without usage texts. They aren't redacted. */
+export async function readLogTail(node: Node, source: LogSource, options: Options): Promise<readonly string[]> {
+  const lines = await queryOrThrow(node, (callApi) => callApi(logCall(source, linesWithUsage)), options);
+  return withoutUsage(lines).slice(-10);
 }
 
 /** Lists the node's resources of one kind, with their specs as plain data. */
@@ -153,8 +154,20 @@ function containerOf({ name, pod }: LogSource) {
   return { namespace: "k8s.io", driver: ContainerDriver.CRI, id: `${pod}:${name}` };
 }
 
+/** etcd's usage text has about 20 lines. Kubernetes' are longer, but its programs print their error last. */
+const linesWithUsage = 100;
+
+/** Drops the usage text that a program prints after it has named a wrong flag: `Usage:`, and the indented lines below. */
+function withoutUsage(lines: readonly string[]): readonly string[] {
+  let isUsage = false;
+  return lines.filter((line) => {
+    isUsage = /^Usage\b.*:$/.test(line) || (isUsage && /^\s/.test(line));
+    return !isUsage;
+  });
+}
+
 /** Creates the call that reads the last lines of a log. */
-export function logCall(source: LogSource, tailLines = 10): ApiCall<readonly string[]> {
+export function logCall(source: LogSource, tailLines: number): ApiCall<readonly string[]> {
   const container = containerOf(source);
   return {
     action: `read the log of ${source.name}`,
