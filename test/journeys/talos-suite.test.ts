@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 import { loopbackFlag, spawnNode } from "../../simulators/process/spawn-node.ts";
@@ -27,15 +28,19 @@ function nodeOf(name: string, version: string, clusterName = "throwaway"): NodeO
   return { name, role, version, config, userDisks, extensions, schematic: { id: emptySchematic } };
 }
 
-async function runSuite(cluster: SimulatedCluster, ...args: string[]) {
+async function startSuite(cluster: SimulatedCluster, ...args: string[]) {
   const talosconfig = join(await temporaryFolder(), "talosconfig");
   await writeFile(talosconfig, cluster.talosconfig);
 
   const flags = ["--talosconfig", talosconfig, "--cli", cliBundle, "--operations", operations];
   const environment = { NODE_OPTIONS: loopbackFlag };
-  const child = spawnNode(["test/real-talos/run.ts", ...flags, ...args], { environment });
+  return spawnNode(["test/real-talos/run.ts", ...flags, ...args], { environment });
+}
+
+async function runSuite(cluster: SimulatedCluster, ...args: string[]) {
+  const child = await startSuite(cluster, ...args);
   const [stdout, stderr, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
-  return { code, output: stdout + stderr };
+  return { code, output: code === 2 ? stderr : stdout };
 }
 
 async function runOn(version: string, ...args: string[]) {
@@ -48,7 +53,7 @@ it("every scenario passes", { timeout: 900_000 }, async () => {
   const runs = await Promise.all([
     ...["bad-[a-f]*", "bad-[g-m]*", "bad-[n-z]*"].map((names) => runOn("v1.13.8", names, ...failingSoon)),
     runOn("v1.14.0", "good-*"),
-    runOn("v1.13.8", "!(good-*|bad-*)", "--upgrade-to", "v1.13.9"),
+    runOn("v1.13.8", "!(good-*|bad-*|hidden-*)", "--upgrade-to", "v1.13.9"),
   ]);
 
   for (const { code, output } of runs) {
@@ -67,6 +72,27 @@ it("a bad config that stays on a node fails its scenario, and is then removed", 
   expect(output).toContain("0 passed, 1 failed, 0 not run");
   expect(code).toBe(1);
   expect(Buffer.from(cluster.node("m1").config ?? []).toString()).toBe(nodes[0]?.config);
+});
+
+it("bad-kubelet-address replaces the subnets that a config has already", async () => {
+  const node = nodeOf("m1", "v1.13.8");
+  const config = String(node.config).replace("    kubelet:\n", "$&        nodeIP: { validSubnets: [0.0.0.0/0] }\n");
+  const cluster = await startFreeCluster({ speed: 50, nodes: [{ ...node, config }] });
+  const { code, output } = await runSuite(cluster, "bad-kubelet-address", ...failingSoon);
+
+  expect(code, output).toBe(0);
+});
+
+it("a scenario shows its progress, and hasn't failed if it is interrupted", async () => {
+  const cluster = await startFreeCluster({ nodes: [nodeOf("m1", "v1.13.8")] });
+  const noRevert = "{ stabilization: 0s, restartTimeout: 5s, autoRevert: false }";
+  const child = await startSuite(cluster, "bad-sysctl-name", "--operations", noRevert);
+  const output = text(child.stdout);
+  createInterface(child.stderr).on("line", (line) => {
+    if (/m1: verify/.test(line) && !child.killed) child.kill("SIGINT");
+  });
+
+  expect((await output).split("\n").at(-2)).toBe("0 passed, 0 failed, 1 not run");
 });
 
 it("scenarios that a cluster can't run are listed with the reason", async () => {

@@ -5,14 +5,17 @@ import { extension, type Scenario } from "./scenario.ts";
 
 type Patch = (node: SuiteNode) => readonly object[];
 
-const document = (kind: string, fields: object) => ({ apiVersion: "v1alpha1", kind, ...fields });
-const machine = (fields: object) => () => [{ machine: fields }];
+export const document = (kind: string, fields: object) => ({ apiVersion: "v1alpha1", kind, ...fields });
+export const machine = (fields: object) => () => [{ machine: fields }];
+
+/** Selects the root document for a removal. */
+export const root = { version: "v1alpha1" };
 
 /** Talos 1.14 refuses a field of the root document if the config also has the document that replaces it. */
-function moved(kind: string, fields: object, root: object): Patch {
+export function moved(kind: string, fields: object, classic: object): Patch {
   return ({ original }) => {
     const hasKind = documentsOf(original).some((one) => valueAt(one, "kind") === kind);
-    return [hasKind ? document(kind, fields) : root];
+    return [hasKind ? document(kind, fields) : classic];
   };
 }
 
@@ -109,7 +112,14 @@ export const configScenarios: readonly Scenario[] = [
   }),
   bad("kubelet-type", { patch: kubeletConfig({ maxPods: "200" }), refused: /maxPods/ }),
   bad("kubelet-flag", { patch: kubeletFlags({ "no-such-flag": "x" }), reverted: /kubelet/ }),
-  bad("kubelet-address", { patch: nodeIp({ validSubnets: [route] }), reverted: /kubelet/ }),
+  bad("kubelet-address", {
+    removals: [
+      { from: root, path: "machine.kubelet.nodeIP.validSubnets" },
+      { from: { kind: "KubeNodeConfig" }, path: "nodeIP.validSubnets" },
+    ],
+    patch: nodeIp({ validSubnets: [route] }),
+    reverted: /kubelet/,
+  }),
 
   good("control-plane", {
     role: "controlplane",

@@ -4,8 +4,9 @@ import { once } from "node:events";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { promisify } from "node:util";
-import { stringify } from "yaml";
+import { parseAllDocuments, stringify } from "yaml";
 import * as z from "zod";
 import type { SuiteNode } from "./open-throwaway.ts";
 
@@ -15,11 +16,25 @@ export interface RepositoryOptions {
   readonly talosconfig: string;
   /** The value of the setting `operations`. */
   readonly operations: unknown;
+  /** Gets each line of the CLI's progress. */
+  readonly onProgress: (line: string) => void;
+}
+
+/** A part of a live config. A patch can't replace a list, and can only delete what is there. */
+export interface Removal {
+  /** Selects the documents that have these values. */
+  readonly from: Readonly<Record<string, string>>;
+  /** Such as `machine.network.nameservers`. Default: the whole document. */
+  readonly path?: string;
 }
 
 export interface Repository {
-  /** Gives these nodes a patch each, as a list of documents, and removes the patches of the others. */
-  patch(nodes: readonly SuiteNode[], patchOf?: (node: SuiteNode) => readonly object[]): Promise<void>;
+  /** Gives these nodes a patch each, as a list of documents, and removes the patches of the others. The removals come first. */
+  patch(
+    nodes: readonly SuiteNode[],
+    patchOf?: (node: SuiteNode) => readonly object[],
+    removals?: readonly Removal[],
+  ): Promise<void>;
   /** Returns the node's config with its patch, and with its secrets. */
   readPatched(node: SuiteNode): Promise<Buffer>;
   /** @param killAt kills the CLI as soon as its progress matches */
@@ -66,8 +81,13 @@ export async function createRepository(nodes: readonly SuiteNode[], options: Rep
 
   const transcript: string[] = [];
   return {
-    async patch(patched, patchOf = () => []) {
+    async patch(patched, patchOf = () => [], removals = []) {
       for (const node of nodes) {
+        await writeFile(
+          join(root, `live/${node.name}.yaml`),
+          configWithout(node, patched.includes(node) ? removals : []),
+        );
+
         const file = join(root, `patches/${node.name}.yaml`);
         const documents = patched.includes(node) ? patchOf(node) : [];
         if (documents.length === 0) await rm(file, { force: true });
@@ -93,6 +113,7 @@ export async function createRepository(nodes: readonly SuiteNode[], options: Rep
         stderr += text;
         if (killAt?.test(stderr)) child.kill("SIGKILL");
       });
+      createInterface(child.stderr).on("line", options.onProgress);
       await once(child, "close");
 
       const result = { exitCode: child.exitCode, ...resultSchema.parse(JSON.parse(stdout || "{}")) };
@@ -102,6 +123,22 @@ export async function createRepository(nodes: readonly SuiteNode[], options: Rep
     takeTranscript: () => transcript.splice(0).join("\n"),
     remove: () => rm(folder, { recursive: true, force: true }),
   };
+}
+
+function configWithout({ original }: SuiteNode, removals: readonly Removal[]): Uint8Array | string {
+  if (removals.length === 0) return original.config;
+
+  const texts = parseAllDocuments(Buffer.from(original.config).toString()).flatMap((document) => {
+    const own = removals.filter(({ from }) =>
+      Object.entries(from).every(([key, value]) => document.get(key) === value),
+    );
+    if (own.some(({ path }) => path === undefined)) return [];
+
+    const paths = own.map(({ path = "" }) => path.split("."));
+    for (const path of paths) if (document.hasIn(path)) document.deleteIn(path);
+    return [document.toString({ directives: false })];
+  });
+  return texts.join("---\n");
 }
 
 function settingsOf(nodes: readonly SuiteNode[], { operations }: RepositoryOptions): object {

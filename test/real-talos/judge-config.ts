@@ -1,11 +1,12 @@
 /** Turns a good or a bad config into a scenario. The nodes' state decides, and the CLI's report has to agree. */
 import assert from "node:assert/strict";
-import type { CliResult } from "./create-repository.ts";
+import type { CliResult, Removal } from "./create-repository.ts";
 import type { SuiteNode, Throwaway } from "./open-throwaway.ts";
 import { assertOriginalConfigs, assertSucceeded, namesOf, type Scenario, type Scene } from "./scenario.ts";
 
 interface Change extends Pick<Scenario, "role" | "needs"> {
   patch(node: SuiteNode, cluster: Throwaway): readonly object[];
+  readonly removals?: readonly Removal[];
 }
 
 interface GoodChange extends Change {
@@ -17,6 +18,11 @@ interface GoodChange extends Change {
 /** The expected outcome, with a pattern for the reason that the CLI gives. */
 type BadChange = Change & ({ readonly refused: RegExp } | { readonly reverted: RegExp });
 
+interface HiddenChange extends Change {
+  /** A refusal counts only if its reason matches. */
+  readonly cause: RegExp;
+}
+
 /** A good config is in effect on one node of each role when `apply` ends. Its removal succeeds too. */
 export function good(name: string, change: GoodChange): Scenario {
   return { ...change, name: `good-${name}`, run: (scene) => applyGood(change, scene) };
@@ -27,12 +33,17 @@ export function bad(name: string, change: BadChange): Scenario {
   return { ...change, name: `bad-${name}`, run: (scene) => applyBad(change, scene) };
 }
 
-async function applyGood({ patch, isInEffect, removalFlag = "" }: GoodChange, scene: Scene): Promise<void> {
+/** A hidden fault leaves the changed node looking healthy. The sync must fail all the same, and no node may keep the config. */
+export function hidden(name: string, change: HiddenChange): Scenario {
+  return { ...change, name: `hidden-${name}`, run: (scene) => syncHidden(change, scene) };
+}
+
+async function applyGood({ patch, removals, isInEffect, removalFlag = "" }: GoodChange, scene: Scene): Promise<void> {
   const { cluster, repository } = scene;
   const nodes = [...new Map(scene.nodes.map((node) => [node.role, node])).values()];
   for (const node of nodes) assert(!(await isInEffect(node, cluster)), `${node.name} has the effect before the change`);
 
-  await repository.patch(nodes, (node) => patch(node, cluster));
+  await repository.patch(nodes, (node) => patch(node, cluster), removals);
   assertSucceeded(await repository.run(`apply ${namesOf(nodes)} --yes`));
   for (const node of nodes) {
     assert(await isInEffect(node, cluster), `the config of ${node.name} is done, but isn't in effect`);
@@ -46,16 +57,27 @@ async function applyGood({ patch, isInEffect, removalFlag = "" }: GoodChange, sc
   await assertOriginalConfigs(cluster);
 }
 
-async function applyBad(change: BadChange, { cluster, repository, nodes }: Scene): Promise<void> {
+/** Runs a command that must fail with the change, and leave it on no node. Returns the nodes that had it meanwhile. */
+async function failWith(change: Change, command: string, { cluster, repository, nodes }: Scene) {
   const before = await Promise.all(cluster.nodes.map(cluster.configVersion));
-  await repository.patch(nodes, (node) => change.patch(node, cluster));
-  const result = await repository.run(`apply ${namesOf(nodes)} --yes`);
+  await repository.patch(nodes, (node) => change.patch(node, cluster), change.removals);
+  const result = await repository.run(command);
 
   assert(result.exitCode === 1, `the command exited with ${result.exitCode}, and its state is ${result.state}`);
   await assertOriginalConfigs(cluster);
 
   const after = await Promise.all(cluster.nodes.map(cluster.configVersion));
-  const reached = cluster.nodes.filter((_, index) => before[index] !== after[index]);
+  return { result, reached: cluster.nodes.filter((_, index) => before[index] !== after[index]) };
+}
+
+async function syncHidden(change: HiddenChange, scene: Scene): Promise<void> {
+  const { result, reached } = await failWith(change, "sync --yes", scene);
+  if (reached.length > 0) assert(result.state === "failed", `the command ended as ${result.state}`);
+  else assert(change.cause.test(reasonOf(result)), `the reason for the refusal lacks ${change.cause}`);
+}
+
+async function applyBad(change: BadChange, scene: Scene): Promise<void> {
+  const { result, reached } = await failWith(change, `apply ${namesOf(scene.nodes)} --yes`, scene);
   const reason = reasonOf(result);
   if ("refused" in change) {
     assert(reached.length === 0, `the config wasn't refused, and has reached ${namesOf(reached)}`);

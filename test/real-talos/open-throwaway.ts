@@ -7,13 +7,17 @@ import { parseEndpoint } from "../../src/adapters/talos/talosconfig/parse-talosc
 import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
 import type { KubernetesProbe, TalosResource } from "../../src/health/probes.ts";
-import { UserError } from "../../src/shared/errors.ts";
+import { ignoreUserError, UserError } from "../../src/shared/errors.ts";
 import { readConfigVersion } from "./read-config-version.ts";
 
 /** A node, and what it had when the suite started. */
 export interface SuiteNode extends Node {
   readonly original: LiveNode;
   readonly hasSpareDisk: boolean;
+  /** Talos knows that only if it has host DNS. */
+  readonly lacksNameserver: boolean;
+  /** How many have a pod on it. */
+  readonly daemonSets: number;
   /** Names of controllers. */
   readonly failedAtStart: readonly string[];
 }
@@ -86,7 +90,8 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
   try {
     requireThrowaway(endpoint, await readLive(talos, endpoint));
     const objects = await kubernetes.probe.resources({ apiVersion: "v1", kind: "Node" }, unending);
-    return { ...cluster, nodes: await Promise.all(objects.map((object) => describeNode(object, cluster))) };
+    const pods = await kubernetes.probe.resources({ apiVersion: "v1", kind: "Pod" }, unending);
+    return { ...cluster, nodes: await Promise.all(objects.map((object) => describeNode(object, pods, cluster))) };
   } catch (error) {
     cluster.close();
     throw error;
@@ -128,7 +133,11 @@ const nodeSchema = z.object({
   status: z.object({ addresses: z.array(z.object({ type: z.string(), address: z.string() })) }),
 });
 
-async function describeNode(object: unknown, cluster: Omit<Throwaway, "nodes">): Promise<SuiteNode> {
+async function describeNode(
+  object: unknown,
+  allPods: readonly unknown[],
+  cluster: Omit<Throwaway, "nodes">,
+): Promise<SuiteNode> {
   const { metadata, status } = nodeSchema.parse(object);
   const address = status.addresses.find(({ type }) => type === "InternalIP")?.address ?? metadata.name;
   const node = { name: metadata.name, address, role: "worker" } as const;
@@ -139,8 +148,13 @@ async function describeNode(object: unknown, cluster: Omit<Throwaway, "nodes">):
   const isWorker = documentsOf(original).some((document) => valueAt(document, "machine.type") === "worker");
   const disks = await cluster.resources(node, "runtime/Disks.block.talos.dev");
   const writable = disks.filter(({ spec }) => !valueAt(spec, "readonly") && !valueAt(spec, "cdrom"));
+  const upstreams = await cluster.resources(node, "network/DNSUpstreams.net.talos.dev").catch(ignoreUserError);
+  const health = new Set(upstreams?.map(({ spec }) => String(valueAt(spec, "healthy"))));
+  const pods = allPods.filter((pod) => valueAt(pod, "spec.nodeName") === node.name);
   return {
     ...node,
+    lacksNameserver: health.has("false") && !health.has("true"),
+    daemonSets: pods.filter((pod) => valueAt(pod, "metadata.ownerReferences.0.kind") === "DaemonSet").length,
     role: isWorker ? "worker" : "controlplane",
     original,
     hasSpareDisk: writable.length > 1,

@@ -1,5 +1,6 @@
 /** Operations other than one `apply`. Those that change the version come last, because they are the hardest to undo. */
 import assert from "node:assert/strict";
+import { staticPods, versionOf } from "../../src/talos/images/kubernetes-images.ts";
 import { kubeletConfig, labels, nodeHas } from "./config-scenarios.ts";
 import { type SuiteNode, valueAt } from "./open-throwaway.ts";
 import { assertOriginalConfigs, assertSucceeded, type Scenario, type Scene } from "./scenario.ts";
@@ -10,6 +11,7 @@ export const operationScenarios: readonly Scenario[] = [
   { name: "interrupted-apply", run: resumeApply },
   { name: "reboot-worker", role: "worker", needs: ["machine"], run: reboot },
   { name: "reboot-control-plane", role: "controlplane", needs: ["machine"], run: reboot },
+  { name: "upgrade-k8s", run: upgradeKubernetesAndReturn },
   { name: "upgrade-and-rollback", role: "worker", needs: ["machine", "second-version"], run: upgradeAndRollBack },
   { name: "staged-upgrade", role: "worker", needs: ["machine", "second-version", "separate-install"], run: stage },
   { name: "interrupted-upgrade", role: "worker", needs: ["machine", "second-version"], run: resumeUpgrade },
@@ -53,6 +55,37 @@ async function reboot(scene: Scene): Promise<void> {
 
   assert((await readBoot(scene)) !== before, `${node.name} hasn't rebooted`);
   await assertInService(scene, node.original.version);
+}
+
+async function upgradeKubernetesAndReturn(scene: Scene): Promise<void> {
+  const { repository, node, kubernetesTo } = scene;
+  const original = await readKubeletVersion(scene, node);
+
+  for (const version of [kubernetesTo ?? neighbourOf(original), original]) {
+    assertSucceeded(await repository.run(`upgrade-k8s ${version} --yes --accept-downtime --allow downgrade`));
+    for (const one of scene.nodes) await assertKubernetes(scene, one, version);
+  }
+}
+
+/** Prefers the patch version before, because the next one may not exist yet. */
+const neighbourOf = (version: string) => version.replace(/\d+$/, (patch) => String(Math.abs(Number(patch) - 1)));
+
+async function readKubeletVersion({ cluster }: Scene, { name }: SuiteNode): Promise<string> {
+  const object = await cluster.object({ apiVersion: "v1", kind: "Node", name });
+  return String(valueAt(object, "status.nodeInfo.kubeletVersion"));
+}
+
+async function assertKubernetes(scene: Scene, node: SuiteNode, expected: string): Promise<void> {
+  const kubelet = await readKubeletVersion(scene, node);
+  assert(kubelet === expected, `the kubelet of ${node.name} runs ${kubelet} instead of ${expected}`);
+  if (node.role === "worker") return;
+
+  for (const component of staticPods) {
+    const name = `${component}-${node.name}`;
+    const pod = await scene.cluster.object({ apiVersion: "v1", kind: "Pod", namespace: "kube-system", name });
+    const image = String(valueAt(pod, "spec.containers.0.image"));
+    assert(versionOf(image) === expected, `${name} runs ${image} instead of ${expected}`);
+  }
 }
 
 async function upgradeAndRollBack(scene: Scene): Promise<void> {

@@ -11,7 +11,10 @@ export type Outcome = { readonly name: string } & (
   | { readonly kind: "not run"; readonly reason: string }
 );
 
-type Suite = Omit<Scene, "node" | "nodes">;
+interface Suite extends Omit<Scene, "node" | "nodes"> {
+  /** Gets the name of each scenario, and of the work between two. */
+  readonly onStart: (name: string) => void;
+}
 
 /**
  * Yields the outcome of each scenario. If the nodes can't be restored, that is a failure of its own, and the end.
@@ -31,7 +34,9 @@ export async function* runScenarios(scenarios: readonly Scenario[], suite: Suite
     else if (broken.kind === "failed") yield notRun(name, "the cluster is unhealthy");
     else if (signal.aborted) yield notRun(name, "the suite was interrupted");
     else {
-      yield await attempt(name, suite, () => scenario.run({ ...suite, nodes, node }));
+      const outcome = await attempt(name, suite, () => scenario.run({ ...suite, nodes, node }));
+      // Ctrl-C also reaches the CLI, so the scenario can't pass.
+      yield outcome.kind === "failed" && signal.aborted ? notRun(name, "it was interrupted") : outcome;
       broken = await attempt(`restore after ${name}`, suite, () => restore(suite));
       if (broken.kind === "failed") yield broken;
     }
@@ -52,7 +57,8 @@ function chooseNodes({ role, needs: needed = [] }: Scenario, { cluster, upgradeT
   return { nodes, reason };
 }
 
-async function attempt(name: string, { repository }: Suite, work: () => Promise<void>): Promise<Outcome> {
+async function attempt(name: string, { repository, onStart }: Suite, work: () => Promise<void>): Promise<Outcome> {
+  onStart(name);
   const startedAt = Date.now();
   repository.takeTranscript();
   try {

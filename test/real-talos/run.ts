@@ -6,6 +6,7 @@ import { parse } from "yaml";
 import { UserError } from "../../src/shared/errors.ts";
 import { configScenarios } from "./config-scenarios.ts";
 import { createRepository } from "./create-repository.ts";
+import { hiddenScenarios } from "./hidden-scenarios.ts";
 import { openThrowaway } from "./open-throwaway.ts";
 import { operationScenarios } from "./operation-scenarios.ts";
 import { type Outcome, runScenarios } from "./run-scenarios.ts";
@@ -16,6 +17,7 @@ const { values: options, positionals: patterns } = parseArgs({
   options: {
     talosconfig: { type: "string" },
     "upgrade-to": { type: "string" },
+    "kubernetes-to": { type: "string" },
     operations: { type: "string", default: "{}" },
     cli: { type: "string", default: resolve(import.meta.dirname, "../../dist/cli/index.mjs") },
     shard: { type: "string", default: "1/1" },
@@ -24,7 +26,10 @@ const { values: options, positionals: patterns } = parseArgs({
 });
 
 try {
-  const scenarios = takeShard(chooseScenarios([...configScenarios, ...operationScenarios]), options.shard);
+  const scenarios = takeShard(
+    chooseScenarios([...configScenarios, ...hiddenScenarios, ...operationScenarios]),
+    options.shard,
+  );
   if (options.list) console.log(scenarios.map(({ name }) => name).join("\n"));
   else process.exitCode = await runSuite(scenarios);
 } catch (error) {
@@ -59,7 +64,11 @@ async function runSuite(scenarios: readonly Scenario[]): Promise<number> {
   const talosconfig = resolve(options.talosconfig);
   const operations: unknown = parse(options.operations);
   const cluster = await openThrowaway(await readFile(talosconfig, "utf8"));
-  const repository = await createRepository(cluster.nodes, { cli: resolve(options.cli), talosconfig, operations });
+  // The progress goes to stderr, so that stdout has only the results.
+  const onProgress = (line: string) => console.error(`         ${line}`);
+  const onStart = (name: string) => console.error(`running  ${name}`);
+  const cli = resolve(options.cli);
+  const repository = await createRepository(cluster.nodes, { cli, talosconfig, operations, onProgress });
   for (const { name, role, original } of cluster.nodes) {
     console.log(`${name}: ${role}, Talos ${original.version}, ${original.platform}`);
   }
@@ -68,7 +77,13 @@ async function runSuite(scenarios: readonly Scenario[]): Promise<number> {
   process.once("SIGINT", () => interrupt.abort());
   const counts = { passed: 0, failed: 0, "not run": 0 };
   try {
-    const suite = { cluster, repository, upgradeTo: options["upgrade-to"] };
+    const suite = {
+      cluster,
+      repository,
+      onStart,
+      upgradeTo: options["upgrade-to"],
+      kubernetesTo: options["kubernetes-to"],
+    };
     for await (const outcome of runScenarios(scenarios, suite, interrupt.signal)) {
       counts[outcome.kind] += 1;
       console.log(`${outcome.kind.padEnd(8)} ${outcome.name}${detailOf(outcome)}`);

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { atLeast } from "../../src/talos/images/talos-version.ts";
 import type { Role } from "../../src/talos/role.ts";
 import type { CliResult, Repository } from "./create-repository.ts";
-import { documentsOf, type SuiteNode, type Throwaway } from "./open-throwaway.ts";
+import { documentsOf, type SuiteNode, type Throwaway, valueAt } from "./open-throwaway.ts";
 
 export interface Scenario {
   readonly name: string;
@@ -24,6 +24,8 @@ export interface Scene {
   readonly node: SuiteNode;
   /** A second Talos version. */
   readonly upgradeTo: string | undefined;
+  /** A second patch version of the cluster's Kubernetes. */
+  readonly kubernetesTo: string | undefined;
 }
 
 interface Need {
@@ -34,6 +36,12 @@ interface Need {
 
 /** Its service has the same name, and runs in every machine of `talosctl cluster create qemu`. */
 export const extension = "qemu-guest-agent";
+
+/** A limit that leaves no room for one of so many DaemonSets. A control plane node also has three static pods. */
+export const tightPodLimits = {
+  controlplane: { maxPods: 3, daemonSets: 1 },
+  worker: { maxPods: 1, daemonSets: 2 },
+};
 
 export const needs = {
   machine: { reason: "Talos runs in a container", isMet: ({ original }) => original.platform !== "container" },
@@ -49,6 +57,18 @@ export const needs = {
   "separate-install": {
     reason: "before Talos 1.13, an install always reboots",
     isMet: ({ original }) => atLeast(original.version, "1.13"),
+  },
+  "authorizer-document": {
+    reason: "the config has no KubeAuthorizerConfig for nodes, and Talos adds that authorizer to a classic config",
+    isMet: ({ original }) =>
+      documentsOf(original).some(
+        (one) => valueAt(one, "kind") === "KubeAuthorizerConfig" && valueAt(one, "type") === "Node",
+      ),
+  },
+  nameserver: { reason: "no nameserver of the node answers", isMet: ({ lacksNameserver }) => !lacksNameserver },
+  "daemon-sets": {
+    reason: "the node runs too few DaemonSets",
+    isMet: ({ role, daemonSets }) => daemonSets >= tightPodLimits[role].daemonSets,
   },
 } satisfies Record<string, Need>;
 
