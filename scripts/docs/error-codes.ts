@@ -214,7 +214,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   snapshot_unknown: ["The snapshot doesn't exist.", "List the names with `etcd snapshots`."],
   stage_timeout: [
-    "A stage of `bootstrap` passed its deadline.",
+    "A stage of `bootstrap` passed its deadline, or waited for something that can't happen by itself.",
     "[Fix what it waits for](../guides/bootstrap.md#what-can-go-wrong), then run it again.",
   ],
   superseded: [

@@ -3,6 +3,7 @@ import { findKubernetesNode } from "../kubernetes-objects.ts";
 import { essentialServices, unhealthyServices } from "../node-state.ts";
 import { apiServerClosed, staticPodSymptoms } from "../node-symptoms.ts";
 import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
+import { describeOtherAddress } from "../other-address.ts";
 import { unknownPods, withMirrorPods } from "../static-pods.ts";
 
 /** Reports which of these nodes are unreachable, not ready or cordoned, or have unhealthy services. */
@@ -30,8 +31,10 @@ function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["ku
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const { node, reading } = withMirrorPods(observed, kubernetes);
   if (reading.kind === "problem") {
-    const { message, hint } = reading.problem;
-    const problem = { message: `${node.name} cannot be read`, evidence: [message], node: node.name };
+    const moved = describeOtherAddress(observed, kubernetesNode);
+    const evidence = [reading.problem.message, ...(moved ? [moved.message] : [])];
+    const problem = { message: `${node.name} cannot be read`, evidence, node: node.name };
+    const { hint } = moved ?? reading.problem;
     return [
       { code: "node_unreachable", severity: "error", ...problem, hint },
       ...gateCordon(node.name, kubernetesNode),

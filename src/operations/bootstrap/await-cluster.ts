@@ -1,5 +1,8 @@
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
+import { type Problem, UserError } from "../../shared/errors.ts";
+import type { Role } from "../../talos/role.ts";
+import { watchForDeadEnd } from "../execution/dead-end.ts";
 import { waitWhile, watchFor } from "../execution/poll.ts";
 import type { Stage, StageContext } from "./stage.ts";
 
@@ -19,11 +22,29 @@ export function whyMet(check: Check): Stage["whyDone"] {
   };
 }
 
-/** Observes the cluster until the condition has held for `seconds`, or the stage's deadline. @returns the last text */
-export async function awaitCluster(check: Check, context: StageContext, seconds = 0): Promise<string> {
+interface WaitOptions {
+  /** How long the condition has to hold. */
+  readonly seconds?: number;
+  /** The nodes that the condition depends on. Default: all. */
+  readonly role?: Role;
+}
+
+/**
+ * Observes the cluster until the condition holds, or the stage's deadline.
+ *
+ * @returns the last text
+ * @throws UserError `stage_timeout` if one of the nodes can't go on without a person
+ */
+export async function awaitCluster(check: Check, context: StageContext, options: WaitOptions = {}): Promise<string> {
+  const { seconds = 0, role } = options;
+  const findDeadEnd = watchForDeadEnd((nodes: readonly ObservedNode[]) => findStuck(nodes, context), context.clock);
   let last = "";
   const whyNotMet = async () => {
-    const { isMet, text } = check(await observeCluster(context.nodes, context.ports.probes, context));
+    const observation = await observeCluster(context.nodes, context.ports.probes, context);
+    const deadEnd = await findDeadEnd(observation.nodes.filter(({ node }) => node.role === (role ?? node.role)));
+    if (deadEnd) throw new UserError(deadEnd.message, { code: "stage_timeout", hint: deadEnd.hint });
+
+    const { isMet, text } = check(observation);
     last = text;
     context.detail(isMet && seconds > 0 ? `${text}; has to stay so for ${seconds} s` : text);
     return isMet ? undefined : text;
@@ -31,6 +52,27 @@ export async function awaitCluster(check: Check, context: StageContext, seconds 
 
   await waitWhile(() => watchFor(whyNotMet, context, seconds), context, Infinity);
   return last;
+}
+
+/** Finds the machines that wait for a config, or that refuse our credentials. Neither ends by itself. */
+async function findStuck(nodes: readonly ObservedNode[], context: StageContext): Promise<Problem | undefined> {
+  const unread = nodes.filter(({ reading }) => reading.kind !== "read");
+  // A machine in maintenance mode can have another address than its node.
+  const machines = await Promise.all(unread.map(({ node }) => context.ports.machines.inspect(node, context)));
+  const bare = unread.filter((_, index) => machines[index]?.kind === "maintenance");
+  if (bare.length > 0) {
+    return {
+      message: `Cannot go on without a config for ${describeNodes(bare, () => "in maintenance mode")}`,
+      hint: `Run \`bootstrap --confirm ${context.cluster.name}\` to get a new plan with these machines. If one has installed Talos already, remove its ISO and restart it first.`,
+    };
+  }
+
+  const refusals = describeNodes(unread, ({ reading }) =>
+    reading.kind === "problem" && reading.problem.kind === "credential" ? reading.problem.message : undefined,
+  );
+  const hint =
+    "Check the addresses and the talosconfig. If a machine has another cluster's config, wipe it from the ISO.";
+  return refusals === "" ? undefined : { message: `Cannot sign in to ${refusals}`, hint };
 }
 
 /** Lists nodes by state: `m01, m02: Ready; m03: not registered`. Nodes without a state aren't listed. */

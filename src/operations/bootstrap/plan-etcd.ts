@@ -6,7 +6,12 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
+import { haveBooted } from "./plan-talos.ts";
 import type { Stage, StageSource } from "./stage.ts";
+
+const onControlPlane = { role: "controlplane" } as const;
+const controlPlanesOf = (nodes: ClusterObservation["nodes"]) =>
+  nodes.filter(({ node }) => node.role === "controlplane");
 
 /** Plans the stage `kubernetes`. If a node has started etcd already, the stage only waits. */
 export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation, start: EtcdStart): Stage {
@@ -22,7 +27,7 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
       ...stage,
       summary: `wait until all control plane nodes have joined the etcd of ${start.node.name}`,
       findings: gateOutage(nodes),
-      run: (context) => awaitCluster(haveJoined, context),
+      run: (context) => awaitCluster(haveJoined, context, onControlPlane),
     };
   }
 
@@ -31,10 +36,11 @@ export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation
     summary: `bootstrap a new, empty etcd on ${first.name}`,
     pending: { etcd: "bootstrap" },
     async run(context) {
+      await awaitCluster(({ nodes }) => haveBooted({ nodes: controlPlanesOf(nodes) }), context, onControlPlane);
       await bootstrapEtcd(context, context.detail, (node) =>
         context.ports.nodeControl.bootstrap(node, { recover: false }, context),
       );
-      return awaitCluster(haveJoined, context);
+      return awaitCluster(haveJoined, context, onControlPlane);
     },
   };
 }
@@ -53,7 +59,7 @@ function gateOutage(nodes: ClusterObservation["nodes"]): readonly GateFinding[] 
 }
 
 function haveJoined({ nodes }: ClusterObservation): Condition {
-  const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
+  const controlPlanes = controlPlanesOf(nodes);
   const problem = describeNodes(controlPlanes, whyUnhealthy) || findEtcdOutage(nodes)?.message;
   const names = controlPlanes.map(({ node }) => node.name).join(", ");
   return { isMet: problem === undefined, text: problem ?? `etcd is healthy on ${names}` };

@@ -44,7 +44,8 @@ export function planTalos(
   };
 }
 
-function haveBooted({ nodes }: ClusterObservation): Condition {
+/** Checks that these nodes have booted with a config. */
+export function haveBooted({ nodes }: Pick<ClusterObservation, "nodes">): Condition {
   const problems = describeNodes(nodes, whyNotBooted);
   return { isMet: problems === "", text: problems || "all nodes have a config" };
 }

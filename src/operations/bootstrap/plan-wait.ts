@@ -20,7 +20,7 @@ export function planWait({ cluster }: StageSource): Stage {
     timeoutSeconds: cluster.operations.rebootSeconds + seconds,
     stabilizes: seconds > 0,
     whyDone: whyMet(areRegistered),
-    run: (context) => awaitCluster(areRegistered, context, seconds),
+    run: (context) => awaitCluster(areRegistered, context, { seconds }),
   };
 }
 

@@ -4,6 +4,7 @@ import type { OperationCommandOf } from "../../chatops/command.ts";
 import { type StageName, stageNames } from "../../chatops/command.ts";
 import type { SecretStore } from "../../desired/secrets/secret-store.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
@@ -71,6 +72,7 @@ export async function prepareBootstrap(
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...gateFirstStage(pending[0]?.name, observation),
+    ...(await gateSkippedEtcd(pending, observation, access.machines, { signal })),
     ...pending.flatMap(({ stage }) => stage.findings ?? []),
     ...(fillsCluster ? await warnOfLeftovers(source, spec.defaultBranch) : []),
   ];
@@ -122,12 +124,31 @@ function ignoreKubernetesError(error: unknown): undefined {
   throw error;
 }
 
+const earlierStagesHint = "Run the earlier stages too.";
+
 function gateFirstStage(name: StageName | undefined, { kubernetes }: ClusterObservation): readonly GateFinding[] {
   if (name === undefined || !needsApi(name) || kubernetes.kind === "read") return [];
 
   const message = `The stage ${name} needs the Kubernetes API`;
-  const hint = "Run the earlier stages too.";
-  return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [kubernetes.problem.message], hint }];
+  const evidence = [kubernetes.problem.message];
+  return [{ code: "kubernetes_unreadable", severity: "error", message, evidence, hint: earlierStagesHint }];
+}
+
+/** Refuses to wait for a Kubernetes API whose etcd hasn't started, if no selected stage starts it. */
+async function gateSkippedEtcd(
+  pending: readonly SelectedStage[],
+  { nodes, kubernetes }: ClusterObservation,
+  machines: MachineProbe,
+  abortable: Abortable,
+): Promise<readonly GateFinding[]> {
+  const next = pending.find(({ name }) => name !== "talos")?.name;
+  if (next === undefined || next === "kubernetes" || kubernetes.kind === "read") return [];
+
+  const configured = nodes.filter(({ reading }) => reading.kind !== "maintenance");
+  if ((await findEtcdStart(configured, machines, abortable)).kind !== "waiting") return [];
+
+  const message = `The stage ${next} needs etcd, which no node has started`;
+  return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [], hint: earlierStagesHint }];
 }
 
 function partsOf({ name, stage }: SelectedStage): readonly (readonly [string, string])[] {

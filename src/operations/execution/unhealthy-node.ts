@@ -10,11 +10,14 @@ import { UserError, type UserErrorOptions } from "../../shared/errors.ts";
 export class UnhealthyNodeError extends UserError {
   readonly node: Node;
   readonly symptoms: readonly Symptom[];
+  /** The setting under `operations` whose time ran out. Undefined if more time wouldn't have helped. */
+  readonly limit?: "rebootTimeout" | "restartTimeout";
 
-  constructor(message: string, options: UserErrorOptions & Pick<UnhealthyNodeError, "node" | "symptoms">) {
+  constructor(message: string, options: UserErrorOptions & Pick<UnhealthyNodeError, "node" | "symptoms" | "limit">) {
     super(message, options);
     this.node = options.node;
     this.symptoms = options.symptoms;
+    this.limit = options.limit;
   }
 }
 

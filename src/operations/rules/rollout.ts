@@ -62,6 +62,8 @@ export interface Failure extends Reason {
   readonly action?: Action["kind"];
   /** Set if the node was unhealthy. */
   readonly symptoms?: readonly Symptom[];
+  /** The setting under `operations` whose time ran out. */
+  readonly limit?: string;
 }
 
 export type Action =

@@ -73,18 +73,18 @@ export async function waitUntilStable(
   };
   if (await poll(attempt, context, seconds, endsAt)) return;
 
-  throw unhealthy(node, symptoms);
+  throw unhealthy(node, symptoms, "restartTimeout");
 }
 
 export const effectHint =
   "Fix or revert the change, then run `<command>`. To keep a config that isn't in effect, run `<command> --allow no-effect`.";
 
 /** Creates the error for a node whose first symptom hasn't gone away. */
-export function unhealthy(node: Node, symptoms: readonly Symptom[]): UnhealthyNodeError {
+export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: UnhealthyNodeError["limit"]) {
   const [first] = symptoms;
   const lead = isMismatch(first) ? `The config of ${node.name} isn't in effect` : `${node.name} is unhealthy`;
   const hint = isMismatch(first) ? effectHint : unhealthyHint;
-  return new UnhealthyNodeError(`${lead}: ${first?.text}`, { code: "node_timeout", hint, node, symptoms });
+  return new UnhealthyNodeError(`${lead}: ${first?.text}`, { code: "node_timeout", hint, node, symptoms, limit });
 }
 
 /**

@@ -1,11 +1,13 @@
 /** Waits until a node is back or gone. It is back when Talos, Kubernetes and etcd all agree. */
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
-import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import { isMissingAnswer, type Symptom, stateOf } from "../../health/node-symptoms.ts";
-import type { NodeFacts, NodeReading } from "../../health/observation.ts";
-import { UserError } from "../../shared/errors.ts";
+import type { KubernetesReading, NodeFacts, NodeReading } from "../../health/observation.ts";
+import { describeOtherAddress } from "../../health/other-address.ts";
+import { type Problem, UserError } from "../../shared/errors.ts";
+import { watchForDeadEnd } from "../execution/dead-end.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
@@ -24,16 +26,21 @@ export interface BackOptions {
 /**
  * Waits until the node is up and has no symptoms, and returns its facts.
  *
- * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout`
+ * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` also if it can't come back by itself
  */
 export async function waitUntilBack(context: BasicNodeContext, options: BackOptions): Promise<NodeFacts> {
   const { node, ports, signal } = context;
   const seconds = options.seconds ?? context.limits.rebootSeconds;
+  const findDeadEnd = watchForDeadEnd((reading: NodeReading) => whyStaysAway(context, reading), context.clock);
   let symptoms: readonly Symptom[] = [];
   const attempt = async (noteState: NoteState) => {
     const reading = await ports.probes.nodes.observe(node, { signal });
     symptoms = await whyNotBack(context, reading, options);
     noteState(stateOf(symptoms));
+    const deadEnd = await findDeadEnd(reading);
+    if (deadEnd)
+      throw new UnhealthyNodeError(deadEnd.message, { code: "node_timeout", hint: deadEnd.hint, node, symptoms });
+
     if (symptoms[0] !== undefined) options.detail(symptoms[0].text);
     return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
   };
@@ -48,9 +55,42 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
       hint: symptoms.some(isMissingAnswer)
         ? "Check the node's console. Run `continue` when it is healthy."
         : unhealthyHint,
+      limit: "rebootTimeout",
       node,
       symptoms,
     },
+  );
+}
+
+/** Explains why a node can't come back by itself: it has started without its config, or with another address. */
+async function whyStaysAway(context: BasicNodeContext, reading: NodeReading): Promise<Problem | undefined> {
+  if (reading.kind === "read") return undefined;
+  if (reading.kind === "problem") return findNewAddress(context, reading);
+
+  const { node, ports } = context;
+  if ((await ports.machines.inspect(node, context)).kind !== "maintenance") return undefined;
+  return {
+    message: `${node.name} has started without its config, and is in maintenance mode`,
+    hint: "Check the node's console. If it has started from an ISO, remove the ISO and restart it. Then run `continue`.",
+  };
+}
+
+/** Reports a move only if the Node had the node's address before, so it isn't one that Kubernetes never sees. */
+async function findNewAddress(context: BasicNodeContext, reading: NodeReading): Promise<Problem | undefined> {
+  const { node, observation, kubernetesName, ports, signal } = context;
+  const nodeIn = (kubernetes: KubernetesReading) =>
+    kubernetes.kind === "read" ? kubernetes.facts.nodes.find(({ name }) => name === kubernetesName) : undefined;
+
+  const before = nodeIn(observation.kubernetes);
+  if (before === undefined || !hasAddress(before, node.address)) return undefined;
+
+  const now = await ports.probes.kubernetes.observe({ signal, node: kubernetesName, podsOn: [] });
+  const moved = describeOtherAddress({ node, reading }, nodeIn(now));
+  return (
+    moved && {
+      ...moved,
+      hint: `${moved.hint} Then run \`continue\` for the old address, or \`<command>\` for the new one.`,
+    }
   );
 }
 

@@ -141,6 +141,7 @@ async function notRunning(
     {
       code: "node_timeout",
       hint: "Run `continue` when it is healthy.",
+      limit: "restartTimeout",
       node,
       symptoms: found.length > 0 ? found : [fallback],
     },

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, expect, test, vi } from "vitest";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
+import { errorsOf } from "../../../src/health/gate.ts";
 import { hasWork } from "../../../src/report/operation/operation-plan.ts";
 import { terminalProgress } from "../../../src/report/operation/terminal-progress.ts";
 import { UserError } from "../../../src/shared/errors.ts";
@@ -106,6 +107,35 @@ describe("bootstrap", () => {
       message: expect.stringContaining("m3: no answer"),
     });
     expect(callsOf(scene)).toEqual(build.slice(0, 3));
+  });
+
+  test.each([command, "bootstrap kubernetes"])(
+    "`%s` stops soon for a machine that it sends no config",
+    async (line) => {
+      const scene = await withEmpty();
+      const { world } = scene;
+      await scene.operate("bootstrap talos");
+      world.swapMachine(world.at("m3"));
+      world.unreachable.add("m3");
+      world.time.after(90_000, () => world.unreachable.delete("m3"));
+      const startedAt = world.time.now();
+
+      expect(await endOf(scene.operate(line))).toBe("stage_timeout");
+      expect(world.time.now() - startedAt).toBeLessThan(180_000);
+      expect(await endOf(scene.operate(command))).toBe("succeeded");
+    },
+  );
+
+  test.each(["kubeconfig", "wait", "talos wait"])("refuses the stages `%s`, which start no etcd", async (stages) => {
+    const scene = await withEmpty();
+    const refusals = async () =>
+      errorsOf((await scene.prepare(`bootstrap ${stages}`)).findings).map(({ code }) => code);
+
+    expect(await refusals()).toEqual(["kubernetes_unreadable"]);
+    await scene.operate("bootstrap talos");
+    expect(await refusals()).toEqual(["kubernetes_unreadable"]);
+    await scene.operate("bootstrap kubernetes");
+    expect(await refusals()).toEqual([]);
   });
 
   test("starts no etcd while machines outside the repository serve the Kubernetes API", async () => {

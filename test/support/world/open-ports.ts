@@ -277,19 +277,24 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
       version: runningVersion(world.nodes[0]?.components.get("kube-apiserver")) ?? "v1.34.1",
       nodes: world.nodes
         .filter((one) => one.registered && (only === undefined || nameOf(one) === only))
-        .map(({ node, kubeletReady, cordon, components, broken, hostname, bootTime, zone, runs }) => ({
-          name: hostname ?? node.name,
-          addresses: [node.address],
-          labels: zone === undefined ? undefined : { "topology.kubernetes.io/zone": zone },
-          controlPlane: node.role === "controlplane",
-          ready:
-            kubeletReady && components.get("kubelet")?.ready !== false && !broken.has("node") && !broken.has("kubelet"),
-          unschedulable: cordon !== undefined,
-          ...(cordon !== undefined && cordon !== "other" && { cordon }),
-          kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
-          talosVersion: runs.version,
-          bootId: String(bootTime),
-        })),
+        .map(
+          ({ node, kubeletReady, cordon, components, broken, hostname, bootTime, zone, runs, kubernetesAddress }) => ({
+            name: hostname ?? node.name,
+            addresses: [kubernetesAddress ?? node.address],
+            labels: zone === undefined ? undefined : { "topology.kubernetes.io/zone": zone },
+            controlPlane: node.role === "controlplane",
+            ready:
+              kubeletReady &&
+              components.get("kubelet")?.ready !== false &&
+              !broken.has("node") &&
+              !broken.has("kubelet"),
+            unschedulable: cordon !== undefined,
+            ...(cordon !== undefined && cordon !== "other" && { cordon }),
+            kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
+            talosVersion: runs.version,
+            bootId: String(bootTime),
+          }),
+        ),
       pods: world.nodes
         .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
         .flatMap((one) => [...one.pods, ...componentPods(one, world.proxy.imageOn(one))]),

@@ -75,6 +75,8 @@ export interface WorldNode {
   /** The value of its label `topology.kubernetes.io/zone`. */
   zone?: string;
   sideroLink?: NodeFacts["sideroLink"];
+  /** The address of its Node, if that isn't the one in the settings. */
+  kubernetesAddress?: string;
   /** How long it is down in a reboot. */
   bootMs?: number;
   /** How long each of its components takes to start with new settings, by name. Default: 12 seconds. */

@@ -46,10 +46,11 @@ interface Revert {
   readonly log?: string;
   /** The node was healthy, but its config wasn't in effect. */
   readonly isMismatch: boolean;
+  readonly limit?: Failure["limit"];
 }
 
-const fixHint =
-  "Fix or revert the change, then run `<command>`. If the node was only slow, raise `operations.restartTimeout`.";
+const fixHint = ({ limit }: Revert) =>
+  `Fix or revert the change, then run \`<command>\`.${limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : ""}`;
 
 /** A node can end a try later than announced. */
 const graceSeconds = 30;
@@ -82,7 +83,14 @@ export async function revertHarm(
 
   const task = way?.task ?? planned ?? rebootNode(node, execution.cluster.operations.rebootMode);
   return revertNode(
-    { task, failure: message, previous: way?.config, log, isMismatch: isMismatch(failure?.symptoms?.[0]) },
+    {
+      task,
+      failure: message,
+      previous: way?.config,
+      log,
+      isMismatch: isMismatch(failure?.symptoms?.[0]),
+      limit: failure?.limit,
+    },
     execution,
   );
 }
@@ -98,7 +106,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   try {
     await goBack(revert, execution);
     const state = await verifyRevert(task, execution);
-    const hint = revert.isMismatch ? effectHint : fixHint;
+    const hint = revert.isMismatch ? effectHint : fixHint(revert);
     return new UserError(`${failure}. ${state}. ${extent}`, { code: "canary_failed", hint, log });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

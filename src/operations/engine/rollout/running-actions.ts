@@ -121,7 +121,8 @@ export class RunningActions {
       this.bug ??= bugOf(error, signal);
       // A revert keeps the symptoms that it was for.
       const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
-      this.#ended.set(name, () => this.failures.set(name, { ...reasonOf(error, signal), action: kind, symptoms }));
+      const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
+      this.#ended.set(name, () => this.failures.set(name, { ...reasonOf(error, signal), ...cause }));
       this.#hasUncollectedFailure = true;
     } finally {
       underWay.delete(name);

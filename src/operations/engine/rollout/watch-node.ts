@@ -32,11 +32,12 @@ export async function watchNode(
     );
   } catch (error) {
     if (!(error instanceof UnhealthyNodeError)) throw error;
-    const { symptoms, hint } = error;
+    const { symptoms, hint, limit } = error;
     const log = await readFailureLog(watch, symptoms);
     throw new UnhealthyNodeError(describeLate(node.name, symptoms[0]?.text), {
       code: "node_failed",
       hint,
+      limit,
       log,
       node,
       symptoms,

@@ -1,0 +1,28 @@
+import type { NodeProblem } from "../diff/live-nodes.ts";
+import type { Problem } from "../shared/errors.ts";
+import { hasAddress } from "./kubernetes-objects.ts";
+import type { KubernetesNode, ObservedNode } from "./observation.ts";
+
+const silences: readonly NodeProblem["kind"][] = ["unreachable", "rebooting", "timeout"];
+
+/**
+ * Describes a node that doesn't answer at its address, while its kubelet works at another one. DHCP can cause that.
+ *
+ * It proves no move, because a machine with several networks can have one for Talos and another for Kubernetes.
+ */
+export function describeOtherAddress(
+  { node, reading }: ObservedNode,
+  known: KubernetesNode | undefined,
+): Problem | undefined {
+  if (reading.kind !== "problem" || !silences.includes(reading.problem.kind)) return undefined;
+
+  const { name, address } = node;
+  const other = known?.addresses.find((one) => one.includes(":") === address.includes(":"));
+  const isIpAddress = /^[\d.]+$|:/.test(address);
+  if (!isIpAddress || other === undefined || !known?.ready || hasAddress(known, address)) return undefined;
+
+  return {
+    message: `${name} doesn't answer at ${address}, but is Ready in Kubernetes at ${other}`,
+    hint: `If DHCP has moved ${name}, reserve ${address} for it and restart it, or change its address to ${other} in the repository.`,
+  };
+}
