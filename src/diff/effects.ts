@@ -35,13 +35,6 @@ const table = {
     stoppedBy: /^k8s\.Kubelet(Config|Spec|Service)Controller$/,
     isNeededToBoot: true,
   },
-  "kubelet-route": {
-    seen: "The API server still reaches the kubelet, as `kubectl logs` needs it",
-    fields: [
-      ...["machine.kubelet", "machine.network.interfaces", "cluster.apiServer", "KubeNodeConfig.nodeIP"],
-      ...kinds("Kubelet KubeAPIServer Link DummyLink Bond Bridge VLAN VRF Veth Wireguard DHCPv4 DHCPv6"),
-    ],
-  },
   "control-plane": {
     seen: "The manifest of each static pod has the version of its config, and the mirror pod that of the manifest",
     fields: [
@@ -114,11 +107,13 @@ const table = {
         KubeTalosAPIAccess`),
     ],
   },
-  connection: {
-    seen: "The node accepts a new connection",
+  probes: {
+    seen: "The node passes the probes that it passed before, and accepts a new connection",
     fields: [
       ...below("machine", "ca acceptedCAs features.rbac features.apidCheckExtKeyUsage"),
-      ...kinds("NetworkDefaultAction NetworkRule"),
+      ...below("machine", "time registries features.hostDNS network.nameservers"),
+      ...below("machine.network.interfaces.*", "vip vlans.*.vip"),
+      ...kinds("NetworkDefaultAction NetworkRule Resolver TimeSync Layer2VIP HCloudVIP RegistryMirror"),
     ],
   },
   boot: {
@@ -132,20 +127,20 @@ const table = {
   none: {
     seen: "Nothing. The report says “applied, not verified”",
     fields: [
-      ...below("machine", "token certSANs time registries logging udev seccompProfiles baseRuntimeSpecOverrides"),
+      ...below("machine", "token certSANs logging udev seccompProfiles baseRuntimeSpecOverrides"),
       // The kubelet reads these only when it registers its Node.
       ...below(
         "machine.kubelet",
         "extraConfig.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels",
       ),
       ...below("KubeletConfig", "config.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels"),
-      ...below("machine.features", "hostDNS imageCache"),
-      ...below("machine.network", "nameservers searchDomains kubespan"),
-      ...below("machine.network.interfaces.*", "dhcp dhcpOptions vip wireguard.peers vlans.*.dhcp vlans.*.vip"),
+      "machine.features.imageCache",
+      ...below("machine.network", "searchDomains kubespan"),
+      ...below("machine.network.interfaces.*", "dhcp dhcpOptions wireguard.peers vlans.*.dhcp"),
       ...below("cluster", "id secret token clusterName discovery adminKubeconfig proxy coreDNS"),
       "WireguardConfig.peers",
-      ...kinds(`Resolver TimeSync DHCPv4 DHCPv6 Layer2VIP HCloudVIP KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe
-        RegistryAuth RegistryMirror RegistryTLS TrustedRoots ImageCache ImageVerification CRIBaseRuntimeSpec
+      ...kinds(`DHCPv4 DHCPv6 KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe
+        RegistryAuth RegistryTLS TrustedRoots ImageCache ImageVerification CRIBaseRuntimeSpec
         CRICustomization Container EventSink KmsgLog SideroLink UdevRules DiscoveryIdentity DiscoveryService KubeProxy
         KubeCoreDNS KubeFlannelCNI FilesystemScrub FilesystemTrim LVMLogicalVolume LVMVolumeGroup RAIDArray`),
     ],

@@ -68,6 +68,7 @@ export type GateCode =
   | "kubernetes_unreadable"
   | "kubernetes_version"
   | "kustomize_missing"
+  | "leader_election"
   | "lock_held"
   | "lock_unavailable"
   | "namespace_incomplete"
@@ -117,7 +118,8 @@ export type GateCode =
   | "version_path"
   | "version_unchecked"
   | "topology_key_unknown"
-  | "workers_unavailable";
+  | "workers_unavailable"
+  | "workloads_not_ready";
 
 export interface GateFinding extends Problem {
   readonly code: GateCode;

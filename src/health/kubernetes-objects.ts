@@ -43,7 +43,7 @@ function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
 }
 
 /** Checks whether the Node has this address, in any of the spellings of IPv6. */
-export function hasAddress({ addresses }: KubernetesNode, address: string): boolean {
+export function hasAddress({ addresses }: Pick<KubernetesNode, "addresses">, address: string): boolean {
   return addresses.map(normalizeAddress).includes(normalizeAddress(address));
 }
 

@@ -9,10 +9,13 @@ import { failedPods, findMirror, withMirrorPods } from "./static-pods.ts";
 /** One thing that is wrong with a node. */
 export interface Symptom {
   readonly kind:
+    | "ability"
     | "backing-off"
     | "check"
     | "controller"
+    | "crash"
     | "effect"
+    | "elsewhere"
     | "identity"
     | "kubernetes-silent"
     | "locked-out"
@@ -28,6 +31,8 @@ export interface Symptom {
   readonly text: string;
   /** What the node says about it. It can contain secrets, so redact it as a log. */
   readonly detail?: string;
+  /** It doesn't go away by itself, so waiting is of no use. */
+  readonly isFinal?: boolean;
 }
 
 export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API does not answer" };
@@ -82,8 +87,20 @@ function stageSymptoms({ stage }: NodeFacts): readonly Symptom[] {
 function serviceSymptoms(facts: NodeFacts): readonly Symptom[] {
   return unhealthyServices(facts)
     .filter(({ id }) => essentialServices.has(id) || !facts.ready)
-    .map(({ id }) => ({ kind: "service", name: id, text: `${id} is not healthy` }));
+    .map(({ id, failedStarts = 0 }) => {
+      // The service of an extension may fail until its device or the network is there.
+      const isFinal = (essentialServices.has(id) && failedStarts >= maxFailedStarts) || undefined;
+      return {
+        kind: "service",
+        name: id,
+        text: `${id} ${isFinal ? "exits at each start" : "is not healthy"}`,
+        isFinal,
+      };
+    });
 }
+
+/** Talos starts a service again every five seconds. */
+const maxFailedStarts = 3;
 
 function etcdSymptoms(facts: NodeFacts): readonly Symptom[] {
   const text = whyNotMember(facts);

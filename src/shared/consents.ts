@@ -18,7 +18,8 @@ export const consentReasons = {
   "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
   "unhealthy-nodes":
     "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
-  "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
+  "no-effect":
+    "Talos may refuse or ignore a part of the config, the node may lose something that it could do, and it can fail at its next boot.",
   "failing-checks":
     "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
   "no-hooks":

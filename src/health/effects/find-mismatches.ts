@@ -2,7 +2,7 @@
 
 import type { EffectName } from "../../diff/effects.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
-import { findKubeletRouteMismatches, findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
+import { findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";
 import { findNetworkMismatches } from "./network-mismatches.ts";
 import { findControlPlaneMismatches, findStaticPodMismatches } from "./pod-mismatches.ts";
@@ -13,7 +13,6 @@ import { withoutConfigData } from "./without-config-data.ts";
 /** The other effects show in the controllers' success and the node's health, which are always checked. */
 const finders: Partial<Record<EffectName, (source: MismatchSource) => Promise<readonly Mismatch[]>>> = {
   kubelet: findKubeletMismatches,
-  "kubelet-route": findKubeletRouteMismatches,
   "control-plane": findControlPlaneMismatches,
   "static-pods": findStaticPodMismatches,
   node: findNodeMismatches,

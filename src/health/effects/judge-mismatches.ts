@@ -20,15 +20,15 @@ const hashOf = (cause: string) => sha256(cause).slice(0, 8);
 
 /**
  * Records what the change is expected to do, and what was wrong before it.
- * @param upgrades the node gets another Talos with the change, which can word its errors differently
+ * @param byName a controller that has failed before may fail for any cause
  */
 export function toBaseline(
   expected: ExpectedEffects,
   mismatches: readonly Mismatch[],
-  upgrades: boolean,
+  byName: boolean,
 ): EffectBaseline {
   const known = mismatches.flatMap(({ controller, causes, earlierCauses = [] }) =>
-    upgrades && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
+    byName && controller ? [controller] : [...causes, ...earlierCauses].map(hashOf),
   );
   return {
     names: expected.names,
@@ -57,8 +57,9 @@ export function judgeMismatches(
 function isBlamed(mismatch: Mismatch, baseline: EffectBaseline): boolean {
   const { controller = "", causes, state } = mismatch;
   const { known } = baseline;
-  const isKnown = known.includes(controller) || causes.every((cause) => known.includes(hashOf(cause)));
-  return state.kind === "backing-off" || stopsAny(baseline.names, mismatch) || !isKnown;
+  if (stopsAny(baseline.names, mismatch)) return true;
+  if (known.includes(controller)) return false;
+  return state.kind === "backing-off" || !causes.every((cause) => known.includes(hashOf(cause)));
 }
 
 /** Checks for a controller that the fields with these effects depend on. */

@@ -62,19 +62,6 @@ function compareEntries(
   ];
 }
 
-/** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
-export async function findKubeletRouteMismatches({
-  facts,
-  kubernetes,
-  signal,
-}: MismatchSource): Promise<readonly Mismatch[]> {
-  if (kubernetes === undefined || facts.kubernetesName === undefined) return [];
-  if ((await kubernetes.askKubelet(facts.kubernetesName, "healthz", { signal })) !== undefined) return [];
-
-  const detail = "check its InternalIP with `kubectl get nodes -o wide`, and its certificate with `kubectl get csr`";
-  return [{ ...openMismatch("the API server cannot reach its kubelet", detail), needsBaseline: true }];
-}
-
 const configSchema = z.object({
   extraManifests: z.nullish(z.array(z.object({ name: z.string(), priority: z.string() }))),
 });

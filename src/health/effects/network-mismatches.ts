@@ -1,9 +1,11 @@
 /** Links, addresses and routes. Talos skips those of a link that doesn't exist, and reports no error. */
+
 import * as z from "zod/mini";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { textBelow, valuesAt, valuesBelow } from "../../diff/dangers/watched-value.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isInSubnet } from "../../talos/fields/parse-scalar.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
 /** Compares the links, addresses and routes of the config with those of the kernel. */
@@ -52,12 +54,20 @@ async function findAddressMismatches(source: MismatchSource): Promise<readonly M
 
 const linkKinds = ["Link", "DummyLink", "Bond", "Bridge", "VLAN", "VRF", "Veth", "Wireguard"];
 
-async function readStaticAddresses({ node, liveNodes, signal }: MismatchSource): Promise<readonly string[]> {
+/**
+ * Reads the node's active config. Undefined for a role that can't, for which Talos' sensitive resources are empty too.
+ * @throws UserError `unreachable`
+ */
+export async function readLiveConfig({ node, liveNodes, signal }: MismatchSource): Promise<MachineConfig | undefined> {
   const reading = await liveNodes.read(node, { signal });
-  // Only os:admin can read a config. For other roles it is empty, like the resources that they can't read.
-  if (reading.kind === "problem" && reading.problem.kind === "credential") return [];
-  if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "unreachable" });
-  const { config } = parseLiveConfig(node, reading.live);
+  if (reading.kind === "read") return parseLiveConfig(node, reading.live).config;
+  if (reading.problem.kind === "credential") return undefined;
+  throw new UserError(reading.problem.message, { code: "unreachable" });
+}
+
+async function readStaticAddresses(source: MismatchSource): Promise<readonly string[]> {
+  const config = await readLiveConfig(source);
+  if (config === undefined) return [];
 
   const interfaces = valuesAt(config, "machine.network.interfaces.*").filter(
     (item) => textBelow(item, "ignore") !== "true",

@@ -25,12 +25,14 @@ export interface ApplyOptions {
 export function applyConfig(node: Node, change: ConfigChange, options: ApplyOptions): NodeTask {
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
+  const isActivated = !change.unchanged && options.mode !== "staged";
   return {
     intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer },
     unchanged: change.unchanged && !change.unsaved,
     summary: summarize(change, options, reboots),
     changes: change.changes,
-    effects: change.unchanged || options.mode === "staged" ? undefined : change.effects,
+    effects: isActivated ? change.effects : undefined,
+    restarts: isActivated ? change.restarts : undefined,
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
     status: async (view, ports, abortable) => {

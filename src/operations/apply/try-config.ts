@@ -4,6 +4,8 @@ import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeView } from "../execution/node-task.ts";
 import { apiSeconds, poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { limitOf } from "../rules/obstacles.ts";
+import { confirmsFirst } from "../rules/way-back.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
 import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
@@ -47,9 +49,7 @@ export async function tryConfig(
     detail([`in try mode for up to ${revertAfterSeconds} seconds`, ...warnings].join("; "));
   });
 
-  // The repair of an unhealthy node may be partial. It stays, as long as the next run can reach the node.
-  const isRepair = seconds === undefined && before !== undefined && before.symptoms.length > 0;
-  if (isRepair) {
+  if (confirmsFirst(before, seconds !== undefined)) {
     await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
     await requireWayIn(context);
     await confirm(context, config, revertsAt);
@@ -57,7 +57,10 @@ export async function tryConfig(
   }
 
   await context.verify({ config, endsAt });
-  await requireGates(context);
+  await requireGates(
+    context,
+    Math.min(limitOf("broken_elsewhere", limits), (revertsAt - clock.now()) / 1000 - confirmSeconds),
+  );
   await confirm(context, config, revertsAt);
 }
 
@@ -129,16 +132,16 @@ async function confirm(context: NodeContext, config: Uint8Array, endsAt = Number
 }
 
 /** Runs the gates before the config is confirmed. A config can harm other nodes while its own stays healthy. */
-async function requireGates({ node, gate }: NodeContext): Promise<void> {
+async function requireGates({ node, gate }: NodeContext, seconds = 0): Promise<void> {
   try {
-    await gate(gateSeconds);
+    await gate(Math.max(seconds, gateSeconds));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 
     const code = "gate_refused";
     const { hint } = error;
     const message = `Cannot confirm the config on ${node.name}. ${error.message}`;
-    throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "machine", text: message }] });
+    throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "elsewhere", text: message }] });
   }
 }
 

@@ -33,7 +33,7 @@ export interface Journal {
   write(node: string, change: Partial<NodeRecord>, abortable: Abortable): Promise<void>;
   /** Updates a node's entry in memory. The next `write` or `close` stores it. */
   note(node: string, change: Partial<NodeRecord>): void;
-  /** Counts a worker that was verified with this kind of change. The next `write` or `close` stores it. */
+  /** Counts a node that was verified with this kind of change. The next `write` or `close` stores it. */
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
   settle(nodes: readonly string[], knownFailures: readonly string[]): void;

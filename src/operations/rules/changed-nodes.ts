@@ -56,7 +56,6 @@ export function awaitSilent(board: Board): readonly Wait[] {
       obstacle: "no_answer",
       message: `Cannot check ${name}, which was changed: ${symptoms[0]?.text}`,
       hint: `Check the node's console. If the change is the cause, revert its commit and run \`sync\`.${leaveOut}`,
-      seconds: board.plan.settings.rebootSeconds,
     };
   });
 }
@@ -92,11 +91,11 @@ export function blameRestart(board: Board, now: number): Decision | undefined {
   if (!isSettled(observed.reading)) {
     // A revert needs a node that takes writes.
     const message = `${name} has rebooted by itself, and hasn't finished its boot`;
-    return waitOrPause([{ obstacle: "no_answer", message, seconds: board.plan.settings.rebootSeconds }], board, now);
+    return waitOrPause([{ obstacle: "no_answer", message }], board, now);
   }
 
   const text = `it has rebooted by itself${entry.restarted ? " twice" : ", as an earlier node did"}`;
   const hint = "If the change makes nodes crash, revert its commit and run `sync`. Otherwise run `continue`.";
   const failure = { code: "node_failed", message: describeLate(name, text), hint, action: "watch" } as const;
-  return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "machine", text }] } };
+  return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };
 }

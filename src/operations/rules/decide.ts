@@ -10,9 +10,9 @@ import { answers, type Board, idleMembers, type Journaled, type Member, toBoard 
 import { awaitSilent, blameRestart, findRestarted, findUnwell, firstBroken } from "./changed-nodes.ts";
 import { awaitChecks, findBrokenChecks, findSuspects, findWorseChecks, hashFailures, toWait } from "./judge-checks.ts";
 import { type Candidate, findNext } from "./order-work.ts";
-import type { Decision, Rollout, Situation } from "./rollout.ts";
+import type { Decision, Rollout, Situation, Wait } from "./rollout.ts";
 import { startNext } from "./start-next.ts";
-import { describeWait, findOverdue, pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
+import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 import { windDown } from "./wind-down.ts";
 
 /**
@@ -54,20 +54,12 @@ function settle(board: Board): Decision | undefined {
 
 /** A check with `onFailure: revert` is part of the latest change. It gets its timeout, and then the change is to blame. */
 function judgeSuspects(board: Board, now: number): Decision | undefined {
-  const nodes = findSuspects(board);
-  const waits = findBrokenChecks(board).map(toWait);
-  if (nodes.length === 0 || waits.length === 0 || isUndoing(board)) return undefined;
+  if (findSuspects(board).length === 0 || isUndoing(board)) return undefined;
 
-  const overdue = findOverdue(waits, board, now);
-  if (overdue?.obstacle !== "check_false") return waitOrPause(waits, board, now);
-
-  const message = `${describeWait(overdue)} since the change of ${nodes.join(", ")}`;
-  const hint = "If a commit has caused this, revert it and run `sync`. Otherwise run `continue` when the check passes.";
-  return {
-    kind: "blame",
-    nodes,
-    failure: { code: "node_failed", message, hint, symptoms: [{ kind: "check", text: message }] },
-  };
+  const waits = findBrokenChecks(board)
+    .map(toWait)
+    .map((wait): Wait => (wait.obstacle === "check_false" ? { ...wait, obstacle: "check_broken" } : wait));
+  return waits.length === 0 ? undefined : waitOrPause(waits, board, now);
 }
 
 /** Checks whether an unfinished operation's change has yet to be taken off a node. The checks may fail until then. */

@@ -75,11 +75,11 @@ export function awaitChecks(board: Board, { isDisruptive }: Pick<Work, "isDisrup
   return inTheWay.map(toWait);
 }
 
-function cannotRun({ plan, members }: Board): Wait {
+function cannotRun({ members }: Board): Wait {
   const drained = [...members.values()].find(({ isDrained }) => isDrained);
   const cause = drained ? `${drained.name} is drained` : "the Kubernetes API doesn't answer";
   const message = `Cannot run the checks while ${cause}`;
-  return { obstacle: "check_unreadable", message, seconds: plan.settings.rebootSeconds };
+  return { obstacle: "no_answer", message };
 }
 
 /** Turns a failing check into a wait for its timeout. */

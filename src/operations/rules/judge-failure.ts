@@ -22,7 +22,9 @@ export function keyOf({ kind, name }: Symptom): string {
 
 /** Every other symptom means that the node is broken. */
 const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
+  ability: "ability_lost",
   check: "check_broken",
+  crash: "nodes_crash",
   controller: "controller_failed",
   effect: "not_in_effect",
   "locked-out": "locked_out",
@@ -31,14 +33,13 @@ const obstaclesByKind: Partial<Record<Symptom["kind"], ObstacleName>> = {
 /** Finds the obstacle behind the symptoms of a node that didn't become healthy after its change. */
 export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeRecord | undefined): ObstacleName {
   const open = openChangeOf(entry);
-  if (open?.revertsAt !== undefined) return "try_failed";
-
   const caused = symptoms.filter((symptom) => isCaused(symptom, baselineOf(entry)));
   if (caused.some(({ kind }) => kind === "system")) return "rolled_back";
   if (caused.some(({ kind }) => obstaclesByKind[kind] === undefined)) return "node_broken";
 
   const [first] = caused;
   if (first !== undefined) return obstaclesByKind[first.kind] ?? "node_broken";
+  if (symptoms.some(({ kind }) => kind === "elsewhere")) return "broken_elsewhere";
   if (symptoms.some(({ kind }) => kind === "backing-off")) return "controller_backing_off";
 
   // A node that was verified may just have been switched off.
@@ -47,13 +48,15 @@ export function obstacleOfSymptoms(symptoms: readonly Symptom[], entry: NodeReco
 }
 
 function isCaused(symptom: Symptom, before: Baseline | undefined): boolean {
-  return !isMissingAnswer(symptom) && symptom.kind !== "backing-off" && !before?.symptoms.includes(keyOf(symptom));
+  const isUndecided = isMissingAnswer(symptom) || symptom.kind === "backing-off" || symptom.kind === "elsewhere";
+  return !isUndecided && !before?.symptoms.includes(keyOf(symptom));
 }
 
 /** Checks whether a failure only says that something took too long, which is a reason to pause. */
 export function isOnlyLate(failure: Failure, entry?: NodeRecord): boolean {
-  if (failure.action === "revert" || failure.action === "uncordon") return false;
+  if (failure.action === "undo" || failure.action === "uncordon") return false;
   if (failure.code === waitingCode) return true;
+  if (failure.action === "revert") return false;
 
   const obstacle = failure.symptoms ? obstacleOfSymptoms(failure.symptoms, entry) : obstacleOf(failure);
   return obstacle !== undefined && obstacles[obstacle].meaning !== "harm";
@@ -73,21 +76,23 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
   return controlPlane.length - silent.length < quorumOf(controlPlane.length);
 }
 
-/** Checks whether a failure is harm, and the settings and the plan allow a revert that can work. */
+/** Checks whether the change comes off: it is harm or a try, and the settings and the plan allow a revert that can work. */
 export function canRevert(member: Member, failure: Failure, board: Board): boolean {
   const { name, entry } = member;
   const { plan, seen } = board;
-  if (failure.symptoms === undefined || failure.action === "revert" || isExcused(name, failure, board)) return false;
-  if (failure.action === "watch") return plan.settings.autoRevert && seen.reversible.has(name);
+  if (failure.symptoms === undefined || failure.action === "revert") return false;
 
+  const mayRevert = plan.settings.autoRevert && !isExcused(name, failure, board);
+  if (failure.action === "watch") return mayRevert && seen.reversible.has(name);
   if (!plansRevert(member) || baselineOf(entry)?.config === undefined) return false;
 
-  const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   // Talos ends a try in any case, also on a node that is cut off.
-  if (obstacle === "try_failed") return true;
+  if (openChangeOf(entry)?.revertsAt !== undefined) return true;
+
+  const obstacle = obstacleOfSymptoms(failure.symptoms, entry);
   // Talos has gone back by itself. Only a config that came with the upgrade is left.
-  if (obstacle === "rolled_back") return plan.settings.autoRevert && hasStarted(entry, "apply");
-  return plan.settings.autoRevert && obstacle !== "node_lost";
+  if (obstacle === "rolled_back") return mayRevert && hasStarted(entry, "apply");
+  return mayRevert && obstacle !== "node_lost";
 }
 
 /** Checks whether the approved plan covers a revert of the node in this run. */

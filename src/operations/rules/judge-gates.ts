@@ -31,11 +31,11 @@ export interface GateInputs {
 export function judgeGates(node: Node, { cluster, intent, settings, underWay, entries }: GateInputs): Verdict {
   const removedMember = entries.some((entry) => hasStarted(entry, "leave-etcd")) ? node.name : undefined;
   const findings = runGates(cluster, node, { ...intent, workerLimit: settings, underWay, removedMember });
-  return judgeErrors(errorsOf(findings), settings);
+  return judgeErrors(errorsOf(findings));
 }
 
 /** Waits if every error is an obstacle. Any other error won't go away by itself. */
-export function judgeErrors(errors: readonly GateFinding[], { rebootSeconds }: OperationSettings): Verdict {
+export function judgeErrors(errors: readonly GateFinding[]): Verdict {
   if (errors.length === 0) return { kind: "go" };
 
   const waits: Wait[] = [];
@@ -44,7 +44,7 @@ export function judgeErrors(errors: readonly GateFinding[], { rebootSeconds }: O
     if (obstacle === undefined) return { kind: "refuse", reason: refusalOf(errors) };
 
     const onlyFact = evidence.length === 1 ? evidence[0] : undefined;
-    waits.push({ obstacle, message, hint, evidence: onlyFact, seconds: rebootSeconds });
+    waits.push({ obstacle, message, hint, evidence: onlyFact });
   }
   return { kind: "wait", waits };
 }

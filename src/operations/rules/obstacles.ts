@@ -1,9 +1,10 @@
 /**
  * What can stand in the way of an operation, and what each of these obstacles means.
  *
- * To add an obstacle, add a row, and run `npm run generate:docs`. An error that has no row refuses or stops the operation.
+ * The rules read each cell. To add an obstacle, add a row and its test, and run `npm run generate:docs`. An error that has no row refuses or stops the operation.
  */
 
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { asWarning, type GateCode, type GateFinding } from "../../health/gate.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { ConsentName } from "../../shared/consents.ts";
@@ -11,18 +12,17 @@ import type { ErrorCode } from "../../shared/errors.ts";
 
 /**
  * - `harm`: this change has caused it. Revert the node, and stop.
- * - `not-yet`: wait, and pause if that takes too long.
- * - `unknown`: the same, and say what can't be read.
+ * - `not-yet`: wait, and pause if that takes too long. A missing answer means this too.
  * - `accepted`: the command has its consent. Go on.
  */
-export type Meaning = "harm" | "not-yet" | "unknown" | "accepted";
+export type Meaning = "harm" | "not-yet" | "accepted";
 
 export interface Obstacle {
   /** For the reference. */
   readonly seen: string;
   readonly meaning: Exclude<Meaning, "accepted">;
-  /** For the reference: the setting that says how long it may last. */
-  readonly limit?: string;
+  /** The setting that says how long it is waited for. Without one, the check or the step that meets it has its own. */
+  readonly limit?: keyof typeof limits;
   readonly consent?: ConsentName;
   /** The findings and errors that report it. Other obstacles come from a node's symptoms. */
   readonly codes?: readonly (GateCode | ErrorCode)[];
@@ -30,33 +30,35 @@ export interface Obstacle {
   readonly refusesStart?: boolean;
 }
 
+const limits = { rebootTimeout: "rebootSeconds", restartTimeout: "restartSeconds" } as const;
+
 const table = {
   node_broken: {
     seen: "A changed node has a problem that it didn't have before",
     meaning: "harm",
-    limit: "restartTimeout",
   },
   controller_failed: {
     seen: "One of Talos' controllers fails with a new config, in a way that it didn't before",
     meaning: "harm",
-    limit: "restartTimeout",
     consent: "no-effect",
   },
   not_in_effect: {
     seen: "What runs on a node doesn't follow its new config",
     meaning: "harm",
-    limit: "restartTimeout",
+    consent: "no-effect",
+  },
+  ability_lost: {
+    seen: "A changed node fails a probe that it passed before, and the other nodes pass it",
+    meaning: "harm",
     consent: "no-effect",
   },
   locked_out: {
     seen: "A node with a new config accepts no new connection",
     meaning: "harm",
-    limit: "restartTimeout",
   },
   node_lost: {
     seen: "A node doesn't come back from its change",
     meaning: "harm",
-    limit: "rebootTimeout",
   },
   nodes_crash: {
     seen: "For the second time, a changed node that isn't under `mayBeOff` has rebooted by itself. A power cut counts once",
@@ -66,33 +68,29 @@ const table = {
     seen: "An upgraded node comes back with its old Talos",
     meaning: "harm",
   },
-  try_failed: {
-    seen: "A config in try mode can't be verified, or another node breaks before the config is confirmed",
-    meaning: "harm",
-    limit: "restartTimeout",
-  },
   check_broken: {
     seen: "A check with `onFailure: revert` passed before a change, and is false after it",
     meaning: "harm",
-    limit: "timeout",
     consent: "failing-checks",
+  },
+  broken_elsewhere: {
+    seen: "A changed node fails a probe that other nodes fail too, or another node breaks while a config is in try mode",
+    meaning: "not-yet",
+    limit: "restartTimeout",
   },
   controller_backing_off: {
     seen: "A controller has failed with the previous config, and Talos has yet to start it again",
     meaning: "not-yet",
-    limit: "restartTimeout",
   },
   check_false: {
     seen: "A check is false, or its Job fails",
     meaning: "not-yet",
-    limit: "timeout",
     consent: "failing-checks",
     codes: ["check_false", "check_matches_nothing"],
   },
   drain_blocked: {
     seen: "A pod or a volume can't leave the node",
     meaning: "not-yet",
-    limit: "drainTimeout",
     codes: ["drain_blocked"],
   },
   budget_exhausted: {
@@ -138,14 +136,13 @@ const table = {
   },
   check_unreadable: {
     seen: "A check can't be evaluated, or its Job has no result yet",
-    meaning: "unknown",
-    limit: "timeout",
+    meaning: "not-yet",
     consent: "failing-checks",
     codes: ["check_error", "check_not_run"],
   },
   no_answer: {
     seen: "A node, etcd or the Kubernetes API doesn't answer",
-    meaning: "unknown",
+    meaning: "not-yet",
     limit: "rebootTimeout",
     codes: [
       "etcd_unreadable",
@@ -177,6 +174,17 @@ export function obstacleOf({ code }: { readonly code: string }): ObstacleName | 
 export function meaningOf(name: ObstacleName, { allow = [] }: Pick<Consents, "allow">): Meaning {
   const { meaning, consent } = obstacles[name];
   return consent !== undefined && allow.includes(consent) ? "accepted" : meaning;
+}
+
+/** Checks whether the command has the consent for each of these obstacles, so that they needn't be looked for. */
+export function acceptsAll(names: readonly ObstacleName[], consents: Pick<Consents, "allow">): boolean {
+  return names.every((name) => meaningOf(name, consents) === "accepted");
+}
+
+/** Returns how many seconds an obstacle is waited for. Without a limit in the table, it isn't waited for again. */
+export function limitOf(name: ObstacleName, settings: OperationSettings): number {
+  const { limit } = obstacles[name];
+  return limit === undefined ? 0 : settings[limits[limit]];
 }
 
 /** Turns each error of a plan that the operation would wait for into a warning. The errors that are left refuse it. */

@@ -68,8 +68,10 @@ export interface Failure extends Reason {
 
 export type Action =
   | ChangeAction
-  // `watch` only waits until the node is stable.
-  | { readonly kind: "watch" | "revert" | "uncordon"; readonly node: string };
+  // `watch` only waits until the node is stable. `undo` takes a config off a node because another node has failed with it.
+  | { readonly kind: "watch" | "undo" | "uncordon"; readonly node: string }
+  // Without `isHarm`, the revert shows whose fault the failure is.
+  | { readonly kind: "revert"; readonly node: string; readonly isHarm: boolean };
 
 /** Does what is left of a node's work, and verifies the node. */
 export interface ChangeAction {
@@ -80,6 +82,8 @@ export interface ChangeAction {
   readonly change: string | undefined;
   /** For `Baseline.passedChecks`. */
   readonly passedChecks: boolean;
+  /** No node has been verified with this kind of change yet. */
+  readonly isFirst: boolean;
 }
 
 /** Another message counts as progress, and starts the time again. */
@@ -91,8 +95,8 @@ export interface Wait extends Problem {
   readonly evidence?: string;
   /** For `Reason.log`, if the wait ends in a pause. */
   readonly log?: string;
-  /** How long it may last. */
-  readonly seconds: number;
+  /** How long it may last (default: the obstacle's limit). */
+  readonly seconds?: number;
 }
 
 export type Decision =
@@ -109,4 +113,10 @@ export type RolloutEnd =
   | { readonly kind: "finish" }
   | { readonly kind: "hand-over"; readonly node: string }
   | { readonly kind: "pause" | "cancel"; readonly reason: Reason }
-  | { readonly kind: "stop"; readonly reason: Reason; readonly failed: ReadonlyMap<string, Reason> };
+  | {
+      readonly kind: "stop";
+      readonly reason: Reason;
+      readonly failed: ReadonlyMap<string, Reason>;
+      /** The other nodes that still have the config that has failed. */
+      readonly carriers?: ReadonlyMap<string, Reason>;
+    };

@@ -113,26 +113,25 @@ function needsBeforeJobs({ name, priority }: Candidate, { seen, journal }: Board
 function readStatus(candidate: Candidate, board: Board, now: number): Readiness {
   const { plan, seen } = board;
   const { name, priority, observed, entry } = candidate;
-  const unknown = (message: string, hint?: string) => waitForAnswer(message, plan.settings.rebootSeconds, hint);
 
   const mayLackKubernetes = plan.intent.consents.withoutLock || (priority === "repair" && isApiDown(seen.cluster));
   const lacksKubernetes = seen.cluster.kubernetes.kind !== "read" && !mayLackKubernetes;
-  if (lacksKubernetes) return unknown("The Kubernetes API doesn't answer");
+  if (lacksKubernetes) return waitForAnswer("The Kubernetes API doesn't answer");
 
   const { reading } = observed;
   if (entry.disruptedAt !== undefined) {
     const booting = awaitBoot(candidate, board, now);
     if (booting !== undefined) return booting;
   } else if (reading.kind === "problem") {
-    return unknown(`${name} doesn't answer`, reading.problem.hint);
+    return waitForAnswer(`${name} doesn't answer`, reading.problem.hint);
   }
 
   const status = seen.statuses.get(name) ?? "pending";
   if (typeof status === "string") return { kind: "go", status };
-  return obstacleOf(status) ? unknown(status.message, status.hint) : { kind: "refuse", reason: status };
+  return obstacleOf(status) ? waitForAnswer(status.message, status.hint) : { kind: "refuse", reason: status };
 }
 
-function waitForAnswer(message: string, seconds: number, hint?: string): Readiness {
+function waitForAnswer(message: string, hint?: string, seconds?: number): Readiness {
   return { kind: "wait", waits: [{ obstacle: "no_answer", message, hint, seconds }] };
 }
 
@@ -148,7 +147,7 @@ function awaitBoot(
   if (isSettled(reading) || (intent.staysAway && isGone)) return undefined;
 
   const hasTime = bootSecondsLeft(entry, plan.settings, now) > 0 || now - seen.startedAt < resumeSeconds * 1000;
-  if (hasTime) return waitForAnswer(`${name} hasn't finished its boot`, Number.POSITIVE_INFINITY);
+  if (hasTime) return waitForAnswer(`${name} hasn't finished its boot`, undefined, Number.POSITIVE_INFINITY);
   if (reading.kind === "read") return undefined;
 
   const why = reading.kind === "problem" ? reading.problem.message : "it is in maintenance mode";
@@ -163,6 +162,7 @@ function toAction({ name, entry, change }: Candidate, status: TaskStatus, board:
     status,
     change: status === "pending" ? change : openChangeOf(entry)?.change,
     passedChecks: havePassed(entry, board),
+    isFirst: !board.journal.verifiedKinds?.[change],
   };
 }
 

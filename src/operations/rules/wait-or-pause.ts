@@ -4,6 +4,8 @@ import type { ErrorCode } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import { mayBeCordoned, waitingCode, wasCordoned } from "../state/operation-record.ts";
 import { answers, type Board, type Member } from "./board.ts";
+import { findSuspects } from "./judge-checks.ts";
+import { limitOf, obstacles } from "./obstacles.ts";
 import type { Decision, Wait } from "./rollout.ts";
 
 /** Only the end of a running action can change the decision. */
@@ -12,15 +14,32 @@ export const waitForActions: Decision = { kind: "wait", waits: [] };
 /** Changing messages count as progress, so they could go on forever. This many limits end any wait. */
 const maxLimits = 3;
 
-/** Waits until one of the waits has reached its limit, and then pauses. */
+/** Waits until one of the waits has reached its limit. Then it pauses, unless the obstacle means harm. */
 export function waitOrPause(waits: readonly Wait[], board: Board, now: number): Decision {
   const overdue = findOverdue(waits, board, now);
   if (overdue === undefined) return { kind: "wait", waits };
+  if (obstacles[overdue.obstacle].meaning === "harm") return blameLatest(overdue, board);
 
-  const limit = hasLasted(overdue.message, overdue.seconds, board, now)
-    ? `The limit for this wait is ${formatLimit(overdue.seconds)}`
-    : `The reason for the wait keeps changing, and the wait hasn't ended in ${formatLimit(maxLimits * overdue.seconds)}`;
+  const seconds = secondsOf(overdue, board);
+  const limit = hasLasted(overdue.message, seconds, board, now)
+    ? `The limit for this wait is ${formatLimit(seconds)}`
+    : `The reason for the wait keeps changing, and the wait hasn't ended in ${formatLimit(maxLimits * seconds)}`;
   return pause({ ...tooLong(`${describeWait(overdue)}. ${limit}`, overdue.hint), log: overdue.log }, board);
+}
+
+/** Blames the changes that were made since the cluster was last well. */
+function blameLatest(wait: Wait, board: Board): Decision {
+  const nodes = findSuspects(board);
+  const reason = { code: "node_failed", message: describeWait(wait), hint: wait.hint };
+  if (nodes.length === 0) return { kind: "stop", reason, failed: new Map() };
+
+  const message = `${reason.message} since the change of ${nodes.join(", ")}`;
+  const hint = "If a commit has caused this, revert it and run `sync`. Otherwise run `continue` when the check passes.";
+  return { kind: "blame", nodes, failure: { ...reason, message, hint, symptoms: [{ kind: "check", text: message }] } };
+}
+
+function secondsOf({ seconds, obstacle }: Wait, { plan }: Board): number {
+  return seconds ?? limitOf(obstacle, plan.settings);
 }
 
 /** Finds a wait that has reached its limit. No time is up while an action runs, because that is progress. */
@@ -28,8 +47,8 @@ export function findOverdue(waits: readonly Wait[], board: Board, now: number): 
   if (board.seen.running.size > 0) return undefined;
   return waits.find(
     (wait) =>
-      hasLasted(wait.message, wait.seconds, board, now) ||
-      hasLasted(subjectOf(wait), maxLimits * wait.seconds, board, now),
+      hasLasted(wait.message, secondsOf(wait, board), board, now) ||
+      hasLasted(subjectOf(wait), maxLimits * secondsOf(wait, board), board, now),
   );
 }
 

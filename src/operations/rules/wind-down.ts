@@ -2,10 +2,11 @@
 
 import { isFinal, type Reason } from "../state/operation.ts";
 import { type Board, idleMembers, type Member } from "./board.ts";
+import { describeCarriers, nextToUndo, sumUpCarriers } from "./carriers.ts";
 import { describeLate, findBroken, firstBroken } from "./changed-nodes.ts";
 import { findBrokenChecks, toWait } from "./judge-checks.ts";
 import { canRevert, isExcused } from "./judge-failure.ts";
-import type { Decision, Failure } from "./rollout.ts";
+import type { Action, Decision, Failure } from "./rollout.ts";
 import { findOverdue, pause, tooLong, waitForActions } from "./wait-or-pause.ts";
 
 /** Decides if an action has failed, or a revert was interrupted. Undefined otherwise. */
@@ -21,7 +22,7 @@ export function windDown(board: Board, now: number): Decision | undefined {
   const serious = new Map([...failures].filter(([name, failure]) => !isExcused(name, failure, board)));
   const [first] = failures.values();
   if (serious.size === 0 && first !== undefined) return pause(tooLong(first.message, first.hint), board);
-  return watchBroken(serious, board) ?? stop(serious, board, now);
+  return followUp(serious, board) ?? stop(serious, board, now);
 }
 
 /**
@@ -37,31 +38,47 @@ function needsRevert(member: Member, board: Board): boolean {
 }
 
 /** An interrupted revert of the runner's own node needs another runner. Going on would pass the bad change on. */
-function startReverts(members: readonly Member[], { seen }: Board): Decision {
+function startReverts(members: readonly Member[], board: Board): Decision {
+  const { seen } = board;
+  const toRevert = ({ name }: Member): Action => {
+    const failure = seen.failures.get(name);
+    return { kind: "revert", node: name, isHarm: failure === undefined || !isExcused(name, failure, board) };
+  };
+
   const own = members.find(({ name, work }) => work?.takesRunnerDown && !seen.failures.has(name));
-  if (own === undefined) return { kind: "start", actions: members.map(({ name }) => ({ kind: "revert", node: name })) };
+  if (own === undefined) return { kind: "start", actions: members.map(toRevert) };
 
   const message = `Cannot finish the revert of ${own.name}: the runner is on that node`;
   const hint = "Run `continue` from another node, or from outside the cluster.";
   return { kind: "blame", nodes: [own.name], failure: { code: "canary_not_reverted", message, hint } };
 }
 
-/** As long as reverts help, the change is the cause. So the earlier nodes that have broken since get their turn too. */
-function watchBroken(failures: ReadonlyMap<string, Failure>, board: Board): Decision | undefined {
-  const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
-  const broken = haveHelped ? firstBroken(board) : undefined;
+/** As long as reverts help, the change is the cause. So it comes off the earlier nodes too, one by one. */
+function followUp(failures: ReadonlyMap<string, Failure>, board: Board): Decision | undefined {
+  if (![...failures.values()].every(({ code }) => code === "canary_failed")) return undefined;
+
+  const isProven = ![...failures.values()].some(isForCheck) || findBrokenChecks(board).length === 0;
+  const carrier = isProven ? nextToUndo(failures, board) : undefined;
+  if (carrier !== undefined) return { kind: "start", actions: [{ kind: "undo", node: carrier }] };
+
+  // A node that needs a reboot goes back only if it is broken itself.
+  const broken = firstBroken(board);
   return broken === undefined ? undefined : { kind: "start", actions: [{ kind: "watch", node: broken }] };
+}
+
+function isForCheck({ code, symptoms }: Failure): boolean {
+  return code === "canary_failed" && symptoms?.[0]?.kind === "check";
 }
 
 /** Ends the rollout as failed. After a revert for a check, it first waits to tell whether the revert has helped. */
 function stop(failures: ReadonlyMap<string, Failure>, board: Board, now: number): Decision {
-  const failed = listFailed(failures, board);
-  const isForCheck = ({ code, symptoms }: Failure) => code === "canary_failed" && symptoms?.[0]?.kind === "check";
-  if (![...failures.values()].some(isForCheck)) return { kind: "stop", reason: sumUp(failures), failed };
-
-  const waits = findBrokenChecks(board).map(toWait);
+  const hasCheck = [...failures.values()].some(isForCheck);
+  const waits = hasCheck ? findBrokenChecks(board).map(toWait) : [];
   if (waits.length > 0 && findOverdue(waits, board, now) === undefined) return { kind: "wait", waits };
-  return { kind: "stop", reason: afterCheck(sumUp(failures), waits[0]?.message), failed };
+
+  const main = hasCheck ? afterCheck(sumUp(failures), waits[0]?.message) : sumUp(failures);
+  const reason = { ...main, message: [main.message, ...sumUpCarriers(failures, board)].join(". ") };
+  return { kind: "stop", reason, failed: listFailed(failures, board), carriers: describeCarriers(failures, board) };
 }
 
 /** Gives a reason for each node whose action has failed, or that has broken since it was verified. */

@@ -7,8 +7,10 @@ import type { PlannedTask } from "../state/planned-task.ts";
 export interface Work {
   readonly name: string;
   readonly intent: NodeIntent;
-  /** The same for all workers that get the same kind of change. */
+  /** The same for all nodes of one role that get the same kind of change. */
   readonly change: string;
+  /** The fields that it changes in the config. Empty if it is an upgrade, which may fail on one machine only. */
+  readonly fields: readonly string[];
   readonly unchanged: boolean;
   readonly revertible: boolean;
   /** Every check has to pass before it. Other work only needs the checks to be no worse than they were. */
@@ -24,13 +26,14 @@ export function toWork(task: PlannedTask, { repairs = [] }: OperationIntent, run
   const { intent, unchanged, revertible = false, restartsKubernetes = false } = task;
   const { node, disrupts, staysAway = false, target } = intent;
   const { name, role } = node;
-  const change = JSON.stringify([task.summary, target?.image, target?.schematicId, task.changes]);
+  const change = JSON.stringify([role, task.summary, target?.image, target?.schematicId, task.changes]);
   const isDisruptive = !unchanged && (disrupts || restartsKubernetes);
 
   return {
     name,
     intent,
     change: sha256(change).slice(0, 12),
+    fields: (task.effects && !target && task.changes) || [],
     unchanged,
     revertible,
     isDisruptive,

@@ -25,7 +25,7 @@ export interface OperationRecord {
   readonly nodes: readonly NodeRecord[];
   /** What is left of a sync. The steps in `nodes` belong to the first round. */
   readonly rounds?: readonly Round[];
-  /** How many workers have been verified, by a hash of their kind of change. More of them go at once as it grows. */
+  /** How many nodes have been verified, by a hash of their kind of change. More workers go at once as it grows. */
   readonly verifiedKinds?: Readonly<Record<string, number>>;
   /** Hashes of what was wrong with the checks when they last let the operation go on. Undefined until they have run. */
   readonly knownFailures?: readonly string[];
@@ -136,10 +136,12 @@ export interface Baseline {
   readonly passedChecks: boolean;
   /** Its own API server has answered this runner, and has to do so again. */
   readonly servedApi?: boolean;
-  /** For a new config: the endpoints at which the node has accepted a new connection, and has to do so again. */
+  /** The endpoints at which the node has accepted a new connection, and has to do so again. */
   readonly endpoints?: readonly string[];
-  /** For a new config, unless the command allows it to have no effect. */
+  /** Undefined if the command allows the change to have no effect. */
   readonly effects?: EffectBaseline;
+  /** The keys of the probes that it has passed, and when, in Unix milliseconds. */
+  readonly abilities?: { readonly keys: readonly string[]; readonly at: number };
 }
 
 /** A node has one of these: the config that is being sent, one that is staged, or the one before them. */
@@ -168,6 +170,11 @@ export function isSameHash(one: string | undefined, other: string | undefined): 
 /** Checks whether any of these steps was started. It may not have reached the node. */
 export function hasStarted(record: NodeRecord | undefined, ...steps: readonly StepName[]): boolean {
   return steps.some((step) => record?.steps?.includes(step));
+}
+
+/** Checks whether the node's change in this round has taken it down. */
+export function hasRebootedFor(record: NodeRecord | undefined): boolean {
+  return hasStarted(record, "reboot", "rollback", "upgrade");
 }
 
 /** Returns what the journal has of a node's change, unless that is verified or hasn't begun. */

@@ -1,5 +1,6 @@
 import type { ExpectedEffects } from "../../diff/effects.ts";
 import type { NodeIntent } from "../../health/intent.ts";
+import type { Component } from "../../talos/images/kubernetes-images.ts";
 
 /** What a plan says about the work on one node. */
 export interface PlannedTask {
@@ -12,6 +13,8 @@ export interface PlannedTask {
   readonly revertible?: boolean;
   /** It upgrades a part of Kubernetes. The node stays up, but the work waits for the same things as a reboot. */
   readonly restartsKubernetes?: boolean;
+  /** The Kubernetes components that get another config or image with it. */
+  readonly restarts?: readonly Component[];
   /** Set if it activates a new config. */
   readonly effects?: ExpectedEffects;
   /** What the summary leaves out, such as the changed fields. Workers that differ in it have their own canary. */

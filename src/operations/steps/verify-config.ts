@@ -5,7 +5,7 @@ import type { Component } from "../../talos/images/kubernetes-images.ts";
 import type { NodeContext, Verification } from "../execution/node-task.ts";
 import { poll } from "../execution/poll.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import { waitUntilStable } from "./verify-node.ts";
+import { type WatchOptions, waitUntilStable } from "./verify-node.ts";
 
 export interface ConfigChange {
   /** The desired config, including secrets. */
@@ -39,10 +39,10 @@ export function listChanges(documents: readonly DocumentDiff[]): readonly string
  *
  * @throws UserError `node_failed`, UnhealthyNodeError
  */
-export function verifyNode(context: NodeContext, { config, endsAt }: Verification = {}) {
+export function verifyNode(context: NodeContext, { config, ...options }: Verification & WatchOptions = {}) {
   return context.step("verify", async (detail) => {
-    if (config !== undefined) await requireActive(context, config, endsAt);
-    await waitUntilStable(context, detail, context.limits.restartSeconds, endsAt);
+    if (config !== undefined) await requireActive(context, config, options.endsAt);
+    await waitUntilStable(context, detail, options);
   });
 }
 

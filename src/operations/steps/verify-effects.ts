@@ -17,7 +17,7 @@ export interface EffectSample {
 export const lockedOut: Symptom = { kind: "locked-out", text: "it accepts no new connection from this runner" };
 
 /**
- * Lists what keeps a node's new config from being in effect. Empty if its change has no config.
+ * Lists what keeps a node's config from being in effect, and wasn't there before its change.
  * @param earlier the mismatches at the start of the stabilization time
  */
 export async function sampleEffects(
@@ -41,7 +41,7 @@ export async function sampleEffects(
   }
 }
 
-/** Checks whether a new config has closed a route by which a new run would reach the node. */
+/** Checks whether the change has closed a route by which a new run would reach the node. */
 export async function isLockedOut({ node, before, ports, signal }: EffectWatch): Promise<boolean> {
   if (before?.endpoints === undefined) return false;
   return !(await ports.components.acceptsConnection(node, before.endpoints, { signal }));

@@ -21,7 +21,9 @@ import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { keyOf } from "../rules/judge-failure.ts";
 import type { Baseline } from "../state/operation-record.ts";
+import type { FindLosses } from "./verify-abilities.ts";
 import { sampleEffects } from "./verify-effects.ts";
 
 export type NodeWatch = Pick<
@@ -50,30 +52,54 @@ export function watchSeconds({ role }: Pick<Node, "role">, { stabilizationSecond
   return stabilizationSeconds + lagSeconds;
 }
 
+export interface WatchOptions {
+  /** When to give up in spite of progress, as for `poll`. A stabilization time that has begun by then is finished. */
+  readonly endsAt?: number;
+  /** Asked at each look at the healthy node. */
+  readonly findNonLeaders?: FindLosses;
+  /** Asked from the last look of the stabilization time on. */
+  readonly findLosses?: FindLosses;
+}
+
 /**
- * Waits until the node has been healthy without a break for the stabilization time.
+ * Waits until the node has been healthy without a break for the stabilization time, and does what it did before.
  *
- * @param seconds how long the node may make no progress. Until then, a symptom only starts the stabilization time again
- * @param endsAt as for `poll`
+ * A symptom only starts the stabilization time again, until it is final or the node has made no progress for too long.
  * @throws UnhealthyNodeError `node_timeout`
  */
-export async function waitUntilStable(
-  context: NodeWatch,
-  detail: Detail,
-  seconds = context.limits.restartSeconds,
-  endsAt?: number,
-) {
+export async function waitUntilStable(context: NodeWatch, detail: Detail, options: WatchOptions = {}) {
   const { node, limits } = context;
+  const throwIfFinal = watchForFinal(context);
   let symptoms: readonly Symptom[] = [];
   const attempt = async (noteState: NoteState) => {
-    symptoms = await findFirstSymptoms(context, detail);
+    symptoms = await findFirstSymptoms(context, detail, options);
     noteState(stateOf(symptoms));
-    detail(symptoms[0]?.text ?? `healthy for ${watchSeconds(node, limits)} s`);
+    detail(symptoms[0]?.text ?? describeHealthy(watchSeconds(node, limits)));
+    throwIfFinal(symptoms);
     return symptoms.length === 0 ? true : undefined;
   };
-  if (await poll(attempt, context, seconds, endsAt)) return;
+  if (await poll(attempt, context, limits.restartSeconds, options.endsAt)) return;
 
   throw unhealthy(node, symptoms, "restartTimeout");
+}
+
+const describeHealthy = (seconds: number) => (seconds === 0 ? "healthy" : `healthy for ${seconds} s`);
+
+/** A service can fail a few times while the machine boots. */
+const finalSeconds = 30;
+
+/**
+ * Returns a function for each attempt of a wait. It throws UnhealthyNodeError once a final symptom has lasted a moment.
+ *
+ * A repair gets its full time, because the node still reports the failures from before it.
+ */
+export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | "before" | "clock">) {
+  let since: number | undefined;
+  return (symptoms: readonly Symptom[]): void => {
+    const final = symptoms.filter((symptom) => symptom.isFinal && !before?.symptoms.includes(keyOf(symptom)));
+    since = final.length === 0 ? undefined : (since ?? clock.now());
+    if (since !== undefined && clock.now() - since >= finalSeconds * 1000) throw unhealthy(node, final);
+  };
 }
 
 export const effectHint =
@@ -82,10 +108,22 @@ export const effectHint =
 /** Creates the error for a node whose first symptom hasn't gone away. */
 export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: UnhealthyNodeError["limit"]) {
   const [first] = symptoms;
-  const lead = isMismatch(first) ? `The config of ${node.name} isn't in effect` : `${node.name} is unhealthy`;
-  const hint = isMismatch(first) ? effectHint : unhealthyHint;
+  const { lead, hint } = introduce(node.name, first);
   return new UnhealthyNodeError(`${lead}: ${first?.text}`, { code: "node_timeout", hint, node, symptoms, limit });
 }
+
+function introduce(name: string, symptom: Symptom | undefined) {
+  if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
+  if (symptom?.kind === "ability") return { lead: `${name} has lost something with its change`, hint: abilityHint };
+  if (symptom?.kind === "elsewhere") return { lead: `Cannot verify ${name}`, hint: elsewhereHint };
+  return { lead: `${name} is unhealthy`, hint: unhealthyHint };
+}
+
+export const abilityHint =
+  "Fix or revert the change, then run `<command>`. If the loss is intended, run `<command> --allow no-effect`.";
+
+const elsewhereHint =
+  "Run `continue` when that works again. To go on without it, run `<command> --allow no-effect`. If a commit has caused it, revert the commit and run `sync`.";
 
 /**
  * How many times `restartTimeout` a try lasts if it restarts Kubernetes components.
@@ -98,27 +136,58 @@ export const unhealthyHint =
   "If a commit has caused this, revert it and run `sync`. Otherwise fix the node and run `continue`.";
 
 /** Returns the first symptoms that appear within the stabilization time. Effects are read at its start and its end. */
-async function findFirstSymptoms(context: NodeWatch, detail: Detail): Promise<readonly Symptom[]> {
+async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: WatchOptions) {
   const { node, limits, clock, signal } = context;
   const first = await sampleHealth(context, 1);
   if (first.kind === "unhealthy") return first.symptoms;
 
   const { symptoms, mismatches } = await sampleEffects(context, first.facts);
-  const seconds = watchSeconds(node, limits);
-  if (symptoms.length > 0 || seconds === 0) return symptoms;
+  if (symptoms.length > 0) return symptoms;
 
-  detail(`has to stay healthy for ${seconds} s`);
-  const endsAt = clock.now() + seconds * 1000;
-  for (;;) {
-    await clock.sleep(Math.min(sampleMs, Math.max(endsAt - clock.now(), 0)), signal);
+  const seconds = watchSeconds(node, limits);
+  const stableAt = clock.now() + seconds * 1000;
+  const findPending = watchLosses(context, stableAt, options);
+  if (seconds > 0) detail(`has to stay healthy for ${seconds} s`);
+
+  for (let { facts } = first; ; ) {
+    const [pending] = await findPending(facts);
+    const remainingMs = stableAt - clock.now();
+    if (pending === undefined && remainingMs <= 0) {
+      return facts === first.facts ? [] : (await sampleEffects(context, facts, mismatches)).symptoms;
+    }
+    if (pending !== undefined && remainingMs <= 0) detail(pending.text);
+
+    await clock.sleep(remainingMs > 0 ? Math.min(sampleMs, remainingMs) : sampleMs, signal);
     // One lost answer is asked for again. A restart in between would still show.
     const sample = await sampleHealth(context, 2);
     if (sample.kind === "unhealthy") return sample.symptoms;
 
     const restarts = findRestarts(first.facts, sample.facts);
     if (restarts.length > 0) return restarts;
-    if (clock.now() >= endsAt) return (await sampleEffects(context, sample.facts, mismatches)).symptoms;
+    facts = sample.facts;
   }
+}
+
+/**
+ * Returns a function that lists what a healthy node has yet to do. It throws UnhealthyNodeError if that takes too long.
+ *
+ * The probes start just before the end of the stabilization time: as late as they can without adding to it.
+ */
+function watchLosses({ node, limits, clock }: NodeWatch, stableAt: number, options: WatchOptions): FindLosses {
+  const endsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + watchSeconds(node, limits) * 1000;
+  const firstSeen = new Map<string, number>();
+
+  return async (facts) => {
+    const finders = [clock.now() >= stableAt - sampleMs ? options.findLosses : undefined, options.findNonLeaders];
+    const losses = (await Promise.all(finders.map((find) => find?.(facts) ?? []))).flat();
+
+    const now = clock.now();
+    if (!firstSeen.has(stateOf(losses))) firstSeen.set(stateOf(losses), now);
+    const idleMs = now - Math.max(...firstSeen.values());
+    const overdue = losses.filter(({ seconds }) => idleMs >= seconds * 1000 || now >= Math.max(endsAt, stableAt));
+    if (overdue.length === 0) return losses;
+    throw unhealthy(node, overdue, overdue[0]?.seconds === limits.restartSeconds ? "restartTimeout" : undefined);
+  };
 }
 
 type HealthSample =

@@ -12,7 +12,7 @@ import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import { readSymptoms, unhealthyHint } from "./verify-node.ts";
+import { readSymptoms, unhealthyHint, watchForFinal } from "./verify-node.ts";
 
 export interface BackOptions {
   /** Unix seconds. If set, the node must have rebooted since. */
@@ -32,11 +32,13 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
   const { node, ports, signal } = context;
   const seconds = options.seconds ?? context.limits.rebootSeconds;
   const findDeadEnd = watchForDeadEnd((reading: NodeReading) => whyStaysAway(context, reading), context.clock);
+  const throwIfFinal = watchForFinal(context);
   let symptoms: readonly Symptom[] = [];
   const attempt = async (noteState: NoteState) => {
     const reading = await ports.probes.nodes.observe(node, { signal });
     symptoms = await whyNotBack(context, reading, options);
     noteState(stateOf(symptoms));
+    throwIfFinal(symptoms);
     const deadEnd = await findDeadEnd(reading);
     if (deadEnd)
       throw new UnhealthyNodeError(deadEnd.message, { code: "node_timeout", hint: deadEnd.hint, node, symptoms });

@@ -66,6 +66,7 @@ function upgradeWith({ desired, facts, rebootMode }: NodeGap, target: UpgradeTar
     ...upgrade,
     changes: change.changes,
     effects: change.unchanged ? undefined : change.effects,
+    restarts: change.unchanged ? undefined : change.restarts,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,
     run: async (context) => {
       await retryNode(() => checkLive(node, change, context.ports, context), context);

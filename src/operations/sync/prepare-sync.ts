@@ -12,6 +12,7 @@ import { runningComponents } from "../../health/kubernetes-objects.ts";
 import { publicTokens } from "../../health/observe-cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
+import { components } from "../../talos/images/kubernetes-images.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
 import { createSchematicLookup, type SchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
@@ -330,7 +331,8 @@ function toPasses(rounds: readonly Round[], forecasts: readonly Forecast[]): rea
     const nodes = own.map(({ gap }) => gap.desired.node).sort((a, b) => a.role.localeCompare(b.role));
     const tasks = nodes.map((node) => {
       const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
-      return { intent, summary: round.version, unchanged: false, revertible: true };
+      const restarts = node.role === "controlplane" ? components : ["kubelet" as const];
+      return { intent, summary: round.version, unchanged: false, revertible: true, restarts };
     });
     return { tasks, isKubernetes: true };
   });

@@ -94,6 +94,7 @@ export function planNode(
     revertible: true,
     summary: summarize(changed, waiting, to.version),
     changes: changed.map(({ image }) => image),
+    restarts: changed.map(({ component }) => component),
     kubernetesName: kubernetesNode.name,
     targets,
     config,

@@ -136,7 +136,7 @@ export async function planKubernetesRound(
     return mayClear ? undefined : planned;
   };
   const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
-  requireGo(judgeErrors(errorsOf(round.gates), cluster.operations));
+  requireGo(judgeErrors(errorsOf(round.gates)));
 
   const skipped = nodes.find(({ name }) => !round.intent.nodes.some(({ node }) => node.name === name));
   if (skipped === undefined) return round;

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
-import type { Symptom } from "../../health/node-symptoms.ts";
+import { findSymptoms, type Symptom } from "../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";
@@ -14,7 +14,7 @@ import { retryNode, waitInStages } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import type { StepName } from "../state/operation.ts";
-import { readSymptoms } from "../steps/verify-node.ts";
+import { readSymptoms, watchForFinal } from "../steps/verify-node.ts";
 import { patchImage } from "./patch-image.ts";
 import type { ComponentTarget, KubernetesNodePlan } from "./plan-kubernetes.ts";
 
@@ -37,7 +37,8 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
   return {
     intent: { ...plan.intent, disrupts: false },
     summary: plan.summary,
-    changes: plan.changes,
+    changes: [target.component, ...(plan.changes ?? [])],
+    restarts: [target.component],
     unchanged: target.current === target.image,
     // The image of kube-proxy takes effect later, with the manifests.
     revertible: target.component !== "kube-proxy",
@@ -70,7 +71,14 @@ async function waitUntilRunning(
   execution: Execution,
   report: Detail,
 ) {
-  const findProblem = () => whyNotRunning(plan, target, execution);
+  const { node, ports, signal } = context;
+  const throwIfFinal = watchForFinal(context);
+  const findProblem = async () => {
+    const problem = await whyNotRunning(plan, target, execution);
+    if (problem !== undefined)
+      throwIfFinal(findSymptoms({ node, reading: await ports.probes.nodes.observe(node, { signal }) }, undefined));
+    return problem;
+  };
   const problem = await waitInStages(findProblem, execution, context.limits.restartSeconds, report);
   if (problem !== undefined) throw await notRunning(context, target, problem);
 }

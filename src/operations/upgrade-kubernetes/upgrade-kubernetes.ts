@@ -15,6 +15,7 @@ import type { NodeState } from "../state/operation.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
+import { watchSeconds } from "../steps/verify-node.ts";
 import { manifestSource } from "./forecast-manifests.ts";
 import { usesInventory } from "./inventory.ts";
 import { type KubernetesNodePlan, type KubernetesPlan, lowestVersion } from "./plan-kubernetes.ts";
@@ -60,6 +61,7 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
     if (result.state !== "succeeded") return result;
   }
 
+  const watchedUntil = endOfWatch(upgrade);
   const stopped = checkStop(execution);
   if (stopped !== undefined) return stopped;
   // The manifests restart kube-proxy and CoreDNS.
@@ -71,7 +73,14 @@ async function runSteps(upgrade: Upgrade, repositoryNote?: string): Promise<Exec
   if (interruption !== undefined) return interruption;
 
   await verify(upgrade, repositoryNote);
+  await execution.clock.sleep(Math.max(0, watchedUntil - execution.clock.now()), execution.signal);
   return rollOut([], execution);
+}
+
+/** Returns when the last control plane node has had its stabilization time. Only the first one was held for that. */
+function endOfWatch({ plan, execution: { clock, cluster } }: Upgrade): number {
+  const changed = plan.nodes.filter(({ intent, unchanged }) => intent.node.role === "controlplane" && !unchanged);
+  return clock.now() + (changed.length > 1 ? watchSeconds({ role: "controlplane" }, cluster.operations) * 1000 : 0);
 }
 
 /** Pulls the new images. The kubelet is a Talos service, so it uses another image store than pods. */

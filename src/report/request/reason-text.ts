@@ -197,6 +197,8 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   version_path: "unsupported Talos upgrade path",
   topology_key_unknown: "no Node has the topology label",
   workers_unavailable: "too many workers are down",
+  workloads_not_ready: "workloads aren't ready after the change",
+  leader_election: "the operation starts leader elections",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",
 };
 

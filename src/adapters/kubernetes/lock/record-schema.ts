@@ -18,6 +18,7 @@ const baselineSchema = z.object({
   passedChecks: z.boolean(),
   servedApi: z.optional(z.boolean()),
   endpoints: z.optional(z.array(z.string())),
+  abilities: z.optional(z.object({ keys: z.array(z.string()), at: z.number() })),
   effects: z.optional(
     z.object({ names: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),
   ),

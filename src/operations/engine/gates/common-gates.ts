@@ -16,7 +16,7 @@ import { gateDamage } from "../planning/plan-repair.ts";
 import { findUndone, inheritFailures } from "../planning/plan-takeover.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
-import { gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
+import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
 import { gateFirewall } from "./gate-firewall.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
@@ -61,6 +61,7 @@ export async function withCommonGates(
     ...gateFirewall(plan, inputs),
     ...(await gateRefusedConfigs(plan, inputs, ports)),
     ...gateUnverified(plan),
+    ...gateElections(plan, spec.cluster.operations),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),

@@ -1,9 +1,11 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
+import type { OperationSettings } from "../../../desired/cluster/cluster.ts";
 import { effectTable } from "../../../diff/effects.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
 import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import { findLeaders } from "../../rules/leader-trial.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
@@ -14,8 +16,26 @@ export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFi
   if (fields.size === 0) return [];
 
   const message = `talos-chatops can't check whether these changes take effect: ${[...fields].join(", ")}`;
-  const hint = "Test these changes yourself. The operation checks only that the node stays healthy.";
+  const hint =
+    "Test these changes yourself. The operation checks only that the node stays healthy and passes its probes.";
   return [{ code: "change_not_verified", severity: "warning", message, evidence: [], hint }];
+}
+
+/** Lists the elections by which a changed controller manager or scheduler gets to lead. A single one leads anyway. */
+export function gateElections(
+  { passes = [], nodes, intent }: ExecutablePlan,
+  settings: OperationSettings,
+): readonly GateFinding[] {
+  const tasks = passes.flatMap((pass) => pass.tasks);
+  const leaders = new Set(tasks.flatMap((task) => findLeaders(task, settings, intent.consents)));
+  if (leaders.size === 0 || nodes.filter(({ role }) => role === "controlplane").length < 2) return [];
+
+  const message = `The changed ${[...leaders].join(" and ")} must lead on the first node, so the operation starts elections`;
+  const evidence = [
+    ...[...leaders].map((name) => `writes to the Lease kube-system/${name}`),
+    "each election restarts the leader, and pauses its work for about 15 seconds",
+  ];
+  return [{ code: "leader_election", severity: "warning", message, evidence }];
 }
 
 /** Warns of a failing controller that would keep a node from booting, or that its change depends on. */

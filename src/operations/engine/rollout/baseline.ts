@@ -3,18 +3,22 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { openSource } from "../../../health/abilities/open-source.ts";
+import { listAbilities, testAbilities } from "../../../health/abilities/probe-node.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../../health/node-symptoms.ts";
+import type { NodeFacts } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
 import { apiSeconds, poll, readUntilSure, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
+import { acceptsAll } from "../../rules/obstacles.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
 
@@ -34,6 +38,11 @@ export async function readBaseline(task: NodeTask, view: NodeView, passedChecks:
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
   const wasDrained = hasOurCordon(view, view.observation);
   const servesApi = await hasToServeApi(task, view, execution);
+  const [abilities, endpoints, effects] = await Promise.all([
+    readAbilities(node, facts, servesApi, execution),
+    readEndpoints(node, facts.hostname, execution),
+    readEffects(task, view, execution),
+  ]);
 
   // What an interrupted or failed change has left is something to go back to only if it works.
   const isAsBefore = earlier === undefined || (earlier.config === config && earlier.system === system);
@@ -49,7 +58,9 @@ export async function readBaseline(task: NodeTask, view: NodeView, passedChecks:
     symptoms,
     passedChecks,
     servedApi: servesApi,
-    ...(await readBeforeConfig(task, view, execution)),
+    abilities,
+    endpoints,
+    effects,
   };
 
   return { before, config: live?.config };
@@ -58,15 +69,13 @@ export async function readBaseline(task: NodeTask, view: NodeView, passedChecks:
 /** Talos waits up to 90 seconds before it starts a failed controller again. */
 const backOffSeconds = 100;
 
-/** Reads what a new config is verified against: the routes to the node, and what wasn't in effect before. */
-async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, execution: Execution) {
-  if (effects === undefined) return {};
+/** Reads what isn't in effect now: the failing controllers, and the mismatches in the fields that the task changes. */
+async function readEffects(task: NodeTask, view: NodeView, execution: Execution): Promise<Baseline["effects"]> {
+  if (acceptsAll(["controller_failed", "not_in_effect"], execution.intent.consents)) return undefined;
 
+  const { effects = { names: [], excused: [], unverified: [] }, intent } = task;
   const { node, reading, observation } = view;
   const facts = factsOf(node, reading);
-  const endpoints = await readEndpoints(node, facts.hostname, execution);
-  if (execution.intent.consents.allow?.includes("no-effect")) return { endpoints };
-
   const kubernetesName = findKubernetesNode(view, observation.kubernetes)?.name;
   const source = mismatchSourceOf({ ...execution, node, kubernetesName }, facts);
   const readOnce = () => retry(() => findMismatches(source, effects.names), execution, apiSeconds);
@@ -78,11 +87,30 @@ async function readBeforeConfig({ effects, intent }: NodeTask, view: NodeView, e
     return mismatches.some(({ state }) => state.kind === "backing-off") ? undefined : mismatches;
   };
 
-  const mismatches = (await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
-  return { endpoints, effects: toBaseline(effects, mismatches, intent.target !== undefined) };
+  // Another Talos can word its errors differently. Without a new config, the causes don't matter.
+  const byName = intent.target !== undefined || task.effects === undefined;
+  const mismatches = (byName ? undefined : await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
+  return toBaseline(effects, mismatches, byName);
 }
 
-/** Lists the endpoints that lead to the node. A new config may close any other one without being reverted. */
+/** A pod that has crashed this recently may crash again by itself. */
+const steadySeconds = 600;
+
+/** Lists the probes that the node passes. One without an answer is asked again, or it would guard nothing. */
+async function readAbilities(node: Node, facts: NodeFacts, servesApi: boolean, execution: Execution) {
+  const at = execution.clock.now();
+  const read = async () => {
+    const source = await openSource({ node, facts, steadySince: at - steadySeconds * 1000 }, execution);
+    const abilities = listAbilities(source).filter(({ probe }) => servesApi || !probe.needsRoute);
+    return testAbilities(source, abilities);
+  };
+
+  const readings = await readUntilSure(read, (all) => all.some(({ state }) => state === "unknown"), execution);
+  const keys = readings.flat().flatMap(({ key, state }) => (state === "works" ? [key] : []));
+  return { keys: [...new Set(keys)], at };
+}
+
+/** Lists the endpoints that lead to the node. A change may close any other one without being reverted. */
 async function readEndpoints(node: Node, hostname: string, execution: Execution): Promise<readonly string[]> {
   const read = () => execution.ports.components.endpointsOf(node, hostname, execution);
   const readings = await readUntilSure(read, ({ hasSilent }) => hasSilent, execution);

@@ -9,6 +9,7 @@ import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { isStale } from "../../rules/stale-decision.ts";
+import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import {
   baselineOf,
   bootSecondsLeft,
@@ -18,6 +19,7 @@ import {
 } from "../../state/operation-record.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { readFailureLog } from "../../steps/verify-node.ts";
+import { awaitWorkloads } from "../../steps/verify-workloads.ts";
 import { waitUntilBack } from "../../steps/wait-for-node.ts";
 import { readBaseline, readBoot } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
@@ -46,7 +48,7 @@ const stillDamagedHint =
  * @throws UserError that includes the node's state, and the log of what failed
  */
 export async function changeNode(change: NodeChange, execution: Execution): Promise<Achievement> {
-  const { node: name, task, view, status, awaitCordons } = change;
+  const { node: name, task, view, status, isFirst, awaitCordons } = change;
   const { progress, observer } = execution;
   progress.node(name, "running");
   const endWork = progress.startWork(name);
@@ -56,12 +58,13 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
   try {
     await progress.step(name, "check", () => begin(change, execution));
     const start = startOf(task, view, status);
-    const context = createNodeContext(task, view, { start, awaitCordons, endPreparation }, execution);
+    const context = createNodeContext(task, view, { start, isFirst, awaitCordons, endPreparation }, execution);
     const isVerified = await runAndVerify(context, change, execution).catch((error) =>
       explain(error, context, execution),
     );
     if (isVerified) await keepLateRevert(context, execution);
     const verifiedBoot = isVerified ? (await readBoot(context.node, execution)).id : undefined;
+    if (isVerified && !isWatchedMeanwhile(task, isFirst)) await awaitWorkloads(context, execution);
     return () => noteEnd(change, { verified: isVerified, verifiedBoot }, execution);
   } catch (error) {
     if (!(error instanceof StaleDecision)) throw error;
@@ -166,7 +169,8 @@ function noteEnd(
   const { journal, progress } = execution;
   const before = baselineOf(journal.entry(name));
   const state = status === "done" && view.started === undefined ? "unchanged" : "done";
-  if (change !== undefined && task.intent.node.role === "worker") journal.countVerified(change);
+  // A control plane node that had the change before an interruption hasn't shown all that the first one has to.
+  if (change !== undefined && (task.intent.node.role === "worker" || !task.unchanged)) journal.countVerified(change);
 
   const phase = result.verified && before ? ({ kind: "stable", before } as const) : ({ kind: state } as const);
   journal.note(name, before ? { phase, ...result } : { phase });

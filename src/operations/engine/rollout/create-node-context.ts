@@ -11,13 +11,18 @@ import {
   type NodeTask,
   type NodeView,
   rebootedSince,
+  type Verification,
 } from "../../execution/node-task.ts";
 import { judgeGates } from "../../rules/judge-gates.ts";
+import { findLeaders } from "../../rules/leader-trial.ts";
+import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import type { StepName } from "../../state/operation.ts";
 import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
+import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
+import { watchLeader } from "../../steps/verify-leader.ts";
 
 const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
 
@@ -47,6 +52,8 @@ export function startOf({ image, intent: { node } }: NodeTask, view: NodeView, s
 interface ContextOptions {
   /** It is stored with the first write. */
   readonly start?: Start;
+  /** As in `ChangeAction`. */
+  readonly isFirst?: boolean;
   readonly awaitCordons?: NodeContext["awaitCordons"];
   readonly endPreparation?: NodeContext["endPreparation"];
 }
@@ -55,7 +62,12 @@ interface ContextOptions {
 export function createNodeContext(
   task: NodeTask,
   view: NodeView,
-  { start = {}, awaitCordons = async () => undefined, endPreparation = () => undefined }: ContextOptions,
+  {
+    start = {},
+    isFirst = true,
+    awaitCordons = async () => undefined,
+    endPreparation = () => undefined,
+  }: ContextOptions,
   execution: Execution,
 ): NodeContext {
   const { id, cluster, ports, progress, journal, runnerPod, clock, signal } = execution;
@@ -96,7 +108,7 @@ export function createNodeContext(
     },
     isVerifying: () => verifying !== undefined,
     verify: (options) => {
-      verifying ??= verifyNode(context, options);
+      verifying ??= verifyChange(context, options, isFirst, execution);
       return verifying;
     },
     holdLock: () => journal.hold({ signal }),
@@ -111,6 +123,19 @@ export function createNodeContext(
     },
   };
   return context;
+}
+
+function verifyChange(context: NodeContext, options: Verification | undefined, isFirst: boolean, execution: Execution) {
+  const { node, task, before, limits } = context;
+  const leaders = isFirst ? findLeaders(task, limits, execution.intent.consents) : [];
+  const watchers = leaders.map((component) => watchLeader(node, component, execution));
+  const findNonLeaders: FindLosses = async (facts) => (await Promise.all(watchers.map((find) => find(facts)))).flat();
+
+  const stabilizationSeconds = isWatchedMeanwhile(task, isFirst) ? 0 : limits.stabilizationSeconds;
+  return verifyNode(
+    { ...context, limits: { ...limits, stabilizationSeconds } },
+    { ...options, findNonLeaders, findLosses: watchAbilities(node, before, execution) },
+  );
 }
 
 async function judgeNow({ node, started }: NodeView, { observer, intent, cluster, underWay, journal }: Execution) {

@@ -1,4 +1,5 @@
 /** A node can fail after it was done. By then other nodes have the change too, so less can be undone. */
+
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { valuesAt } from "../../../diff/dangers/watched-value.ts";
@@ -6,24 +7,21 @@ import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { minorsBetween } from "../../../health/gates/gate-versions.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
-import type { Execution, WayBack } from "../../execution/execution.ts";
+import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeContext } from "../../execution/node-task.ts";
+import { hasRebootedFor } from "../../state/operation-record.ts";
 
-/** Once such a change is in use, undoing it on one node is as dangerous as making it. */
-const lastingRisks: readonly ConsentName[] = [
-  "control-plane",
-  "disks",
-  "identity",
-  "keys",
-  "kubernetes-version",
-  "network",
-];
+/** Once such a change is in use, undoing it is as dangerous as making it. */
+const lastingRisks: readonly ConsentName[] = ["disks", "identity", "keys", "kubernetes-version"];
+/** A node that has booted with such a change may have stored it, such as in the addresses of its pods. */
+const risksAfterBoot: readonly ConsentName[] = ["control-plane", "network"];
 
 /** Keeps the way back from a verified change in memory, if it will stay safe. */
 export async function keepLateRevert(context: NodeContext, { journal, intent, waysBack }: Execution): Promise<void> {
   const { node, task, before } = context;
   const way = waysBack.get(node.name);
-  const isLasting = intent.consents.allow?.some((name) => lastingRisks.includes(name));
+  const risks = hasRebootedFor(journal.entry(node.name)) ? [...lastingRisks, ...risksAfterBoot] : lastingRisks;
+  const isLasting = intent.consents.allow?.some((name) => risks.includes(name));
   if (way?.task !== task || way.config === undefined || before?.config === undefined || isLasting) return;
 
   const to = await readOnce(context);
@@ -34,9 +32,19 @@ export async function keepLateRevert(context: NodeContext, { journal, intent, wa
   waysBack.set(node.name, { ...way, late: { before, steps, from, to } });
 }
 
-/** Checks that a verified change is still safe to undo. */
-export async function canRevertLate(node: Node, { from, to }: NonNullable<WayBack["late"]>, execution: Execution) {
-  return !mayUpgradeEtcd(node, from, to) && isUntouched(to, await readOnce({ ...execution, node }));
+/** Opens a verified change in the journal again, if it is still safe to undo. Either way, there is no second chance. */
+export async function reopenChange(node: Node, execution: Execution): Promise<boolean> {
+  const { journal, waysBack } = execution;
+  const way = waysBack.get(node.name);
+  if (way?.late === undefined) return false;
+
+  const { from, to, before, steps } = way.late;
+  waysBack.set(node.name, { ...way, late: undefined });
+  if (mayUpgradeEtcd(node, from, to) || !isUntouched(to, await readOnce({ ...execution, node }))) return false;
+
+  // The journal has dropped the baseline, and after a round also the steps.
+  journal.note(node.name, { phase: { kind: "changing", before }, steps });
+  return true;
 }
 
 async function readOnce({

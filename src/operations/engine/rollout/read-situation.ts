@@ -9,7 +9,7 @@ import { checkStop, type Execution, reasonOf } from "../../execution/execution.t
 import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
 import { type Board, type Glance, toBoard } from "../../rules/board.ts";
 import { canRunChecks } from "../../rules/judge-checks.ts";
-import { meaningOf } from "../../rules/obstacles.ts";
+import { acceptsAll } from "../../rules/obstacles.ts";
 import { type Candidate, findNext } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
 import type { Reason } from "../../state/operation.ts";
@@ -117,7 +117,7 @@ async function readChecks(
 ): Promise<readonly FailedCheck[] | undefined> {
   const { cluster, intent, ports, maxWaitSeconds, signal } = execution;
   const doesWithoutKubernetes = intent.consents.withoutLock && board.seen.cluster.kubernetes.kind !== "read";
-  const isAccepted = meaningOf("check_false", intent.consents) === "accepted";
+  const isAccepted = acceptsAll(["check_false", "check_broken", "check_unreadable"], intent.consents);
   if (!hasChecks(cluster) || isAccepted || doesWithoutKubernetes) return [];
   if (!canRunChecks(board)) return undefined;
 

@@ -8,7 +8,7 @@ import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
-import { isMismatch } from "../../../health/node-symptoms.ts";
+import { isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { requireGo } from "../../execution/await-gates.ts";
@@ -26,16 +26,26 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { judgeErrors } from "../../rules/judge-gates.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { baselineOf, hasStarted, openChangeOf } from "../../state/operation-record.ts";
+import { chooseWayBack } from "../../rules/way-back.ts";
+import { hasOtherRebooted } from "../../rules/whose-fault.ts";
+import {
+  type Baseline,
+  baselineOf,
+  hasRebootedFor,
+  hasStarted,
+  openChangeOf,
+  waitingCode,
+} from "../../state/operation-record.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { drainAndReboot, rebootNode } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
+import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
-import { effectHint } from "../../steps/verify-node.ts";
+import { abilityHint, effectHint } from "../../steps/verify-node.ts";
 import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
-import { canRevertLate } from "./late-revert.ts";
+import { reopenChange } from "./late-revert.ts";
 
 interface Revert {
   readonly task: NodeTask;
@@ -44,13 +54,16 @@ interface Revert {
   /** The config before the change. Undefined if another process made the change. */
   readonly previous?: Uint8Array;
   readonly log?: string;
-  /** The node was healthy, but its config wasn't in effect. */
-  readonly isMismatch: boolean;
+  /** The first symptom of the failure. */
+  readonly symptom?: Symptom;
   readonly limit?: Failure["limit"];
 }
 
-const fixHint = ({ limit }: Revert) =>
-  `Fix or revert the change, then run \`<command>\`.${limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : ""}`;
+function fixHint({ symptom, limit }: Revert): string {
+  if (isMismatch(symptom)) return effectHint;
+  const slow = limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : "";
+  return `${symptom?.kind === "ability" ? abilityHint : "Fix or revert the change, then run `<command>`."}${slow}`;
+}
 
 /** A node can end a try later than announced. */
 const graceSeconds = 30;
@@ -73,47 +86,112 @@ export async function revertHarm(
   const message = failure?.message ?? (phase?.kind === "reverting" ? phase.failure : "");
   const log = failure?.log;
 
-  if (failure?.action === "watch") {
-    if (way?.late === undefined || !(await canRevertLate(node, way.late, execution))) {
-      return new UserError(message, { code: "node_failed", hint: failure.hint, log });
-    }
-    // The journal has dropped the baseline, and after a round also the steps.
-    journal.note(node.name, { phase: { kind: "changing", before: way.late.before }, steps: way.late.steps });
+  if (failure?.action === "watch" && !(await reopenChange(node, execution))) {
+    return new UserError(message, { code: "node_failed", hint: failure.hint, log });
   }
 
   const task = way?.task ?? planned ?? rebootNode(node, execution.cluster.operations.rebootMode);
-  return revertNode(
-    {
-      task,
-      failure: message,
-      previous: way?.config,
-      log,
-      isMismatch: isMismatch(failure?.symptoms?.[0]),
-      limit: failure?.limit,
-    },
+  const cause = { log, symptom: failure?.symptoms?.[0], limit: failure?.limit };
+  return revertNode({ task, failure: message, previous: way?.config, ...cause }, execution);
+}
+
+/**
+ * Ends a try that couldn't be verified, and sees whose fault that was. Returns the error that ends the operation.
+ *
+ * If all is well again without the change, the change did it. Otherwise the operation pauses, and the node starts again.
+ */
+export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure, execution: Execution) {
+  const { node } = view;
+  const { journal, waysBack } = execution;
+  const revert = { task, failure: failure.message, previous: waysBack.get(node.name)?.config, log: failure.log };
+  const before = baselineOf(journal.entry(node.name));
+  journal.beginRepair();
+
+  try {
+    await goBack(revert, execution);
+  } catch (error) {
+    return notReverted(revert, error, execution);
+  }
+
+  const back = `${failure.message}. ${node.name} went back to its previous config`;
+  if (await hasHealed(view, task, before, execution)) {
+    const message = `${back}, and the problem is gone, so the change has caused it. No further node was started`;
+    return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log: failure.log });
+  }
+
+  journal.note(node.name, { phase: { kind: "pending" }, step: undefined, steps: undefined, bootTime: undefined });
+  const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
+  return new UserError(`${back}. Nothing shows that the change is the cause`, {
+    code: waitingCode,
+    hint,
+    log: failure.log,
+  });
+}
+
+/** How long the other nodes get to recover. With more time, more problems would end by chance. */
+const healSeconds = 60;
+
+async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
+  const { node, observation } = view;
+  const findLosses = watchAbilities(node, before, execution);
+  const hasAllBack = async () => {
+    const reading = await execution.ports.probes.nodes.observe(node, execution);
+    return reading.kind === "read" && (await findLosses(reading.facts)).length === 0 ? true : undefined;
+  };
+
+  try {
+    await verifyRevert(task, execution);
+    await createNodeContext(task, view, {}, execution).gate(healSeconds);
+    if (!(await poll(hasAllBack, execution, healSeconds))) return false;
+  } catch (error) {
+    if (error instanceof UserError) return false;
+    throw error;
+  }
+  return !hasOtherRebooted(node.name, observation, await execution.observer.all());
+}
+
+/**
+ * Takes a config off a node that was verified with it, because another node has failed with it.
+ *
+ * @returns whether it has. It leaves a node alone that was touched since
+ * @throws UserError if the node doesn't take its previous config, or isn't healthy with it
+ */
+export async function undoChange({ node }: NodeView, execution: Execution): Promise<boolean> {
+  const way = execution.waysBack.get(node.name);
+  if (way === undefined || !(await reopenChange(node, execution))) return false;
+
+  await restore(
+    { task: way.task, failure: `The change of ${node.name} has failed on another node`, previous: way.config },
     execution,
   );
+  await verifyRevert(way.task, execution);
+  return true;
 }
 
 async function revertNode(revert: Revert, execution: Execution): Promise<UserError> {
   const { task, failure, log } = revert;
-  const { name } = task.intent.node;
   execution.journal.beginRepair();
-  const brokeBoot = baselineOf(execution.journal.entry(name))?.effects?.brokeBoot;
-  const warning = brokeBoot ? `Talos refuses the previous config too, so don't reboot ${name}. ` : "";
-  const extent = `${warning}No further node was started`;
 
   try {
     await goBack(revert, execution);
-    const state = await verifyRevert(task, execution);
-    const hint = revert.isMismatch ? effectHint : fixHint(revert);
-    return new UserError(`${failure}. ${state}. ${extent}`, { code: "canary_failed", hint, log });
+    const message = `${failure}. ${await verifyRevert(task, execution)}. ${describeExtent(revert, execution)}`;
+    return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log });
   } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    const { state, hint } = describeFailedRevert(name, error);
-    const message = `${failure}. ${state}. ${extent}`;
-    return new UserError(message, { code: "canary_not_reverted", hint, log, cause: error });
+    return notReverted(revert, error, execution);
   }
+}
+
+function notReverted(revert: Revert, error: unknown, execution: Execution): UserError {
+  if (!(error instanceof UserError)) throw error;
+  const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error);
+  const message = `${revert.failure}. ${state}. ${describeExtent(revert, execution)}`;
+  return new UserError(message, { code: "canary_not_reverted", hint, log: revert.log, cause: error });
+}
+
+function describeExtent({ task }: Revert, { journal }: Execution): string {
+  const { name } = task.intent.node;
+  const brokeBoot = baselineOf(journal.entry(name))?.effects?.brokeBoot;
+  return `${brokeBoot ? `Talos refuses the previous config too, so don't reboot ${name}. ` : ""}No further node was started`;
 }
 
 /** Tells a revert that didn't help from one that couldn't be made. */
@@ -156,14 +234,16 @@ async function restore({ task, failure, previous }: Revert, execution: Execution
   const found = candidates.find((bytes) => bytes && sha256(bytes) === before?.config);
   const config = found ?? live.config;
 
-  // A node that runs its old Talos must not be rolled back: that would start the broken one again.
-  const mayReboot = context.task.intent.disrupts;
-  const rollsBack = mayReboot && !runsSystem(facts, parseBootedSystem(before?.system));
+  const way = chooseWayBack({
+    hasRebooted: context.task.intent.disrupts,
+    runsOldSystem: runsSystem(facts, parseBootedSystem(before?.system)),
+    needsReboot: needsReboot(node, live, config),
+  });
+  const rollsBack = way === "rollback";
   const hasRolledBack = hasStarted(execution.journal.entry(node.name), "rollback");
   if (found === undefined && !rollsBack && !hasRolledBack) throw configLost();
-  if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, before)), context.limits));
+  if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, before))));
 
-  const reboots = rollsBack || (mayReboot && needsReboot(node, live, config));
   const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
 
   const open = openChangeOf(execution.journal.entry(node.name));
@@ -171,12 +251,12 @@ async function restore({ task, failure, previous }: Revert, execution: Execution
   // Saved before the drain: from here on, an interruption can't lose the config.
   await context.write("revert", async (detail) => {
     detail(rollsBack ? "to its previous Talos" : "to its previous config");
-    const mode = reboots ? "staged" : "no-reboot";
+    const mode = way === "apply" ? "no-reboot" : "staged";
     if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
 
   if (rollsBack) await rollbackNode(node, facts).run(context);
-  else if (reboots) await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
+  if (way === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
 /** Creates a context whose gates excuse the damage. It may reboot the node only if the change has done so. */
@@ -190,7 +270,7 @@ async function openNodeContext(task: NodeTask, execution: Execution): Promise<No
   };
   const view = await retry(observe, execution, apiSeconds);
 
-  const disrupts = hasStarted(execution.journal.entry(node.name), "reboot", "rollback", "upgrade");
+  const disrupts = hasRebootedFor(execution.journal.entry(node.name));
   const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
   // The change has taken its snapshot. A new one would only hold the damage.
@@ -251,7 +331,11 @@ async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
  * @returns a sentence about the node's state
  */
 async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
-  await verifyNode(withoutEffects(await openNodeContext(task, execution)));
+  const reverted = withoutEffects(await openNodeContext(task, execution));
+  const findAll = watchAbilities(reverted.node, reverted.before, execution);
+  // Other nodes may still have the change, so only what is wrong with this node alone counts.
+  const findLosses: FindLosses = async (facts) => (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
+  await verifyNode(reverted, { findLosses });
 
   // The Kubernetes API may be back only now, and with it the node's cordon.
   const context = await openNodeContext(task, execution);

@@ -92,6 +92,7 @@ async function end(
       return prepareHandover(ending.node, seen.cluster, execution);
     case "stop":
       for (const [name, reason] of ending.failed) setState({ name }, "failed", execution, reason);
+      for (const [name, reason] of ending.carriers ?? []) execution.progress.node(name, "keeps-bad-change", reason);
       return { state: "failed", reason: ending.reason };
   }
 }
@@ -102,7 +103,11 @@ function showFinished({ work }: Rollout, { journal, progress }: Execution): void
 
 function showUnfinished({ work }: Rollout, { state }: ExecutionResult, execution: Execution): void {
   const { journal, progress } = execution;
-  const failed = new Set(progress.current().nodes.flatMap((node) => (node.state === "failed" ? [node.name] : [])));
+  const failed = new Set(
+    progress
+      .current()
+      .nodes.flatMap((node) => (["failed", "reverted", "keeps-bad-change"].includes(node.state) ? [node.name] : [])),
+  );
   const changed = changedNodes(journal.nodes());
   for (const { name } of work) {
     const entry = journal.entry(name);

@@ -7,7 +7,7 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
 import { type Achievement, changeNode } from "./change-node.ts";
 import { uncordonNode } from "./hand-over.ts";
-import { revertHarm } from "./revert-node.ts";
+import { revertDoubt, revertHarm, undoChange } from "./revert-node.ts";
 import { watchNode } from "./watch-node.ts";
 
 export class RunningActions {
@@ -103,8 +103,13 @@ export class RunningActions {
         );
       case "watch":
         return watchNode(view, this.#tasks.has(name), execution);
-      case "revert":
-        throw await revertHarm(view, this.#tasks.get(name), this.failures.get(name), execution);
+      case "revert": {
+        const failure = this.failures.get(name);
+        if (!action.isHarm && failure) throw await revertDoubt(view, this.task(name), failure, execution);
+        throw await revertHarm(view, this.#tasks.get(name), failure, execution);
+      }
+      case "undo":
+        return (await undoChange(view, execution)) ? () => noteUndone(name, execution) : () => undefined;
       case "uncordon":
         await uncordonNode(view, execution);
         return () => undefined;
@@ -128,4 +133,9 @@ export class RunningActions {
       underWay.delete(name);
     }
   }
+}
+
+function noteUndone(name: string, { journal, progress }: Execution): void {
+  journal.note(name, { phase: { kind: "pending" }, verified: undefined, verifiedBoot: undefined });
+  progress.node(name, "reverted");
 }

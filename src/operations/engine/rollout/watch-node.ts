@@ -3,6 +3,7 @@ import type { NodeView } from "../../execution/node-task.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import { describeLate } from "../../rules/changed-nodes.ts";
 import { baselineOf, openChangeOf } from "../../state/operation-record.ts";
+import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
 import type { Achievement } from "./change-node.ts";
@@ -25,10 +26,11 @@ export async function watchNode(
   const expectedName = reading.kind === "read" ? reading.facts.kubernetesName : node.name;
   const kubernetesName = expectsKubernetes ? expectedName : undefined;
   const watch = { ...execution, node, before, kubernetesName, limits: cluster.operations };
+  const findLosses = watchAbilities(node, before, execution);
 
   try {
     await progress.step(undefined, "check", (detail) =>
-      waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`)),
+      waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`), { findLosses }),
     );
   } catch (error) {
     if (!(error instanceof UnhealthyNodeError)) throw error;

@@ -1,0 +1,34 @@
+/** Kubelets and controllers use any API server that answers them. So the other nodes hide one that doesn't. */
+import type { ApiClient } from "../probes.ts";
+import { type Probe, toOutcome } from "./ability.ts";
+
+const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
+  kubelets: (name) => ({ user: `system:node:${name}`, group: "system:nodes", path: `/api/v1/nodes/${name}` }),
+  "controller managers": () => ({ user: "system:kube-controller-manager", path: "/apis/apps/v1/replicasets" }),
+  schedulers: () => ({ user: "system:kube-scheduler", path: "/api/v1/pods" }),
+};
+
+export const apiClients: Probe = {
+  seen: "Its own API server lets kubelets, controller managers and schedulers read what they need",
+  subjects: ({ node }) => (node.role === "controlplane" ? Object.keys(clients) : []),
+  needsRoute: true,
+  describeLoss: (subject) => `its API server refuses ${subject}`,
+  test: async ({ node, facts: { kubernetesName }, kubernetes, signal }, subject) => {
+    const client = kubernetesName === undefined ? undefined : clients[subject]?.(kubernetesName);
+    if (client === undefined) return { state: "gone" };
+    return toOutcome(await kubernetes.admits(node, client, { signal }));
+  },
+};
+
+/** A Node stays Ready if the API server can't reach its kubelet, but logs, exec and metrics fail. */
+export const kubeletRoute: Probe = {
+  seen: "The API server reaches the node's kubelet, as `kubectl logs` needs it",
+  isSlow: true,
+  needsBaseline: true,
+  describeLoss: () => "the API server cannot reach its kubelet",
+  test: async ({ facts: { kubernetesName }, pods, kubernetes, signal }) => {
+    if (kubernetesName === undefined) return { state: "gone" };
+    if (pods === undefined) return { state: "unknown" };
+    return toOutcome((await kubernetes.askKubelet(kubernetesName, "healthz", { signal })) !== undefined);
+  },
+};

@@ -1,0 +1,70 @@
+/** We fall back to the addresses of the nodes, so only these probes notice that `kubectl` has lost the cluster. */
+import * as z from "zod/mini";
+import { valuesAt } from "../../diff/dangers/watched-value.ts";
+import { readResources } from "../effects/mismatch.ts";
+import { readLiveConfig } from "../effects/network-mismatches.ts";
+import { hasAddress } from "../kubernetes-objects.ts";
+import type { NodeFacts } from "../observation.ts";
+import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
+
+const onControlPlane = ({ node }: AbilitySource) => (node.role === "controlplane" ? [""] : []);
+
+export const endpoint: Probe = {
+  seen: "The cluster's endpoint answers the runner",
+  needsOtherHost: true,
+  needsBaseline: true,
+  consents: ["control-plane", "identity", "network"],
+  subjects: onControlPlane,
+  describeLoss: () => "the cluster's endpoint doesn't answer",
+  test: async ({ kubernetes, signal }) => toOutcome(await kubernetes.reachesEndpoint({ signal })),
+};
+
+/** It works without a virtual IP too, so that a change that adds one is tested. */
+export const virtualIpLink: Probe = {
+  seen: "The link of each virtual IP exists and is up, so that the node could hold it",
+  subjects: onControlPlane,
+  describeLoss: () => "it can't hold the virtual IP, because that link doesn't exist or is down",
+  test: async (source) => {
+    const wanted = await readVirtualIps(source);
+    if (wanted.length === 0) return { state: "works" };
+
+    const addresses = await readCandidacies(source);
+    return toOutcome(wanted.every((address) => hasAddress({ addresses }, address)));
+  },
+};
+
+export const virtualIpHolder: Probe = {
+  seen: "Each virtual IP has a holder",
+  subjects: onControlPlane,
+  describeLoss: () => "no node holds the virtual IP",
+  test: async (source) => {
+    const wanted = await readVirtualIps(source);
+    const areHeldBy = (nodes: readonly NodeFacts[]) => {
+      const addresses = nodes.flatMap(({ virtualAddresses }) => virtualAddresses);
+      return wanted.every((address) => hasAddress({ addresses }, address));
+    };
+    return toOutcome(areHeldBy([source.facts]) || areHeldBy(await source.readControlPlane()));
+  },
+};
+
+/** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
+async function readVirtualIps(source: AbilitySource): Promise<readonly string[]> {
+  const config = await readLiveConfig(source);
+  if (config === undefined) return [];
+
+  const paths = ["machine.network.interfaces.*.vip.ip", "machine.network.interfaces.*.vlans.*.vip.ip"];
+  return valuesAt(config, ...paths, "Layer2VIPConfig:name", "HCloudVIPConfig:name").map(({ text }) => text);
+}
+
+const operatorSchema = z.object({ linkName: z.string(), vip: z.optional(z.object({ ip: z.string() })) });
+const linkSchema = z.object({ operationalState: z.string() });
+
+/** Lists the virtual IPs in whose election the node takes part. The rule is that of Talos' OperatorSpecController. */
+async function readCandidacies(source: AbilitySource): Promise<readonly string[]> {
+  const [operators, links] = await Promise.all([
+    readResources(source, "network/OperatorSpecs.net.talos.dev", operatorSchema),
+    readResources(source, "network/LinkStatuses.net.talos.dev", linkSchema),
+  ]);
+  const usable = links.filter(({ spec }) => ["up", "unknown"].includes(spec.operationalState)).map(({ id }) => id);
+  return operators.flatMap(({ spec: { linkName, vip } }) => (vip && usable.includes(linkName) ? [vip.ip] : []));
+}

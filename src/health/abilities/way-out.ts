@@ -1,0 +1,65 @@
+/** A node that can't call out looks healthy until it needs an image, or boots and waits for the time. */
+import * as z from "zod/mini";
+import { parseImageReference } from "../../talos/images/image-reference.ts";
+import { readResources } from "../effects/mismatch.ts";
+import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
+
+export const names: Probe = {
+  seen: "A nameserver answers the node",
+  needsOtherHost: true,
+  describeLoss: () => "it can't resolve names",
+  test: async ({ node, nodes, signal }) => toOutcome(await nodes.reachesNameserver(node, { signal })),
+};
+
+const maxRegistries = 5;
+
+/** Its subject is a repository that the node uses, because registries refuse to say anything about other ones. */
+export const registries: Probe = {
+  seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
+  needsOtherHost: true,
+  subjects: listRepositories,
+  describeLoss: (repository) => `it can't pull images from ${hostOf(repository)}`,
+  test: async ({ node, nodes, signal }, repository) =>
+    toOutcome(await nodes.reachesRegistry(node, repository, { signal })),
+};
+
+const hostOf = (repository: string) => repository.replace(/\/.*/, "");
+
+/** Takes one repository for each registry. Those of the system go first: others may need a pod's own pull secret. */
+function listRepositories({ pods = [] }: AbilitySource): readonly string[] {
+  const { system = [], other = [] } = Object.groupBy(pods, (pod) =>
+    pod.namespace === "kube-system" ? "system" : "other",
+  );
+  const repositories = [...system, ...other]
+    .flatMap(({ images }) => Object.values(images))
+    .flatMap((image) => repositoryOf(image) ?? []);
+  const byHost = Map.groupBy(repositories, hostOf);
+  return [...byHost.values()].flatMap((ofHost) => ofHost.slice(0, 1)).slice(0, maxRegistries);
+}
+
+function repositoryOf(image: string): string | undefined {
+  const reference = parseImageReference(image);
+  return reference && `${reference.registry}/${reference.path}`;
+}
+
+const syncSchema = z.object({ syncDisabled: z.optional(z.boolean()) });
+const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), useNTS: z.optional(z.boolean()) });
+
+/** Talos keeps saying "synced" after it has lost its time servers, so they are asked. It can't ask them with NTS. */
+export const time: Probe = {
+  seen: "One of its time servers answers the node",
+  needsOtherHost: true,
+  describeLoss: () => "none of its time servers answers",
+  test: async (source) => {
+    const { node, nodes, signal } = source;
+    const [[sync], [status]] = await Promise.all([
+      readResources(source, "runtime/TimeStatuses.v1alpha1.talos.dev", syncSchema),
+      readResources(source, "network/TimeServerStatuses.net.talos.dev", serversSchema),
+    ]);
+    const servers = status?.spec.timeServers ?? [];
+    if (servers.length === 0 || sync?.spec.syncDisabled || status?.spec.useNTS) return { state: "gone" };
+
+    const answers = await Promise.all(servers.map((server) => nodes.reachesTimeServer(node, server, { signal })));
+    return toOutcome(answers.includes(true));
+  },
+};

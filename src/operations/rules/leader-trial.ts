@@ -1,0 +1,92 @@
+/** Says when a changed controller manager or scheduler has shown that it can lead, from the Lease of its election. */
+
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { Consents } from "../../health/intent.ts";
+import type { ElectedComponent, LeaderLease } from "../../health/probes.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
+import { acceptsAll } from "./obstacles.ts";
+import type { Loss } from "./whose-fault.ts";
+
+const elected: readonly ElectedComponent[] = ["kube-controller-manager", "kube-scheduler"];
+
+/** Lists the components that have to lead if this task is the first of its kind. Without a watch, none has. */
+export function findLeaders(
+  { restarts = [], unchanged }: Pick<PlannedTask, "restarts" | "unchanged">,
+  settings: OperationSettings,
+  consents: Pick<Consents, "allow">,
+): readonly ElectedComponent[] {
+  if (unchanged || settings.stabilizationSeconds === 0 || acceptsAll(["ability_lost"], consents)) return [];
+  return elected.filter((component) => restarts.includes(component));
+}
+
+export interface Trial {
+  readonly component: ElectedComponent;
+  readonly term?: Term;
+  /** How often the changed instance has stopped leading. */
+  readonly endedTerms: number;
+  readonly elections: number;
+}
+
+/** The time in which the Lease has one holder. */
+interface Term extends LeaderLease {
+  readonly isOwn: boolean;
+  /** When we first saw it, and when we last saw it renewed, in Unix milliseconds. */
+  readonly seenAt: number;
+  readonly aliveAt?: number;
+  /** It was there at the first look. The holder may be the process from before the change. */
+  readonly isInherited: boolean;
+}
+
+export const newTrial = (component: ElectedComponent): Trial => ({ component, endedTerms: 0, elections: 0 });
+
+/**
+ * Takes note of the Lease as it is now.
+ * @param hostname of the changed node
+ */
+export function noteLease(trial: Trial, lease: LeaderLease, hostname: string, now: number): Trial {
+  const { term, endedTerms } = trial;
+  if (term?.holder === lease.holder) {
+    return lease.renewedAt === term.renewedAt ? trial : { ...trial, term: { ...term, ...lease, aliveAt: now } };
+  }
+
+  const hasEnded = term?.isOwn === true && (!term.isInherited || term.aliveAt !== undefined);
+  const isOwn = firstLabel(lease.holder) === firstLabel(hostname);
+  const next = { ...lease, isOwn, seenAt: now, isInherited: term === undefined };
+  return { ...trial, term: next, endedTerms: endedTerms + Number(hasEnded) };
+}
+
+const firstLabel = (name: string) => name.toLowerCase().replace(/[._].*/, "");
+
+/** A leader starts all its controllers within seconds. */
+const leadSeconds = 15;
+/** A slow etcd can end one term. */
+const maxEndedTerms = 2;
+/** The winner is random. With this many elections for each candidate, one in 500 good changes or fewer never wins. */
+const electionsPerCandidate = 6;
+
+interface TrialLimits {
+  readonly settings: OperationSettings;
+  /** The number of control plane nodes. */
+  readonly candidates: number;
+}
+
+/** Says what the instance has yet to show. Only a living leader on another node is asked to step down. */
+export function judgeTrial(trial: Trial, limits: TrialLimits): { loss?: Loss; needsElection?: boolean } {
+  const { component: name, term, endedTerms, elections } = trial;
+  const lossOf = (text: string, seconds: number): Loss => ({
+    kind: "static-pod",
+    name,
+    text: `${name} ${text}`,
+    seconds,
+  });
+
+  if (endedTerms >= maxEndedTerms) return { loss: lossOf("stops each time that it leads", 0) };
+  if (term?.isOwn && (term.aliveAt ?? 0) - term.seenAt >= leadSeconds * 1000) return {};
+
+  const needsElection = term?.isOwn === false && term.aliveAt !== undefined && limits.candidates > 1;
+  if (needsElection && elections >= electionsPerCandidate * limits.candidates) {
+    return { loss: lossOf(`hasn't won any of ${elections} elections`, 0) };
+  }
+  const count = elections === 0 ? "" : ` (election ${elections})`;
+  return { loss: lossOf(`has yet to lead${count}`, limits.settings.restartSeconds), needsElection };
+}

@@ -1,0 +1,42 @@
+/** Says how a change is protected while it is verified, and how it comes off again. */
+
+import type { Baseline } from "../state/operation-record.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
+
+/**
+ * Checks whether a try is confirmed before the node is verified.
+ *
+ * The repair of an unhealthy node may be partial, so it stays as long as the next run can reach the node.
+ * @param hasOwnTime the command has said how long the try lasts
+ */
+export function confirmsFirst(before: Baseline | undefined, hasOwnTime: boolean): boolean {
+  return !hasOwnTime && before !== undefined && before.symptoms.length > 0;
+}
+
+/**
+ * Checks whether the next node may start as soon as this one is healthy, while the rollout keeps looking at it.
+ *
+ * A Kubernetes component is the same on all control plane nodes, so the watch on the first one stands for the others.
+ */
+export function isWatchedMeanwhile({ intent, restartsKubernetes }: PlannedTask, isFirst: boolean): boolean {
+  return !isFirst && restartsKubernetes === true && intent.node.role === "controlplane";
+}
+
+export interface RevertFacts {
+  /** The change has rebooted the node. Only then does the plan cover another reboot. */
+  readonly hasRebooted: boolean;
+  readonly runsOldSystem: boolean;
+  /** The previous config becomes active only with a reboot. */
+  readonly needsReboot: boolean;
+}
+
+/** Chooses how a node goes back. One that runs its old Talos isn't rolled back: that would start the broken one again. */
+export function chooseWayBack({
+  hasRebooted,
+  runsOldSystem,
+  needsReboot,
+}: RevertFacts): "rollback" | "reboot" | "apply" {
+  if (!hasRebooted) return "apply";
+  if (!runsOldSystem) return "rollback";
+  return needsReboot ? "reboot" : "apply";
+}

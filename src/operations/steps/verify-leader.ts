@@ -1,0 +1,40 @@
+/** A controller manager or scheduler that waits for its turn is ready, whatever its config says. So it has to lead once. */
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { kubernetesSilent } from "../../health/node-symptoms.ts";
+import type { NodeFacts } from "../../health/observation.ts";
+import type { ElectedComponent } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { judgeTrial, newTrial, noteLease } from "../rules/leader-trial.ts";
+import type { FindLosses } from "./verify-abilities.ts";
+
+/**
+ * Returns a function for each look at the node. It starts elections until the node's instance leads.
+ *
+ * The function throws UserError `lock_held`.
+ */
+export function watchLeader(node: Node, component: ElectedComponent, execution: Execution): FindLosses {
+  const { nodes, ports, journal, cluster, clock, signal } = execution;
+  const limits = { settings: cluster.operations, candidates: nodes.filter(({ role }) => role === node.role).length };
+  let trial = newTrial(component);
+
+  const advance = async ({ hostname }: NodeFacts) => {
+    const lease = await ports.probes.kubernetes.leaderLease(component, { signal });
+    if (lease === undefined) return [];
+
+    trial = noteLease(trial, lease, hostname, clock.now());
+    const { loss, needsElection } = judgeTrial(trial, limits);
+    if (needsElection) {
+      await journal.hold({ signal });
+      trial = { ...trial, elections: trial.elections + 1 };
+      await ports.kubernetesControl.startElection(component, { signal });
+    }
+    return loss === undefined ? [] : [loss];
+  };
+
+  return (facts) =>
+    advance(facts).catch((error: unknown) => {
+      if (!(error instanceof UserError) || !error.code.startsWith("kubernetes_")) throw error;
+      return [{ ...kubernetesSilent, seconds: cluster.operations.restartSeconds }];
+    });
+}

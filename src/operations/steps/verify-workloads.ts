@@ -1,0 +1,68 @@
+/** An app has many reasons of its own not to be ready. So it gets some time, and is then named, but stops nothing. */
+import { isSteady, workloadOf } from "../../health/abilities/pods.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import type { KubernetesPod } from "../../health/observation.ts";
+import type { Execution } from "../execution/execution.ts";
+import type { NodeContext } from "../execution/node-task.ts";
+import { waitWhile } from "../execution/poll.ts";
+
+/** In a larger cluster, reading all pods takes too long. Then only those on the node count. */
+const maxNodes = 32;
+const maxNames = 10;
+
+/** Waits for the workloads that were ready on the node, up to twice the stabilization time. Then it warns of them. */
+export async function awaitWorkloads(context: NodeContext, execution: Execution): Promise<void> {
+  const { node, observation, kubernetesName, before, limits } = context;
+  const changedAt = before?.abilities?.at;
+  if (observation.kubernetes.kind !== "read" || kubernetesName === undefined || changedAt === undefined) return;
+
+  const own = observation.kubernetes.facts.pods.filter((pod) => pod.node === kubernetesName && isApp(pod));
+  const wereReady = new Set(own.filter(({ ready }) => ready).map(workloadOf));
+  if (wereReady.size === 0) return;
+
+  const findUnready = async () => {
+    const pods = await readPods(kubernetesName, execution);
+    const isNewlyDown = (pod: KubernetesPod) =>
+      !isSteady(pod, context.clock.now() - limits.stabilizationSeconds * 1000) &&
+      (pod.readyChangedAt ?? changedAt) >= changedAt - clockSlackMs;
+    const names = new Set(pods.filter((pod) => isApp(pod) && isNewlyDown(pod)).map(workloadOf));
+    return listNames([...names].filter((name) => wereReady.has(name)));
+  };
+
+  if ((await findUnready()) === undefined) return;
+
+  const names = await context.step("wait", (detail) =>
+    waitWhile(findUnready, context, 2 * limits.stabilizationSeconds, (unready) => detail(`for ${unready}`)),
+  );
+  if (names !== undefined) execution.progress.warn(describeUnready(node.name, names));
+}
+
+/** Kubernetes rounds its times down to seconds. */
+const clockSlackMs = 1000;
+
+/** DaemonSets and static pods have their own checks, and a Job ends by itself. */
+function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean {
+  return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
+}
+
+async function readPods(nodeName: string, { nodes, ports, signal }: Execution): Promise<readonly KubernetesPod[]> {
+  const podsOn = nodes.length > maxNodes ? [nodeName] : undefined;
+  const reading = await ports.probes.kubernetes.observe({ signal, node: nodeName, podsOn });
+  return reading.kind === "read" ? reading.facts.pods : [];
+}
+
+function listNames(names: readonly string[]): string | undefined {
+  const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : "";
+  return names.length === 0 ? undefined : `${names.toSorted().slice(0, maxNames).join(", ")}${more}`;
+}
+
+function describeUnready(node: string, names: string): GateFinding {
+  return {
+    severity: "warning",
+    code: "workloads_not_ready",
+    node,
+    message: `These workloads were ready on ${node} before its change, but not after it: ${names}`,
+    evidence: [],
+    hint: "They may still be starting. Check them with `kubectl get pods -A`.",
+  };
+}
