@@ -27,6 +27,9 @@ function probes(during: () => void = () => undefined) {
       resources: async () => [],
       askKubelet: async () => "ok",
       isServing: async () => true,
+      reachesEndpoint: async () => true,
+      admits: async () => true,
+      leaderLease: async () => undefined,
     },
   };
 }

@@ -19,9 +19,9 @@ import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createLeftovers } from "./leftovers/create-leftovers.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
+import { createServerProbe } from "./reading/ask-one-server.ts";
 import { createProbe } from "./reading/create-probe.ts";
 import { createUpgraderReader } from "./reading/create-upgrader-reader.ts";
-import { isServing } from "./reading/is-serving.ts";
 
 export interface KubernetesOptions {
   /** Returns the kubeconfig's text. Called on first use, and again if its certificate is rejected. */
@@ -54,7 +54,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
   const limits = { ...defaultRequestLimits, ...options.limits };
   const credentials = createCredentials(options.kubeconfig, options.servers, { ...route, connectMs: limits.connectMs });
   const call = createCallApi(credentials, limits);
-  const control = createControl(call);
+  const control = createControl(call, now);
 
   return {
     probe: {
@@ -62,7 +62,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
         call,
         createUpgraderReader(call, () => timers.elapsedMs()),
       ),
-      isServing: ({ address }, abortable) => isServing(address, credentials, limits, abortable),
+      ...createServerProbe(credentials, limits),
       readObject: control.readObject,
       previewObject: control.previewObject,
     },

@@ -125,6 +125,9 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       resources: async (...args) => (await nodes()).resources(...args),
       endpointsOf: async (...args) => (await nodes()).endpointsOf(...args),
       acceptsConnection: async (...args) => (await nodes()).acceptsConnection(...args),
+      reachesNameserver: async (...args) => (await nodes()).reachesNameserver(...args),
+      reachesTimeServer: async (...args) => (await nodes()).reachesTimeServer(...args),
+      reachesRegistry: async (...args) => (await nodes()).reachesRegistry(...args),
     },
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),

@@ -6,6 +6,7 @@ import type { ComponentProbe, NodeProbe } from "../../health/probes.ts";
 import { type Caller, createCallNode } from "./connection/call-node.ts";
 import { type ChannelOptions, createChannel } from "./connection/channel.ts";
 import type { OpenControl } from "./open-control.ts";
+import { createOutboundProbe } from "./reading/call-out.ts";
 import { acceptsConnection, type Dialler, findEndpointsOf } from "./reading/new-connections.ts";
 import { observeNode } from "./reading/observe-node.ts";
 import {
@@ -59,6 +60,7 @@ export function openNodes({ endpoints, ahead, limits, secureContext, roles, head
     resources: (node, kind, { signal }) => readResources(node, kind, { call, nodeMs: limits.nodeMs, signal }),
     endpointsOf: (node, hostname, { signal }) => findEndpointsOf(node, hostname, { endpoints, withNew }, signal),
     acceptsConnection: (node, labels, { signal }) => acceptsConnection(node, labels, { endpoints, withNew }, signal),
+    ...createOutboundProbe(call, limits),
     volumes: (node, { signal }) => readVolumes(node, { call, nodeMs: limits.nodeMs, signal }),
     control: async () => {
       const { openControl } = await import("./open-control.ts");

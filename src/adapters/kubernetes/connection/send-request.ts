@@ -28,6 +28,7 @@ export interface ApiRequest {
   readonly method?: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly contentType?: string;
   readonly body?: object;
 }
@@ -89,7 +90,11 @@ function openRequest({ url, agent, headers }: Server, apiRequest: ApiRequest): C
   // Node doesn't set the length for the body of a DELETE.
   const content = json && { "content-type": contentType, "content-length": Buffer.byteLength(json) };
   const accepted = { accept: "application/json", "accept-encoding": "gzip" };
-  return request(target, { agent, method, headers: { ...accepted, ...headers, ...content } }).end(json);
+  return request(target, {
+    agent,
+    method,
+    headers: { ...accepted, ...headers, ...apiRequest.headers, ...content },
+  }).end(json);
 }
 
 /** Calls `giveUp` if connecting takes too long. Time spent waiting for a free socket in the pool doesn't count. */

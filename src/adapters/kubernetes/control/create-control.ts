@@ -10,12 +10,15 @@ import { cordonAnnotation, readPod } from "../reading/create-probe.ts";
 import { deletePod, evict } from "./evict.ts";
 import { createJobControl } from "./jobs.ts";
 import { createManifestControl } from "./manifests.ts";
+import { startElection } from "./start-election.ts";
 
-/** Creates the calls that cordon nodes, evict or delete pods, run Jobs, and write manifests. */
-export function createControl(call: CallApi): Omit<KubernetesControl, "kubeconfig"> {
+/** Creates the calls that cordon nodes, evict or delete pods, start elections, run Jobs, and write manifests. */
+export function createControl(call: CallApi, now: () => Date): Omit<KubernetesControl, "kubeconfig"> {
   return {
     cordon: (node, mark, abortable) => attempt(`cordon ${node}`, () => cordon(call, node, mark, abortable)),
     uncordon: (node, abortable) => attempt(`uncordon ${node}`, () => uncordon(call, node, abortable)),
+    startElection: (component, { signal }) =>
+      attempt(`start an election of ${component}`, () => startElection(call, component, { now, signal })),
     podsOn: (node, abortable) =>
       attempt(`list the pods on ${node}`, () => {
         const query = { fieldSelector: `spec.nodeName=${node}` };

@@ -6,7 +6,7 @@ import { classifyAttempts, classifyCredentialFailure, type FailedAttempt } from 
 import type { Credentials } from "../connection/credentials.ts";
 import { parseKubeconfig, withServer } from "../connection/parse-kubeconfig.ts";
 import { type RequestLimits, sendRequest } from "../connection/send-request.ts";
-import { probeRequest } from "../reading/is-serving.ts";
+import { probeRequest } from "../reading/ask-one-server.ts";
 
 /** Returns a kubeconfig for the first server that accepts it. A virtual IP may exist only after the CNI is installed. */
 export function workingKubeconfig(

@@ -1,6 +1,13 @@
 /** Reads the state of Kubernetes for gates and health checks. */
 
-import type { V1Node, V1ObjectMeta, V1Pod, V1PodDisruptionBudget, VersionInfo } from "@kubernetes/client-node";
+import type {
+  V1Node,
+  V1ObjectMeta,
+  V1Pod,
+  V1PodDisruptionBudget,
+  V1PodStatus,
+  VersionInfo,
+} from "@kubernetes/client-node";
 import * as z from "zod/mini";
 import type {
   CordonMark,
@@ -14,16 +21,20 @@ import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { ApiFailure, attempt, expectPresent } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
+import type { ServerProbe } from "./ask-one-server.ts";
 import type { ReadUpgraders } from "./create-upgrader-reader.ts";
+import { readLeaderLease } from "./leader-lease.ts";
 import { readSelector } from "./read-selector.ts";
 
 /** The API server would wait 30 seconds for a kubelet that it has no route to. */
 const kubeletMs = 10_000;
 
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
-export function createProbe(call: CallApi, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, "isServing"> {
+export function createProbe(call: CallApi, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, keyof ServerProbe> {
   return {
     observe: (options) => observe(call, readUpgraders, options),
+    leaderLease: (component, abortable) =>
+      attempt(`read the Lease of ${component}`, () => readLeaderLease(call, component, abortable)),
     askKubelet: async (nodeName, path, { signal }) => {
       const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
       try {
@@ -118,6 +129,7 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
   const cordon = readCordonMark(metadata.annotations?.[cordonAnnotation]);
   // The condition's reason is always KubeletNotReady. The container runtime's reason is part of the message.
   const lacksNetwork = ready?.status === "False" && ready.message?.includes("NetworkPluginNotReady");
+  const pressure = status?.conditions?.filter(({ type, status: is }) => type.endsWith("Pressure") && is === "True");
 
   return {
     name: expectPresent(metadata.name),
@@ -126,6 +138,7 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     labels: metadata.labels,
     ready: ready?.status === "True",
     awaitsCni: lacksNetwork || undefined,
+    pressure: pressure?.length ? pressure.map(({ type }) => type) : undefined,
     unschedulable: spec?.unschedulable ?? false,
     cordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
@@ -156,19 +169,23 @@ function readManifestVersion(annotations: Readonly<Record<string, string>>): str
 
 /** Reduces a Pod to what gates and drains need. */
 export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
-  const owner = metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
+  const ready = status?.conditions?.find(({ type }) => type === "Ready");
   return {
     namespace: expectPresent(metadata.namespace),
     name: expectPresent(metadata.name),
     uid: expectPresent(metadata.uid),
     node: spec?.nodeName || undefined,
     phase: status?.phase ?? "Unknown",
-    ready: status?.conditions?.some(({ type, status: is }) => type === "Ready" && is === "True") ?? false,
+    ready: ready?.status === "True",
+    readyChangedAt: toMs(ready?.lastTransitionTime),
+    recoveredAt: readRecovery(status),
     labels: metadata.labels ?? {},
-    owner,
+    owner: owner?.kind,
+    ownerName: owner?.name,
     manifestVersion: readManifestVersion(metadata.annotations ?? {}),
     mirror: metadata.annotations?.[mirrorAnnotation] !== undefined,
-    restarts: status?.containerStatuses?.[0]?.restartCount,
+    restarts: status?.containerStatuses?.reduce((sum, { restartCount }) => sum + restartCount, 0),
     deleting: metadata.deletionTimestamp !== undefined,
     grace: readGrace(metadata),
     images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),
@@ -179,6 +196,25 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     }),
   };
 }
+
+/** The kubelet gives these reasons for a container that it finds dead after a power cut. */
+const lostReasons: readonly (string | undefined)[] = ["Unknown", "ContainerStatusUnknown"];
+
+/** Finds when a container last started again after a crash. */
+function readRecovery({ conditions = [], containerStatuses = [] }: V1PodStatus = {}): number | undefined {
+  // A reboot stops containers with any exit code. But it also gives the pod a new sandbox, which a crash doesn't.
+  const sandbox = conditions.find(({ type }) => type === "PodReadyToStartContainers");
+  const sandboxAt = toMs(sandbox?.lastTransitionTime) ?? 0;
+
+  const starts = containerStatuses.flatMap(({ state, lastState: { terminated } = {} }) => {
+    if (terminated === undefined || lostReasons.includes(terminated.reason)) return [];
+    return (toMs(terminated.finishedAt) ?? 0) < sandboxAt ? [] : (toMs(state?.running?.startedAt) ?? []);
+  });
+  return starts.length > 0 ? Math.max(...starts) : undefined;
+}
+
+/** The types say Date, but JSON has a text or null. */
+const toMs = (time: Date | undefined): number | undefined => (time ? new Date(time).getTime() : undefined);
 
 /** Kubernetes sets `deletionTimestamp` to the end of the grace period, not to its start. */
 function readGrace({ deletionTimestamp, deletionGracePeriodSeconds = 0 }: V1ObjectMeta): KubernetesPod["grace"] {

@@ -8,6 +8,8 @@ export interface CallLimits {
   readonly pingMs: number;
   /** For one call to one endpoint. */
   readonly callMs: number;
+  /** For a host that a node calls for us. The rest of `callMs` is to see that the node itself still answers. */
+  readonly outboundMs: number;
   /** To read one node, including attempts at other endpoints. */
   readonly nodeMs: number;
   /** From deciding to take a node down to sending the request. After a longer pause, the lock may be lost. */
@@ -26,6 +28,7 @@ export const defaultLimits: CallLimits = {
   silenceMs: 4_000,
   pingMs: 3_000,
   callMs: 10_000,
+  outboundMs: 8_000,
   nodeMs: 30_000,
   readyMs: 15_000,
   startMs: 75_000,

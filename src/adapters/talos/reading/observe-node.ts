@@ -6,6 +6,7 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
 import type { Role } from "../../../talos/role.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
+import { countFailedStarts } from "./count-failed-starts.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
 import {
   type ApiCall,
@@ -130,11 +131,16 @@ const servicesCall: ApiCall<readonly ServiceFacts[]> = {
   action: "read the services",
   run: async (transport, options) => {
     const { messages } = await createClient(MachineService, transport).serviceList({}, options);
-    return (messages[0]?.services ?? []).map(({ id, state, health }) => {
+    return (messages[0]?.services ?? []).map(({ id, state, health, events }) => {
       // Some services have no health check. etcd has one, so "unknown" means that it hasn't passed yet.
       const isUnknown = health === undefined || health.unknown;
       const passes = isUnknown ? id !== "etcd" : health.healthy;
-      return { id, state, healthy: state === "Running" && passes };
+      return {
+        id,
+        state,
+        healthy: state === "Running" && passes,
+        failedStarts: countFailedStarts(events?.events ?? []),
+      };
     });
   },
 };

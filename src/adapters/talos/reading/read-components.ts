@@ -53,13 +53,13 @@ export function readVolumes(node: Node, options: Options): Promise<readonly Node
   return queryOrThrow(node, (callApi) => callApi(volumesCall), options);
 }
 
-/** Runs calls that need the role os:admin. @throws UserError `unreachable`, `credential_invalid` */
+/** Runs calls that need a role (default: os:admin). @throws UserError `unreachable`, `credential_invalid` */
 export async function queryOrThrow<Value>(
   node: Node,
   read: (callApi: CallTalosApi) => Promise<Value>,
-  options: Options,
+  options: Options & { readonly neededRole?: string },
 ): Promise<Value> {
-  const result = await queryNode(node, read, { ...options, neededRole });
+  const result = await queryNode(node, read, { neededRole, ...options });
   if (result.kind === "read") return result.value;
 
   const { kind, message, hint } = result.problem;

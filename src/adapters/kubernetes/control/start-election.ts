@@ -1,0 +1,33 @@
+import type { V1Lease } from "@kubernetes/client-node";
+import type { Abortable, ElectedComponent } from "../../../health/probes.ts";
+import { expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
+import type { CallApi } from "../connection/call-api.ts";
+import { mergePatch, requestJson } from "../connection/rest.ts";
+import { leaderLeasePath } from "../reading/leader-lease.ts";
+
+/** The leader renews its Lease every two seconds, so conflicts are normal. */
+const maxTries = 10;
+
+/** Puts our name into a component's Lease, and keeps its duration. Does nothing if there is no Lease. */
+export async function startElection(
+  call: CallApi,
+  component: ElectedComponent,
+  { now, signal }: Abortable & { readonly now: () => Date },
+): Promise<void> {
+  const path = leaderLeasePath(component);
+  for (let tries = 0; tries < maxTries; tries++) {
+    const lease = await requestJson<V1Lease>(call, { path }, { signal }).catch(ignoreNotFound);
+    if (lease === undefined) return;
+
+    // The instances count the duration from when they see the change, so our clock may differ from theirs.
+    const time = now().toISOString().replace("Z", "000Z");
+    const patch = mergePatch(path, {
+      metadata: { resourceVersion: expectPresent(lease.metadata?.resourceVersion) },
+      spec: { holderIdentity: "talos-chatops", acquireTime: time, renewTime: time },
+    });
+    const patched = await requestJson<V1Lease>(call, patch, { signal }).catch(onRefusal([409], () => undefined));
+    if (patched !== undefined) return;
+  }
+
+  throw refused(`another client changed the Lease during all ${maxTries} attempts`, "Find out what keeps updating it.");
+}

@@ -1,0 +1,63 @@
+/** Asks one API server. No other server stands in for it. */
+import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import { ApiFailure } from "../connection/api-failure.ts";
+import { createCallApi } from "../connection/call-api.ts";
+import { type Credentials, type Server, serverUrl } from "../connection/credentials.ts";
+import type { ApiRequest, ApiResponse, RequestLimits } from "../connection/send-request.ts";
+
+/** Unlike `/version`, this needs a valid certificate and etcd. */
+export const probeRequest = { path: "/api/v1/nodes", query: { limit: "1" } };
+
+export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" | "admits">;
+
+/** Creates the checks of a node's own API server, and of the cluster's endpoint. */
+export function createServerProbe(credentials: Credentials, limits: RequestLimits): ServerProbe {
+  const ask = (choose: Choice, request: ApiRequest, abortable: Abortable) =>
+    askAnew(choose, request, { credentials, limits, ...abortable });
+
+  return {
+    isServing: async ({ address }, abortable) => (await ask(at(address), probeRequest, abortable))?.status === 200,
+    reachesEndpoint: async (abortable) => (await ask(endpoint, probeRequest, abortable))?.status === 200,
+    admits: async ({ address }, { user, group, path }, abortable) => {
+      const headers = { "impersonate-user": user, ...(group && { "impersonate-group": group }) };
+      const response = await ask(at(address), { path, query: { limit: "1" }, headers }, abortable);
+      return response && isAdmitted(response);
+    },
+  };
+}
+
+type Choice = (servers: readonly Server[]) => readonly Server[];
+
+const endpoint: Choice = (servers) => servers.slice(0, 1);
+
+function at(address: string): Choice {
+  const { hostname } = new URL(serverUrl(address));
+  return (servers) => servers.filter(({ url }) => url.hostname === hostname);
+}
+
+function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
+  // A refusal to impersonate is about us, not about the client.
+  if (status === 403) return text.includes("cannot impersonate") ? undefined : false;
+  // The server looks for an object only after it has admitted the client.
+  return status === 200 || status === 404 ? true : undefined;
+}
+
+async function askAnew(
+  choose: Choice,
+  request: ApiRequest,
+  { credentials, limits, signal }: Abortable & { readonly credentials: Credentials; readonly limits: RequestLimits },
+): Promise<ApiResponse | undefined> {
+  const access = async () => {
+    const { kubeconfig, servers } = await credentials.access();
+    // Talos' firewall lets open connections go on, so only a new one shows that the port is still open.
+    const withNewAgent = choose(servers).map((server) => ({ ...server, agent: server.createUnpooledAgent() }));
+    return { kubeconfig, servers: withNewAgent };
+  };
+
+  try {
+    return await createCallApi({ ...credentials, access }, limits)(request, { signal });
+  } catch (error) {
+    if (error instanceof ApiFailure) return undefined;
+    throw error;
+  }
+}

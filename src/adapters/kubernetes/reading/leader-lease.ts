@@ -1,0 +1,18 @@
+import type { V1Lease } from "@kubernetes/client-node";
+import type { Abortable, ElectedComponent, LeaderLease } from "../../../health/probes.ts";
+import { ignoreNotFound } from "../connection/api-failure.ts";
+import type { CallApi } from "../connection/call-api.ts";
+import { requestJson } from "../connection/rest.ts";
+
+export const leaderLeasePath = (component: ElectedComponent): string =>
+  `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${component}`;
+
+/** Reads who leads a component. Returns undefined if its instances have never held an election. */
+export async function readLeaderLease(
+  call: CallApi,
+  component: ElectedComponent,
+  abortable: Abortable,
+): Promise<LeaderLease | undefined> {
+  const lease = await requestJson<V1Lease>(call, { path: leaderLeasePath(component) }, abortable).catch(ignoreNotFound);
+  return lease && { holder: lease.spec?.holderIdentity ?? "", renewedAt: String(lease.spec?.renewTime ?? "") };
+}

@@ -1,0 +1,107 @@
+/** Lets a node call other hosts, to see whether they answer it. Nothing is stored on the node. */
+import { randomUUID } from "node:crypto";
+import { type CallOptions, Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import type { Abortable, OutboundProbe } from "../../../health/probes.ts";
+import type { CallLimits } from "../connection/call-limits.ts";
+import type { CallNode } from "../connection/call-node.ts";
+import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.ts";
+import { ImageService } from "../proto/machine/image_pb.ts";
+import { MachineService } from "../proto/machine/machine_pb.ts";
+import { TimeService } from "../proto/time/time_pb.ts";
+import { hostnameCall } from "./node-calls.ts";
+import type { ApiCall } from "./query-node.ts";
+import { queryOrThrow } from "./read-components.ts";
+
+interface Question {
+  /** Completes "Cannot …". */
+  readonly action: string;
+  readonly neededRole: string;
+  readonly send: (transport: Transport, options: CallOptions) => Promise<unknown>;
+  /** Tells whether the node's error reports an answer of the other host. */
+  readonly isAnswer: (error: ConnectError) => boolean;
+}
+
+/** Creates the calls that test a node's nameservers, time servers and registries. */
+export function createOutboundProbe(call: CallNode, { callMs, outboundMs }: CallLimits): OutboundProbe {
+  const ask = (node: Node, question: Question, { signal }: Abortable) => {
+    const options = { call, neededRole: question.neededRole, nodeMs: callMs, signal };
+    return queryOrThrow(node, (callApi) => callApi(toCall(question, outboundMs)), options);
+  };
+
+  return {
+    reachesNameserver: (node, abortable) => ask(node, nameQuestion(), abortable),
+    reachesTimeServer: (node, server, abortable) => ask(node, timeQuestion(server), abortable),
+    reachesRegistry: (node, repository, abortable) => ask(node, registryQuestion(repository), abortable),
+  };
+}
+
+/** With these codes, Talos passes on how its own call has ended. The others are about our call to the node. */
+const outcomeCodes: readonly Code[] = [Code.Unknown, Code.Internal, Code.NotFound];
+
+function toCall({ action, send, isAnswer }: Question, outboundMs: number): ApiCall<boolean> {
+  return {
+    action,
+    run: async (transport, options, sessions) => {
+      try {
+        await send(transport, { ...options, timeoutMs: outboundMs });
+        return true;
+      } catch (error) {
+        if (!(error instanceof ConnectError)) throw error;
+        if (error.metadata.has("grpc-status") && outcomeCodes.includes(error.code)) return isAnswer(error);
+        if (error.code !== Code.DeadlineExceeded) throw error;
+
+        // The silence is the other host's only if the node itself still answers.
+        await hostnameCall.run(transport, options, sessions);
+        return false;
+      }
+    },
+  };
+}
+
+function timeQuestion(server: string): Question {
+  return {
+    action: "ask a time server",
+    neededRole: "os:reader",
+    send: (transport, options) => createClient(TimeService, transport).timeCheck({ server }, options),
+    // That is how a server tells a client to ask less often.
+    isAnswer: ({ rawMessage }) => /kiss of death/i.test(rawMessage),
+  };
+}
+
+/**
+ * Talos has no call that only resolves a name, but it resolves that of a time server.
+ * If the upstreams of its host DNS are dead, that answers SERVFAIL, which Go reports as "server misbehaving".
+ */
+function nameQuestion(): Question {
+  return {
+    // The last dot keeps the search domains out.
+    ...timeQuestion(`${randomUUID()}.example.com.`),
+    action: "ask a nameserver",
+    // Some nameservers make up an address for every name. Then the error is about the time, not about the lookup.
+    isAnswer: ({ rawMessage }) => /no such host/.test(rawMessage) || !/\blookup /.test(rawMessage),
+  };
+}
+
+function registryQuestion(repository: string): Question {
+  return {
+    action: "ask a registry",
+    neededRole: "os:operator",
+    send: (transport, options) => pull(`${repository}:talos-chatops-probe-${randomUUID()}`, transport, options),
+    isAnswer: ({ code }) => code === Code.NotFound,
+  };
+}
+
+/** Tries the older method first, because every supported version has it. Talos has announced to remove it. */
+async function pull(image: string, transport: Transport, options: CallOptions): Promise<void> {
+  const namespace = ContainerdNamespace.NS_CRI;
+  try {
+    await createClient(MachineService, transport).imagePull({ namespace, reference: image }, options);
+  } catch (error) {
+    if (ConnectError.from(error).code !== Code.Unimplemented) throw error;
+
+    const request = { containerd: { driver: ContainerDriver.CRI, namespace }, imageRef: image };
+    // The error comes in place of the first response.
+    for await (const _ of createClient(ImageService, transport).pull(request, options)) break;
+  }
+}
