@@ -17,8 +17,8 @@ export interface Probe {
   readonly needsOtherHost?: true;
   /** It comes back only when a program has started, which can take minutes. */
   readonly isSlow?: true;
-  /** It fails in many healthy clusters, so it means something only if it has worked before. */
-  readonly needsBaseline?: true;
+  /** A cluster may be healthy without it, such as one without a route to the internet. */
+  readonly isOptional?: true;
   /** The runner calls the node's own API server for it. Not every runner has a route there. */
   readonly needsRoute?: true;
   /** With one of these consents, a change may take the ability away. */

@@ -24,7 +24,7 @@ export const apiClients: Probe = {
 export const kubeletRoute: Probe = {
   seen: "The API server reaches the node's kubelet, as `kubectl logs` needs it",
   isSlow: true,
-  needsBaseline: true,
+  isOptional: true,
   describeLoss: () => "the API server cannot reach its kubelet",
   test: async ({ facts: { kubernetesName }, pods, kubernetes, signal }) => {
     if (kubernetesName === undefined) return { state: "gone" };

@@ -12,7 +12,7 @@ const onControlPlane = ({ node }: AbilitySource) => (node.role === "controlplane
 export const endpoint: Probe = {
   seen: "The cluster's endpoint answers the runner",
   needsOtherHost: true,
-  needsBaseline: true,
+  isOptional: true,
   consents: ["control-plane", "identity", "network"],
   subjects: onControlPlane,
   describeLoss: () => "the cluster's endpoint doesn't answer",

@@ -7,6 +7,7 @@ import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
 export const names: Probe = {
   seen: "A nameserver answers the node",
   needsOtherHost: true,
+  isOptional: true,
   describeLoss: () => "it can't resolve names",
   test: async ({ node, nodes, signal }) => toOutcome(await nodes.reachesNameserver(node, { signal })),
 };
@@ -17,6 +18,7 @@ const maxRegistries = 5;
 export const registries: Probe = {
   seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
   needsOtherHost: true,
+  isOptional: true,
   subjects: listRepositories,
   describeLoss: (repository) => `it can't pull images from ${hostOf(repository)}`,
   test: async ({ node, nodes, signal }, repository) =>
@@ -49,6 +51,7 @@ const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), us
 export const time: Probe = {
   seen: "One of its time servers answers the node",
   needsOtherHost: true,
+  isOptional: true,
   describeLoss: () => "none of its time servers answers",
   test: async (source) => {
     const { node, nodes, signal } = source;

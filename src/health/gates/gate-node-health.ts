@@ -27,6 +27,19 @@ export function gateUnlistedNodes(observation: ClusterObservation): readonly Gat
   return [{ code: "node_not_ready", severity: "warning", message, evidence }];
 }
 
+/** Warns of nodes that are short of something. They stay Ready, but evict pods and accept no new ones. */
+export function gatePressure({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
+  return nodes.flatMap((observed): readonly GateFinding[] => {
+    const { name } = observed.node;
+    const pressure = findKubernetesNode(observed, kubernetes)?.pressure;
+    if (pressure === undefined) return [];
+
+    const message = `${name} reports ${pressure.join(" and ")}, so it may evict pods`;
+    const hint = "See what it lacks with `kubectl describe node`.";
+    return [{ code: "node_pressure", severity: "warning", message, evidence: [], hint, node: name }];
+  });
+}
+
 function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["kubernetes"]): readonly GateFinding[] {
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
   const { node, reading } = withMirrorPods(observed, kubernetes);

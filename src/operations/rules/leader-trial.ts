@@ -3,19 +3,19 @@
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { ElectedComponent, LeaderLease } from "../../health/probes.ts";
-import type { PlannedTask } from "../state/planned-task.ts";
+import type { Component } from "../../talos/images/kubernetes-images.ts";
 import { acceptsAll } from "./obstacles.ts";
 import type { Loss } from "./whose-fault.ts";
 
 const elected: readonly ElectedComponent[] = ["kube-controller-manager", "kube-scheduler"];
 
-/** Lists the components that have to lead if this task is the first of its kind. Without a watch, none has. */
+/** Lists the components that have to lead on the first node with a change that restarts these. Without a watch, none has. */
 export function findLeaders(
-  { restarts = [], unchanged }: Pick<PlannedTask, "restarts" | "unchanged">,
+  restarts: readonly Component[] = [],
   settings: OperationSettings,
   consents: Pick<Consents, "allow">,
 ): readonly ElectedComponent[] {
-  if (unchanged || settings.stabilizationSeconds === 0 || acceptsAll(["ability_lost"], consents)) return [];
+  if (settings.stabilizationSeconds === 0 || acceptsAll(["ability_lost"], consents)) return [];
   return elected.filter((component) => restarts.includes(component));
 }
 

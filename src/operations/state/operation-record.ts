@@ -2,6 +2,7 @@
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { EffectBaseline } from "../../health/effects/judge-mismatches.ts";
+import type { ElectedComponent } from "../../health/probes.ts";
 import type { NodeState, OperationState, StepName } from "./operation.ts";
 
 export interface OperationRecord {
@@ -142,6 +143,8 @@ export interface Baseline {
   readonly effects?: EffectBaseline;
   /** The keys of the probes that it has passed, and when, in Unix milliseconds. */
   readonly abilities?: { readonly keys: readonly string[]; readonly at: number };
+  /** These components of the node have to lead before it is verified. */
+  readonly mustLead?: readonly ElectedComponent[];
 }
 
 /** A node has one of these: the config that is being sent, one that is staged, or the one before them. */

@@ -198,6 +198,8 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   topology_key_unknown: "no Node has the topology label",
   workers_unavailable: "too many workers are down",
   workloads_not_ready: "workloads aren't ready after the change",
+  node_pressure: "a node is short of memory, disk space or process ids",
+  probe_failed: "a node fails a probe",
   leader_election: "the operation starts leader elections",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes",
 };

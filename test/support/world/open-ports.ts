@@ -35,6 +35,7 @@ import { tryParseSchematic } from "../../../src/talos/schematic/parse-schematic.
 import { makeSnapshot } from "../snapshot.ts";
 import { jobControl } from "./job-ports.ts";
 import { configured, inspectMachine, machineControl } from "./machine-ports.ts";
+import type { Skill } from "./node-work.ts";
 import {
   imagesIn,
   type Process,
@@ -103,6 +104,10 @@ export function openPorts(world: World, process: Process): WorldPorts {
       world.watch.change(world.nodes.find(isTarget)?.node.name);
       return done;
     });
+  const can =
+    (skill: Skill) =>
+    ({ name }: Node) =>
+      read(() => !world.work.lacks(world.at(name), skill));
   return {
     nodes: {
       access: { endpoints: ["10.0.0.1"], roles: ["os:admin"], daysLeft: 300 },
@@ -117,12 +122,16 @@ export function openPorts(world: World, process: Process): WorldPorts {
       components: (node) => read(() => ({ images: configuredImages(world.at(node.name)), commands: world.commands })),
       logTail: (node, { name }) => read(() => [...crashLog(world.at(node.name).config, name), ...world.logLines]),
       controllers: (node) => read(() => failingControllers(world, world.at(node.name))),
-      resources: (node, { type }) => read(() => world.talosResources(world.at(node.name), type)),
+      resources: (node, { type }) =>
+        read(() => [
+          ...world.talosResources(world.at(node.name), type),
+          ...world.work.resourcesOf(world.at(node.name), type),
+        ]),
       endpointsOf: () => read(() => ({ own: [], hasSilent: false })),
       acceptsConnection: ({ name }) => read(() => !world.isCutOff(name)),
-      reachesNameserver: () => read(() => true),
-      reachesTimeServer: () => read(() => true),
-      reachesRegistry: () => read(() => true),
+      reachesNameserver: can("names"),
+      reachesTimeServer: can("time"),
+      reachesRegistry: can("registry"),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },
     machines: {
@@ -144,8 +153,12 @@ export function openPorts(world: World, process: Process): WorldPorts {
         read(() => (world.nodes.some((one) => one.node.name === name && one.isKubeletUnreadable) ? undefined : "ok")),
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
       reachesEndpoint: () => read(() => world.hasApi),
-      admits: () => read(() => true),
-      leaderLease: () => read(() => undefined),
+      admits: can("api-clients"),
+      leaderLease: (component) =>
+        read(() => {
+          if (world.hasApi) return world.work.leaseOf(component);
+          throw failure("kubernetes_unreachable", "no API server answers");
+        }),
       // The world has no labels from a config, so there is no Node to compare them with.
       resources: (query) => read(() => (query.kind === "Node" && query.name ? [] : world.resources(query))),
       ...objectProbe(world, read),
@@ -229,7 +242,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     install: one.install,
     fallbackPending: one.fallback === "loaded",
     stagedConfig: one.staged !== undefined,
-    virtualAddresses: [],
+    virtualAddresses: world.work.virtualAddressesOf(one),
     sideroLink: one.sideroLink,
     reachesApi: one.node.role === "controlplane" ? world.nodes.some(listensForApi) : undefined,
     ...(isRunning &&
@@ -303,7 +316,7 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
         ),
       pods: world.nodes
         .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
-        .flatMap((one) => [...one.pods, ...componentPods(one, world.proxy.imageOn(one))]),
+        .flatMap((one) => [...world.work.podsOn(one), ...componentPods(one, world.proxy.imageOn(one))]),
       budgets: only === undefined ? world.currentBudgets : [],
       upgraders: only === undefined ? world.upgraders : undefined,
     },
@@ -553,7 +566,7 @@ function kubernetesControl(world: World, write: Write, read: Read): Omit<Kuberne
           if (one.cordon !== "other") one.cordon = undefined;
         }),
       ),
-    startElection: async () => undefined,
+    startElection: (component) => write(`elect ${component}`, () => ask(() => world.work.startElection(component))),
     kubeconfig: () => read(() => ask(() => ({ text: "", server: "https://vip", endpoint: "https://vip" }))),
     volumesOn: (name) => read(() => ask(() => world.at(name).volumes)),
     podsOn: (name) =>

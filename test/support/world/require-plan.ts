@@ -119,6 +119,7 @@ function kubernetesWrites(world: World): Writes<KubernetesControl> {
     readObject: nothing,
     removeObject: (object) =>
       object.kind === "Node" ? { method: "DeleteNode", node: object.name } : { method: "DeleteObject", object },
+    startElection: (name) => ({ method: "PutObject", object: { kind: "Lease", namespace: "kube-system", name } }),
     uncordon: (node) => ({ method: "Uncordon", node }),
     volumesOn: nothing,
   };

@@ -29,6 +29,7 @@ import type { OperationRecord } from "../../../src/operations/state/operation-re
 import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
 import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import type { Role } from "../../../src/talos/role.ts";
+import { NodeWork } from "./node-work.ts";
 import { ProxyPods } from "./proxy-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
@@ -225,6 +226,7 @@ export class World {
   readonly objects = new Map<string, ManifestObject>();
   /** The kube-proxy pods, which follow their DaemonSet. */
   readonly proxy: ProxyPods;
+  readonly work = new NodeWork(this);
   /** What the settings allow. A scene sets it. */
   limit = { workers: 1, hasZones: false };
   /** The most workers that operations had down at once. */
@@ -720,8 +722,9 @@ function pod(node: string, name: string, owner = "ReplicaSet"): KubernetesPod {
     ready: true,
     labels: {},
     owner,
+    ownerName: name,
     mirror: false,
     deleting: false,
-    images: {},
+    images: { [name]: `registry.example.com/${name}:1` },
   };
 }

@@ -19,6 +19,7 @@ const baselineSchema = z.object({
   servedApi: z.optional(z.boolean()),
   endpoints: z.optional(z.array(z.string())),
   abilities: z.optional(z.object({ keys: z.array(z.string()), at: z.number() })),
+  mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
   effects: z.optional(
     z.object({ names: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),
   ),

@@ -61,7 +61,7 @@ export async function withCommonGates(
     ...gateFirewall(plan, inputs),
     ...(await gateRefusedConfigs(plan, inputs, ports)),
     ...gateUnverified(plan),
-    ...gateElections(plan, spec.cluster.operations),
+    ...gateElections(plan, spec.cluster.operations, spec.previous ?? found),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),

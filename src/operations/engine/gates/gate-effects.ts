@@ -1,4 +1,5 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
+
 import type { OperationSettings } from "../../../desired/cluster/cluster.ts";
 import { effectTable } from "../../../diff/effects.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
@@ -6,6 +7,7 @@ import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.t
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { findLeaders } from "../../rules/leader-trial.ts";
+import { baselineOf, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan, PlanInputs } from "../planning/executable-plan.ts";
 import type { PreparePorts } from "../planning/operation-spec.ts";
@@ -25,14 +27,18 @@ export function gateUnverified({ passes = [] }: ExecutablePlan): readonly GateFi
 export function gateElections(
   { passes = [], nodes, intent }: ExecutablePlan,
   settings: OperationSettings,
+  unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const tasks = passes.flatMap((pass) => pass.tasks);
-  const leaders = new Set(tasks.flatMap((task) => findLeaders(task, settings, intent.consents)));
-  if (leaders.size === 0 || nodes.filter(({ role }) => role === "controlplane").length < 2) return [];
+  const planned = passes.flatMap(({ tasks }) =>
+    tasks.flatMap(({ unchanged, restarts = [] }) => (unchanged ? [] : restarts)),
+  );
+  const inherited = unfinished?.nodes.flatMap((entry) => baselineOf(entry)?.mustLead ?? []) ?? [];
+  const leaders = findLeaders([...planned, ...inherited], settings, intent.consents);
+  if (leaders.length === 0 || nodes.filter(({ role }) => role === "controlplane").length < 2) return [];
 
-  const message = `The changed ${[...leaders].join(" and ")} must lead on the first node, so the operation starts elections`;
+  const message = `The changed ${leaders.join(" and ")} must lead on the first node, so the operation starts elections`;
   const evidence = [
-    ...[...leaders].map((name) => `writes to the Lease kube-system/${name}`),
+    ...leaders.map((name) => `writes to the Lease kube-system/${name}`),
     "each election restarts the leader, and pauses its work for about 15 seconds",
   ];
   return [{ code: "leader_election", severity: "warning", message, evidence }];

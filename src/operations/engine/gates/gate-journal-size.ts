@@ -14,6 +14,9 @@ type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds"> & { readonly inte
 /** For the approval, the signature and the reasons of failures. */
 const reserveBytes = 16 * 1024;
 
+/** Mostly DaemonSets and registries, which are the same on all nodes. */
+const typicalAbilities = Array.from({ length: 16 }, (_, index) => sha256(`ability ${index}`).slice(0, 40));
+
 /** Reports a plan whose journal wouldn't fit if it held everything about every node at once. */
 export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
   const json = JSON.stringify(fullestRecord(plan));
@@ -70,6 +73,7 @@ function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined
         extensions: facts?.extensions.map((extension) => extension.name),
         symptoms: [],
         passedChecks: true,
+        abilities: { keys: typicalAbilities, at: time("probed") },
       },
     },
     verified: true,

@@ -18,7 +18,9 @@ import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView }
 import { apiSeconds, poll, readUntilSure, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
+import { findLeaders } from "../../rules/leader-trial.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
+import type { ChangeAction } from "../../rules/rollout.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
 
@@ -27,7 +29,12 @@ import { mismatchSourceOf } from "../../steps/verify-effects.ts";
  *
  * @returns with it, the active config if the work can be reverted. It has secrets, so the baseline has only its hash.
  */
-export async function readBaseline(task: NodeTask, view: NodeView, passedChecks: boolean, execution: Execution) {
+export async function readBaseline(
+  task: NodeTask,
+  view: NodeView,
+  { passedChecks, isFirst }: ChangeAction,
+  execution: Execution,
+) {
   const { node, leavesEtcd } = task.intent;
   const facts = factsOf(node, view.reading);
   const live = task.revertible ? await readLive({ ...execution, node }) : undefined;
@@ -49,6 +56,7 @@ export async function readBaseline(task: NodeTask, view: NodeView, passedChecks:
   const isWorking = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
     isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
+  const leaders = isFirst ? findLeaders(task.restarts, execution.cluster.operations, execution.intent.consents) : [];
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
     system,
@@ -59,6 +67,7 @@ export async function readBaseline(task: NodeTask, view: NodeView, passedChecks:
     passedChecks,
     servedApi: servesApi,
     abilities,
+    mustLead: leaders.length > 0 ? leaders : undefined,
     endpoints,
     effects,
   };

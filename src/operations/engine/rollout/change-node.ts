@@ -87,7 +87,8 @@ function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster
 }
 
 /** Notes the change in the journal, which stores it with the node's first write. */
-async function begin({ node: name, task, view, status, change, passedChecks }: NodeChange, execution: Execution) {
+async function begin(action: NodeChange, execution: Execution) {
+  const { node: name, task, view, status, change } = action;
   const { journal, waysBack } = execution;
   if (status === "done") return;
 
@@ -95,7 +96,7 @@ async function begin({ node: name, task, view, status, change, passedChecks }: N
   if (status === "started" || !takesEffect(task))
     return journal.note(name, { phase: { ...open, kind: "changing", change }, verifiedBoot: undefined });
 
-  const { before, config } = await readBaseline(task, view, passedChecks, execution);
+  const { before, config } = await readBaseline(task, view, action, execution);
   journal.note(name, { phase: { kind: "changing", change, before }, verifiedBoot: undefined });
   waysBack.set(name, { task, config });
 }
@@ -162,15 +163,14 @@ async function explain(error: unknown, context: NodeContext, { journal }: Execut
 }
 
 function noteEnd(
-  { node: name, task, view, status, change }: NodeChange,
+  { node: name, view, status, change }: NodeChange,
   result: Pick<NodeRecord, "verified" | "verifiedBoot">,
   execution: Execution,
 ): void {
   const { journal, progress } = execution;
   const before = baselineOf(journal.entry(name));
   const state = status === "done" && view.started === undefined ? "unchanged" : "done";
-  // A control plane node that had the change before an interruption hasn't shown all that the first one has to.
-  if (change !== undefined && (task.intent.node.role === "worker" || !task.unchanged)) journal.countVerified(change);
+  if (change !== undefined) journal.countVerified(change);
 
   const phase = result.verified && before ? ({ kind: "stable", before } as const) : ({ kind: state } as const);
   journal.note(name, before ? { phase, ...result } : { phase });

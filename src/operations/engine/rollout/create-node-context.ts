@@ -127,7 +127,7 @@ export function createNodeContext(
 
 function verifyChange(context: NodeContext, options: Verification | undefined, isFirst: boolean, execution: Execution) {
   const { node, task, before, limits } = context;
-  const leaders = isFirst ? findLeaders(task, limits, execution.intent.consents) : [];
+  const leaders = findLeaders(before?.mustLead, limits, execution.intent.consents);
   const watchers = leaders.map((component) => watchLeader(node, component, execution));
   const findNonLeaders: FindLosses = async (facts) => (await Promise.all(watchers.map((find) => find(facts)))).flat();
 

@@ -1,0 +1,109 @@
+/** What the nodes of a world do for the cluster. A node that lacks one of these looks healthy all the same. */
+import type { KubernetesPod } from "../../../src/health/observation.ts";
+import type { ElectedComponent, LeaderLease, TalosResource } from "../../../src/health/probes.ts";
+import { isRunning, type World, type WorldNode } from "./world.ts";
+
+/** `agent` and `app` are its pods. A node that lacks a component crashes it as soon as that leads. */
+export type Skill = "agent" | "api-clients" | "app" | "names" | "registry" | "time" | "virtual-ip" | ElectedComponent;
+
+/** The time in which one instance holds a Lease. */
+interface Term {
+  readonly holder: string;
+  readonly one?: WorldNode;
+  /** What runs the component. Another value is another process. */
+  readonly process?: string;
+  readonly from: number;
+  endedAt?: number;
+}
+
+const leaseMs = 15_000;
+const crashMs = 2_000;
+
+export class NodeWork {
+  lacks: (one: WorldNode, skill: Skill) => boolean = () => false;
+  /** The version of the DaemonSet `agent` that a node's pod has. */
+  agentRevision: (one: WorldNode) => string = () => "1";
+  readonly #world: World;
+  readonly #terms = new Map<ElectedComponent, Term>();
+  /** By pod: when it was first seen not ready. */
+  readonly #downSince = new Map<string, number>();
+  #random = 7;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  podsOn(one: WorldNode): readonly KubernetesPod[] {
+    return one.pods.map((pod) => {
+      if (pod.ownerName !== "agent" && pod.ownerName !== "app") return pod;
+      const revision = pod.ownerName === "agent" ? { "controller-revision-hash": this.agentRevision(one) } : undefined;
+      const current = { ...pod, labels: { ...pod.labels, ...revision } };
+
+      if (!this.lacks(one, pod.ownerName)) this.#downSince.delete(pod.uid);
+      else if (!this.#downSince.has(pod.uid)) this.#downSince.set(pod.uid, this.#world.time.now());
+      const readyChangedAt = this.#downSince.get(pod.uid);
+      return readyChangedAt === undefined ? current : { ...current, ready: false, readyChangedAt };
+    });
+  }
+
+  /** The first node that can hold a virtual IP does. */
+  virtualAddressesOf(one: WorldNode): readonly string[] {
+    const holder = one.node.role === "controlplane" && this.#world.nodes.find((any) => this.#candidacyOf(any));
+    return holder === one ? [this.#candidacyOf(one) ?? ""] : [];
+  }
+
+  resourcesOf(one: WorldNode, type: string): readonly TalosResource[] {
+    const resource = (id: string, spec: object) => [{ id, version: "1", spec }];
+    if (type.startsWith("TimeServerStatuses")) return resource("timeservers", { timeServers: ["time.example.com"] });
+
+    const ip = /^(OperatorSpecs|LinkStatuses)/.test(type) ? this.#candidacyOf(one) : undefined;
+    return ip === undefined ? [] : resource("eth0", { linkName: "eth0", vip: { ip }, operationalState: "up" });
+  }
+
+  #candidacyOf(one: WorldNode): string | undefined {
+    if (one.phase !== "running" || one.node.role !== "controlplane") return undefined;
+    const address = /kind: Layer2VIPConfig\nname: (\S+)/.exec(String(one.config))?.[1];
+    return address && !this.lacks(one, "virtual-ip") ? address : undefined;
+  }
+
+  /** Undefined if no node runs the component. */
+  leaseOf(component: ElectedComponent): LeaderLease | undefined {
+    const now = this.#world.time.now();
+    let term = this.#terms.get(component);
+    if (term !== undefined) term.endedAt ??= this.#endOf(term, component);
+    if (term === undefined || now >= (term.endedAt ?? now) + leaseMs) term = this.#elect(component, term) ?? term;
+    return term && { holder: term.holder, renewedAt: String(Math.floor((term.endedAt ?? now) / 2000)) };
+  }
+
+  startElection(component: ElectedComponent): void {
+    const now = this.#world.time.now();
+    const { one } = this.#terms.get(component) ?? {};
+    this.#terms.set(component, { holder: "talos-chatops", one, from: now, endedAt: now });
+  }
+
+  #endOf({ one, process, from }: Term, component: ElectedComponent): number | undefined {
+    const now = this.#world.time.now();
+    if (one === undefined || processOf(one, component) !== process) return now;
+    return this.lacks(one, component) && now >= from + crashMs ? from + crashMs : undefined;
+  }
+
+  /** The last leader has just restarted, so it wins only if it is alone. */
+  #elect(component: ElectedComponent, last: Term | undefined): Term | undefined {
+    const running = this.#world.nodes.filter((one) => processOf(one, component) !== undefined);
+    const candidates = running.length > 1 ? running.filter((one) => one !== last?.one) : running;
+    this.#random = (this.#random * 48_271) % 2_147_483_647;
+    const one = candidates[(this.#random >> 8) % candidates.length];
+    if (one === undefined) return undefined;
+
+    const holder = `${one.hostname ?? one.node.name}_${this.#random}`;
+    const term = { holder, one, process: processOf(one, component), from: this.#world.time.now() };
+    this.#terms.set(component, term);
+    return term;
+  }
+}
+
+function processOf(one: WorldNode, component: ElectedComponent): string | undefined {
+  const running = one.components.get(component);
+  if (running === undefined || one.phase !== "running" || !isRunning(one, component)) return undefined;
+  return `${one.bootTime} ${running.image} ${running.settings}`;
+}
