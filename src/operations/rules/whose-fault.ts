@@ -3,10 +3,8 @@
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Ability, TestedAbility } from "../../health/abilities/probe-node.ts";
 import type { Consents } from "../../health/intent.ts";
-import { hasRebooted } from "../../health/node-state.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { factsIn } from "../../health/observe-cluster.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import { acceptsAll, limitOf } from "./obstacles.ts";
 
@@ -75,15 +73,13 @@ function findOtherCause({ probe, wasReplaced }: TestedAbility, { elsewhere, chan
   return isAlone ? "and no other node shows that the cause is on this node" : undefined;
 }
 
-/** Checks whether another node has rebooted between two observations. That explains a problem, and also its end. */
-export function hasOtherRebooted(changed: string, before: ClusterObservation, now: ClusterObservation): boolean {
-  return now.nodes.some(({ node: { name }, reading }) => {
-    const earlier = factsIn(before, name);
-    return (
-      name !== changed &&
-      reading.kind === "read" &&
-      earlier !== undefined &&
-      hasRebooted(earlier.bootTime, reading.facts.bootTime)
-    );
-  });
+/**
+ * Checks whether another node has rebooted since a change began. That explains a problem, and also its end.
+ * @param changedAt Unix milliseconds
+ */
+export function hasOtherRebooted(changed: Node, changedAt: number, { nodes }: ClusterObservation): boolean {
+  return nodes.some(
+    ({ node, reading }) =>
+      node.name !== changed.name && reading.kind === "read" && reading.facts.bootTime >= Math.floor(changedAt / 1000),
+  );
 }

@@ -50,6 +50,7 @@ function stepsOf(action: Action, { reboots }: Model, state: State): string[] {
       if (action.status === "pending") return [...change, "verify"];
       return [...rest, baselineOf(entry) ? "verify" : "end"];
     case "revert":
+    case "undo":
       return ["note revert", ...(hasChange ? change : rest), "verify"];
     case "watch":
       return ["verify"];

@@ -235,7 +235,12 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     unmetConditions: [],
     bootTime: one.bootTime,
     services: [
-      { id: "kubelet", state: hasKubelet ? "Running" : "Waiting", healthy: hasKubelet },
+      {
+        id: "kubelet",
+        state: hasKubelet ? "Running" : "Waiting",
+        healthy: hasKubelet,
+        failedStarts: world.failedStarts,
+      },
       ...(one.memberId ? [{ id: "etcd", state: one.etcdData ? "Running" : "Preparing", healthy: isMember }] : []),
     ],
     bootId: String(one.bootTime),

@@ -257,6 +257,8 @@ export class World {
   controllers: (one: WorldNode) => readonly ControllerFailure[] = () => [];
   /** A node's resources of one type. Default: none, so that everything is in effect. */
   talosResources: (one: WorldNode, type: string) => readonly TalosResource[] = () => [];
+  /** How often a broken kubelet has exited right after its start. Default: it hangs instead. */
+  failedStarts: number | undefined;
   /** Lines that every log ends with. */
   logLines: readonly string[] = [];
   /** Called when a node tries a config. */

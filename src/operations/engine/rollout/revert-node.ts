@@ -132,7 +132,7 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
 const healSeconds = 60;
 
 async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
-  const { node, observation } = view;
+  const { node } = view;
   const findLosses = watchAbilities(node, before, execution);
   const hasAllBack = async () => {
     const reading = await execution.ports.probes.nodes.observe(node, execution);
@@ -147,7 +147,7 @@ async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | unde
     if (error instanceof UserError) return false;
     throw error;
   }
-  return !hasOtherRebooted(node.name, observation, await execution.observer.all());
+  return !hasOtherRebooted(node, before?.abilities?.at ?? 0, await execution.observer.all());
 }
 
 /**

@@ -1,0 +1,264 @@
+/** What worked before a change still works after it. In these tests, every node looks healthy all the time. */
+import { describe, expect, it } from "vitest";
+import type { OperationResult } from "../../src/operations/operate.ts";
+import type { Skill } from "../support/world/node-work.ts";
+import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
+import type { World, WorldNode } from "../support/world/world.ts";
+
+const three = ["m1", "m2", "m3"].map((name) => ({ name, role: "controlplane" as const }));
+const virtualIp = "---\napiVersion: v1alpha1\nkind: Layer2VIPConfig\nname: 10.0.0.100\nlink: eth0\n";
+const sysctl = syncing({}, { machine: needsNoReboot });
+const upgrade = syncing({}, { talos: "v1.13.9" });
+const newFlag = {
+  ...sysctl,
+  desired: versionedConfig().replace("  controllerManager:\n", "$&    extraArgs: { new-flag: x }\n"),
+};
+
+const hasChange = ({ config, runs }: WorldNode) =>
+  /max_map_count|needs-reboot|new-flag|v1\.34\.2/.test(String(config)) || runs.version === "v1.13.9";
+const changedIn = ({ nodes }: World) => nodes.filter(hasChange).map(({ node }) => node.name);
+const writesIn = ({ log }: World, kind: string) => log.filter((line) => line.startsWith(kind));
+const outcomeOf = (result: OperationResult | undefined) => result?.progress.reason?.code ?? result?.progress.state;
+const statesOf = (result: OperationResult | undefined) => result?.progress.nodes.map(({ state }) => state).sort();
+
+/** A cluster whose nodes lack a skill while the condition holds. */
+async function lacking(
+  options: SceneOptions,
+  skill: Skill,
+  when: (one: WorldNode, world: World) => boolean = hasChange,
+) {
+  const scene = await operateScene({ nodes: three, ...options });
+  scene.world.work.lacks = (one, asked) => asked === skill && when(one, scene.world);
+  return scene;
+}
+
+const hasBegun = (_: WorldNode, world: World) => writesIn(world, "apply-").length > 0 || changedIn(world).length > 0;
+
+describe("a change that takes something away", () => {
+  it.each(["agent", "api-clients", "names", "registry", "time", "virtual-ip"] as const)(
+    "is reverted on the first node: %s",
+    async (skill) => {
+      const { world, operate } = await lacking(syncing({ documents: virtualIp }, { machine: needsNoReboot }), skill);
+      const result = await operate("sync");
+
+      expect(outcomeOf(result)).toBe("canary_failed");
+      expect(statesOf(result)).toEqual(["failed", "not-started", "not-started"]);
+      expect(changedIn(world)).toEqual([]);
+    },
+  );
+
+  it.each(["sync", "upgrade all"])("is rolled back by %s if it crashes a DaemonSet", async (command) => {
+    const { world, operate } = await lacking(upgrade, "agent");
+    const result = await operate(command);
+
+    expect(outcomeOf(result)).toBe("canary_failed");
+    expect(result?.progress.reason?.message).toContain("its pod of the DaemonSet default/agent is not ready");
+    expect([writesIn(world, "rollback").length, changedIn(world)]).toEqual([1, []]);
+  });
+
+  it("is rolled back by upgrade if a controller fails with it", async () => {
+    const { world, operate } = await operateScene(upgrade);
+    world.defects = (one) => (hasChange(one) ? [{ part: "controller" }] : []);
+
+    expect(outcomeOf(await operate("upgrade all"))).toBe("canary_failed");
+    expect(changedIn(world)).toEqual([]);
+  });
+
+  it("stops a reboot at the first node", async () => {
+    const { world, operate } = await lacking({}, "agent", (one, { log }) => log.includes(`uncordon ${one.node.name}`));
+
+    expect((await operate("reboot all"))?.progress.state).toBe("failed");
+    expect(writesIn(world, "reboot")).toHaveLength(1);
+  });
+
+  it("goes through with --allow no-effect", async () => {
+    const { operate } = await lacking(sysctl, "names");
+    expect(outcomeOf(await operate("sync --allow no-effect"))).toBe("succeeded");
+  });
+
+  it("only names an app that isn't ready afterwards", async () => {
+    const { operate } = await lacking(sysctl, "app", (one) => hasChange(one) && one.node.name === "m2");
+    const { progress } = (await operate("sync")) ?? {};
+
+    expect(progress?.state).toBe("succeeded");
+    expect(progress?.findings).toMatchObject([
+      { code: "workloads_not_ready", node: "m2", message: expect.stringContaining("default/app") },
+    ]);
+  });
+});
+
+describe("whose fault it is", () => {
+  it.each(["agent", "app", "registry"] as const)("doesn't count what was broken before: %s", async (skill) => {
+    const { operate } = await lacking(sysctl, skill, () => true);
+    const result = await operate("sync");
+    expect([outcomeOf(result), result?.progress.findings]).toEqual(["succeeded", []]);
+  });
+
+  it("waits while a registry is down for every node", async () => {
+    let endsAt = Number.POSITIVE_INFINITY;
+    const { world, operate } = await lacking(
+      sysctl,
+      "registry",
+      (one, all) => hasBegun(one, all) && all.time.now() < endsAt,
+    );
+    endsAt = world.time.now() + 240_000;
+
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+    expect(world.time.now()).toBeGreaterThan(endsAt);
+  });
+
+  it("takes a try off and pauses if it stays down, and then tries again", async () => {
+    const scene = await lacking(sysctl, "registry", hasBegun);
+    const paused = await scene.operate("sync");
+
+    expect([paused?.progress.state, changedIn(scene.world)]).toEqual(["paused", []]);
+    expect(statesOf(paused)).toEqual(["not-started", "not-started", "not-started"]);
+    expect(outcomeOf(await scene.continue())).toBe("succeeded");
+    expect(changedIn(scene.world)).toHaveLength(3);
+  });
+
+  it("pauses an upgrade without a rollback, and starts no other node", async () => {
+    const scene = await lacking(upgrade, "registry", hasBegun);
+
+    expect((await scene.operate("sync"))?.progress.state).toBe("paused");
+    expect((await scene.continue())?.progress.state).toBe("paused");
+    expect(changedIn(scene.world)).toHaveLength(1);
+    expect(outcomeOf(await scene.operate("sync --allow no-effect"))).toBe("succeeded");
+  });
+
+  it("blames a change that breaks all nodes, if they heal without it", async () => {
+    const { world, operate } = await lacking(sysctl, "agent", (_, all) => changedIn(all).length > 0);
+
+    expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
+    expect(changedIn(world)).toEqual([]);
+  });
+
+  it("blames a change on the only node, if that heals without it", async () => {
+    const { operate } = await lacking({ ...sysctl, nodes: three.slice(0, 1) }, "names");
+    expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
+  });
+
+  it("doesn't blame the change for a DaemonSet that has got a broken version", async () => {
+    let first: WorldNode | undefined;
+    const { world, operate } = await lacking(sysctl, "agent", (one) => one === first);
+    world.onTry = (one) => {
+      first ??= one;
+    };
+    world.work.agentRevision = (one) => (one === first ? "2" : "1");
+
+    expect((await operate("sync"))?.progress.state).toBe("paused");
+  });
+
+  it.each([
+    { minutes: 3, outcome: "succeeded" },
+    { minutes: 6, outcome: "waiting" },
+    { minutes: 60, outcome: "waiting" },
+  ])("doesn't blame the change for a worker that needs $minutes minutes to reboot", async ({ minutes, outcome }) => {
+    const { world, operate } = await operateScene({ ...sysctl, violations: ["write-before-gate"] });
+    const worker = world.at("w1");
+    world.onTry = () => {
+      world.onTry = () => undefined;
+      Object.assign(worker, { kubeletReady: false, bootTime: Math.floor(world.time.now() / 1000) });
+      world.time.after(minutes * 60_000, () => Object.assign(worker, { kubeletReady: true }));
+    };
+
+    expect(outcomeOf(await operate("apply m1"))).toBe(outcome);
+  });
+});
+
+describe("a controller manager that fails only as the leader", () => {
+  it.each([
+    { options: newFlag, command: "sync" },
+    { options: syncing({}, { kubernetes: "v1.34.2" }), command: "upgrade-k8s" },
+  ])("gets no further than the first node with $command", async ({ options, command }) => {
+    const reached = new Set<string>();
+    const isBad = (one: WorldNode) =>
+      /new-flag|manager:v1\.34\.2/.test(String(one.config)) && !!reached.add(one.node.name);
+    const { world, operate } = await lacking(options, "kube-controller-manager", isBad);
+    const result = await operate(command);
+
+    expect(result?.progress.reason).toMatchObject({
+      code: "canary_failed",
+      message: expect.stringContaining("stops each time that it leads"),
+    });
+    expect([reached.size, world.nodes.filter(isBad)]).toEqual([1, []]);
+  });
+
+  it("is looked for with elections that the plan lists, on the first node only", async () => {
+    const { world, prepare, operate } = await operateScene({ ...newFlag, nodes: three });
+    expect((await prepare("sync")).findings).toMatchObject([{ code: "leader_election" }]);
+
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+    const secondTry = world.log.indexOf(writesIn(world, "apply-try")[1] ?? "");
+    expect(world.log.slice(secondTry).filter((line) => line.startsWith("elect "))).toEqual([]);
+    expect(secondTry).toBeGreaterThan(0);
+  });
+
+  it("needs no election if it is the only one", async () => {
+    const { world, prepare, operate } = await lacking(
+      { ...newFlag, nodes: three.slice(0, 1) },
+      "kube-controller-manager",
+    );
+
+    expect((await prepare("sync")).findings.map(({ code }) => code)).not.toContain("leader_election");
+    expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
+    expect(writesIn(world, "elect ")).toEqual([]);
+  });
+});
+
+describe("a config that fails only on the last node", () => {
+  const isBad = (one: WorldNode) => one.node.name === "m1" && hasChange(one);
+
+  it("comes off every node", async () => {
+    const { world, operate } = await lacking(sysctl, "agent", isBad);
+    const result = await operate("sync");
+
+    expect([outcomeOf(result), changedIn(world)]).toEqual(["canary_failed", []]);
+    expect(statesOf(result)).toEqual(["failed", "reverted", "reverted"]);
+  });
+
+  it("stays where that needs a reboot, and those nodes are named", async () => {
+    const { world, operate } = await lacking(syncing({}, { machine: needsReboot }), "agent", isBad);
+    const result = await operate("sync");
+
+    expect(changedIn(world)).toEqual(["m2", "m3"]);
+    expect(statesOf(result)).toEqual(["failed", "keeps-bad-change", "keeps-bad-change"]);
+    expect(result?.progress.reason?.message).toContain("The change is still on m2, m3");
+  });
+
+  it("stays on a node that someone has changed since", async () => {
+    const isBadAndNoticed = (one: WorldNode, world: World) => {
+      if (!isBad(one)) return false;
+      world.at("m2").config = Buffer.from(`${sysctl.desired}# by hand\n`);
+      return true;
+    };
+    const { world, operate } = await lacking(sysctl, "agent", isBadAndNoticed);
+
+    expect(statesOf(await operate("sync"))).toEqual(["failed", "keeps-bad-change", "reverted"]);
+    expect(changedIn(world)).toEqual(["m2"]);
+  });
+});
+
+describe("the time that a change takes", () => {
+  const secondsFor = async (options: SceneOptions, command: string, prepare = (_: World): void => undefined) => {
+    const { world, operate } = await operateScene({ nodes: three, ...options });
+    prepare(world);
+    const startedAt = world.time.now();
+    const outcome = outcomeOf(await operate(command));
+    return { outcome, seconds: (world.time.now() - startedAt) / 1000 };
+  };
+
+  it("is only the watch for a good config", async () => {
+    expect(await secondsFor(sysctl, "sync")).toEqual({ outcome: "succeeded", seconds: 3 * 45 });
+  });
+
+  it("ends soon if the kubelet exits at each start", async () => {
+    const { outcome, seconds } = await secondsFor(sysctl, "sync", (world) => {
+      world.defects = (one) => (hasChange(one) ? [{ part: "kubelet" }] : []);
+      world.failedStarts = 3;
+    });
+    expect(outcome).toBe("canary_failed");
+    expect(seconds).toBeLessThan(120);
+  });
+});
