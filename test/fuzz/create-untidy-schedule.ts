@@ -96,6 +96,8 @@ export function createUntidySchedule(seed: number) {
   const alwaysRecovers = storage?.warnings.length === 0 && storage.recoverySeconds < limits.storage;
   return {
     ...sampled,
+    /** The check for backups has `guards: reboots`. */
+    guardsReboots: seed % 2 === 0,
     command: `${commands.at(usesSync ? 0 : -1)}${size.controlPlanes === 1 ? " --accept-downtime" : ""}`,
     pool: "maxUnavailable" in size ? size : undefined,
     nodes,
@@ -130,8 +132,9 @@ function operationsOf({ pool, workers, absentSeconds, switchedOff }: UntidySched
   };
 }
 
-function checksOf({ backups, storage }: UntidySchedule) {
-  const backupCheck = { kind: "Backup", expr: 'status.phase != "InProgress"', timeout: `${limits.backup}s` };
+function checksOf({ backups, storage, guardsReboots }: UntidySchedule) {
+  const guards = guardsReboots ? "reboots" : undefined;
+  const backupCheck = { kind: "Backup", expr: 'status.phase != "InProgress"', timeout: `${limits.backup}s`, guards };
   const onFailure = storage?.asksForRevert ? "revert" : undefined;
   const storageCheck = { kind: "Storage", expr: 'status.health == "HEALTH_OK"', onFailure };
   const checks = [...(backups ? [backupCheck] : []), ...(storage ? [storageCheck] : [])];

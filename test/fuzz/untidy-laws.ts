@@ -184,7 +184,13 @@ export class UntidyLaws {
       { trouble: "storage", words: /Storage .*HEALTH_WARN/, seconds: limits.storage },
       { trouble: "unreadable", words: /webhook/, seconds: limits.backup },
     ];
-    return [...others, ...checks.filter(({ trouble }) => !this.#isNoWorse(trouble))];
+    return [...others, ...checks.filter(({ trouble }) => !this.#isNoWorse(trouble) && this.#guardsChange(trouble))];
+  }
+
+  /** A check that guards only reboots never holds up a config without one. */
+  #guardsChange(trouble: Trouble): boolean {
+    const { change, guardsReboots } = this.#schedule;
+    return !(trouble === "backup" && guardsReboots && change === "config");
   }
 
   /** A check that has failed since before the plan doesn't hold up a config without a reboot. */

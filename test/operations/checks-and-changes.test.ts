@@ -249,3 +249,40 @@ describe("a false check", () => {
     expect([state, JSON.stringify([reason, findings]).includes("hunter2")]).toEqual(["paused", false]);
   });
 });
+
+describe("a check that guards only reboots", () => {
+  const backup = check("Backup", { more: "guards: reboots" });
+
+  it.each([
+    ["turns false", withStatus({ ok: false })],
+    ["can't be evaluated", withStatus({})],
+  ])("adds no time to a sysctl if it %s during the first node", async (_, later) => {
+    const { world, operate } = await sceneOf(sysctl, 3, backup);
+    world.resources = () => (having(world, "max_map").length === 0 ? withStatus({ ok: true }) : later);
+    const { state, steps = [], findings } = (await operate("sync workers"))?.progress ?? {};
+    expect([state, steps.filter(({ name }) => name === "wait"), findings]).toEqual(["succeeded", [], []]);
+  });
+
+  it.each([
+    ["a reboot", upgrade, "sync workers"],
+    ["a Kubernetes upgrade", syncing({}, { kubernetes: "v1.34.2" }), "upgrade-k8s --accept-downtime"],
+  ])("holds back %s, as the plan says", async (_, change, command) => {
+    const { world, operate } = await sceneOf(change, 2, backup);
+    world.resources = () => withStatus({ ok: false });
+    const { state, findings } = (await operate(command))?.progress ?? {};
+    expect([state, world.log.filter((line) => /^(apply|reboot)/.test(line))]).toEqual(["paused", []]);
+    expect(findings?.find(({ code }) => code === "check_false")?.hint).toContain("only before it takes a node down");
+  });
+
+  it("isn't in the plan of a sysctl", async () => {
+    const { world, prepare } = await sceneOf(sysctl, 1, backup);
+    world.resources = () => withStatus({ ok: false });
+    expect((await prepare("sync workers")).findings).toEqual([]);
+  });
+
+  it("doesn't count after the last reboot", async () => {
+    const { world, operate } = await sceneOf(upgrade, 2, backup);
+    world.resources = () => withStatus({ ok: boots(world).length < 2 });
+    expect((await operate("sync workers"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
+  });
+});

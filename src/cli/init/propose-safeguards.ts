@@ -84,8 +84,17 @@ function toChecks({ spec }: Upgrade): readonly HealthCheck[] {
 
   return checks.map((check) => {
     const selectsAll = check.name === undefined && check.labelSelector === undefined;
-    return { ...check, expr: check.expr.trim(), timeout, allowEmpty: selectsAll || undefined };
+    const guards = isAboutBackups(check) ? "reboots" : undefined;
+    return { ...check, expr: check.expr.trim(), timeout, allowEmpty: selectsAll || undefined, guards };
   });
+}
+
+/** The API groups of backup tools. Other tools, such as Longhorn and CloudNativePG, have `Backup` in the kind. */
+const backupGroups = /^(volsync\.backube|velero\.io|k8up\.io|kopiur\.[\w.-]+)\//;
+
+/** A backup that is running says nothing about a change, but a reboot would interrupt it. */
+function isAboutBackups({ apiVersion, kind, onFailure }: HealthCheck): boolean {
+  return onFailure !== "revert" && (backupGroups.test(apiVersion) || kind.includes("Backup"));
 }
 
 /** Returns undefined for a check that the settings would refuse, or in which Flux substitutes a variable. */

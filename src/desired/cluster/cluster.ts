@@ -238,7 +238,7 @@ export interface SecretSettings {
   readonly commandEnvironment?: readonly string[];
 }
 
-/** The field names are the same as in tuppr, except for `allowEmpty`. */
+/** The field names are the same as in tuppr, except for `allowEmpty`, `onFailure` and `guards`. */
 export interface HealthCheck {
   readonly apiVersion: string;
   readonly kind: string;
@@ -250,11 +250,13 @@ export interface HealthCheck {
   readonly timeout?: string;
   /** Default: `wait`. */
   readonly onFailure?: "wait" | "revert";
+  /** Default: `all`. */
+  readonly guards?: "all" | "reboots";
   readonly description?: string;
 }
 
 /** A Kubernetes Job that operations run. */
-export interface JobSetting {
+export interface JobSetting extends Pick<HealthCheck, "guards"> {
   readonly file: string;
   readonly when: "check" | "before" | "after";
   readonly timeoutSeconds: number;
@@ -313,4 +315,9 @@ export function hasChecks(cluster: Pick<Cluster, "checks" | "jobs">): boolean {
 /** Lists the clusters that name this one under `after`. */
 export function clustersAfter({ name }: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
   return clusters.filter(({ after }) => after?.includes(name));
+}
+
+/** Checks whether a check judges every change. If not, it only says when a reboot or a Kubernetes upgrade may start. */
+export function guardsAll({ guards }: Pick<HealthCheck, "guards">): boolean {
+  return guards !== "reboots";
 }

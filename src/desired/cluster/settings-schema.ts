@@ -188,6 +188,11 @@ const selector = z.strictObject({
   ),
 });
 
+const guards = optional(
+  z.enum(["all", "reboots"]),
+  "What the check holds back: every change, or only work that takes a node down and Kubernetes upgrades (default: all).",
+);
+
 export const checkSchema = z.strictObject({
   apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
   kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
@@ -204,6 +209,7 @@ export const checkSchema = z.strictObject({
     z.enum(["wait", "revert"]),
     "What happens if the check passed before a change, and keeps failing afterwards: the operation waits, or reverts the change (default: wait).",
   ),
+  guards,
   description: optional(z.string(), "The check's name in reports (default: kind and name)."),
 });
 
@@ -213,6 +219,7 @@ const job = z.strictObject({
     .enum(["check", "before", "after"])
     .check(described("Run it as a check, or before or after an operation that takes a node down.")),
   timeout: optional(duration, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
+  guards,
 });
 
 const approvals = z.strictObject({

@@ -7,7 +7,7 @@ import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import { toPlain } from "../../talos/tree/to-plain.ts";
 import type { JobSetting } from "../cluster/cluster.ts";
 
-export interface KubernetesJob extends Pick<JobSetting, "when" | "timeoutSeconds"> {
+export interface KubernetesJob extends Pick<JobSetting, "when" | "timeoutSeconds" | "guards"> {
   readonly namespace: string;
   /** As in the manifest. Each copy in the cluster gets a suffix. */
   readonly name: string;
@@ -58,7 +58,7 @@ const jobSchema = z.looseObject(
  *
  * @throws UserError `file_missing` or `config_invalid`, with the file and the line
  */
-export function parseJob({ file, text, when, timeoutSeconds }: JobSetting): KubernetesJob {
+export function parseJob({ file, text, when, timeoutSeconds, guards }: JobSetting): KubernetesJob {
   if (text === undefined) {
     throw new UserError(`Cannot read the Job ${file}: there is no such file next to the settings`, {
       code: "file_missing",
@@ -75,7 +75,7 @@ export function parseJob({ file, text, when, timeoutSeconds }: JobSetting): Kube
   const { namespace, name } = manifest.metadata;
   const pod = manifest.spec.template.spec;
   const images = [...(pod.initContainers ?? []), ...pod.containers].map(({ image }) => image);
-  return { when, timeoutSeconds, namespace, name, images: [...new Set(images)], manifest };
+  return { when, timeoutSeconds, guards, namespace, name, images: [...new Set(images)], manifest };
 }
 
 function validate(document: ConfigNode, file: string): KubernetesJob["manifest"] {

@@ -177,7 +177,9 @@ async function completeCluster(
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
-    jobs: raw.jobs && (await Promise.all(raw.jobs.map((job) => readJob(job, files, options)))),
+    jobs:
+      raw.jobs &&
+      (await Promise.all(requireValidJobs(source, name, raw.jobs).map((job) => readJob(job, files, options)))),
     notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
@@ -347,6 +349,14 @@ async function toChecks(
       throw settingsError(source, { path: [...path, "labelSelector"], message, atKey: true });
     }
 
+    if (check.guards === "reboots" && check.onFailure === "revert") {
+      throw settingsError(source, {
+        path: [...path, "guards"],
+        message: "can't be reboots together with onFailure: revert, because such a check doesn't judge a change",
+        hint: "Remove one of the two settings.",
+      });
+    }
+
     const parsed = parseExpression(check.expr);
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
@@ -362,13 +372,24 @@ async function toChecks(
   });
 }
 
+type RawJob = NonNullable<RawCluster["jobs"]>[number];
+
+function requireValidJobs(source: SettingsDocument, cluster: string, jobs: readonly RawJob[]): readonly RawJob[] {
+  const index = jobs.findIndex(({ when, guards }) => guards !== undefined && when !== "check");
+  if (index < 0) return jobs;
+
+  const path = ["clusters", cluster, "jobs", index, "guards"];
+  throw settingsError(source, { path, message: "can only be used with when: check", atKey: true });
+}
+
 /** The manifest is validated only where it is used, so that a broken one doesn't block every command. */
 async function readJob(
-  { file, when, timeout = "" }: NonNullable<RawCluster["jobs"]>[number],
+  { file, when, timeout = "", guards }: RawJob,
   files: RepositoryFiles,
   { signal }: ReadSettingsOptions,
 ): Promise<JobSetting> {
-  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, text: await files.read(file, { signal }) };
+  const text = await files.read(file, { signal });
+  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, guards, text };
 }
 
 function describePosition(line: number | undefined, column: number | undefined): string {

@@ -4,7 +4,7 @@
  *
  * The cluster holds the start of its soak, and an interruption removes it. So a lost record can only cause a delay.
  */
-import { checkJobsOf } from "../../desired/cluster/cluster.ts";
+import { checkJobsOf, guardsAll } from "../../desired/cluster/cluster.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
@@ -93,7 +93,7 @@ async function examine(
   if (record?.state === "failed" && [context.sha, merge?.sha].includes(record.revision)) return failed;
 
   // Only an operation runs the check Jobs, so its journal has their last word.
-  const isUnchecked = checkJobsOf(context.cluster).length > 0 && record?.nodes.some(baselineOf);
+  const isUnchecked = checkJobsOf(context.cluster).some(guardsAll) && record?.nodes.some(baselineOf);
   if (isUnchecked) return { kind: "broken", reason: "has a change that its check Jobs haven't passed" };
   if (record?.owesAfterJobs) return { kind: "broken", reason: "has yet to run its Jobs after an operation" };
 
@@ -113,7 +113,7 @@ async function examineNodes(
   { failure, excused }: { readonly failure: OperationRecord["approval"]; readonly excused: readonly string[] },
   context: OnMergeContext,
 ): Promise<Examination> {
-  const checks = await runChecks(context.cluster.checks, context.ports.access.kubernetes, context);
+  const checks = await runChecks(context.cluster.checks.filter(guardsAll), context.ports.access.kubernetes, context);
   const health = gateCluster(plan.observation).filter(({ node = "" }) => !excused.includes(node));
   const errors = errorsOf([...health, ...checks]);
   if (errors.length > 0) {

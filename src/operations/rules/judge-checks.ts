@@ -1,5 +1,6 @@
 /** Says which of the user's checks hold up which work. */
 
+import { guardsAll } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { type Board, type Glance, idleMembers, type Member } from "./board.ts";
 import { obstacleOf } from "./obstacles.ts";
@@ -31,7 +32,11 @@ const maxKnown = 200;
  * So a check is worse if another object fails, or if `HEALTH_WARN` has become `HEALTH_ERR`.
  */
 export function hashFailures(failed: readonly FailedCheck[]): readonly string[] {
-  return failed.flatMap(hashesOf).slice(0, maxKnown);
+  return failed.filter(judgesChanges).flatMap(hashesOf).slice(0, maxKnown);
+}
+
+function judgesChanges({ check }: FailedCheck): boolean {
+  return guardsAll(check);
 }
 
 function hashesOf({ check, objects }: FailedCheck): readonly string[] {
@@ -46,9 +51,9 @@ function idOf({ apiVersion, kind, name, namespace, labelSelector, expr }: Failed
 /** Lists the checks that are worse than when they last let the operation go on. One that can't be read may be. */
 export function findWorseChecks({ journal: { knownFailures }, seen }: Board): readonly FailedCheck[] {
   const isNew = (hash: string) => knownFailures !== undefined && !knownFailures.includes(hash);
-  return (seen.checks ?? []).filter(
-    (failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew),
-  );
+  return (seen.checks ?? [])
+    .filter(judgesChanges)
+    .filter((failed) => obstacleOf(failed.finding) === "check_unreadable" || hashesOf(failed).some(isNew));
 }
 
 /** Lists the checks with `onFailure: revert` that passed before the latest change, and no longer do. */

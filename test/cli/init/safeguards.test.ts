@@ -64,6 +64,16 @@ describe("proposeSettings() keeps the owner's safeguards", () => {
     expect(cluster?.checks).toMatchObject([pool]);
   });
 
+  test.for([
+    ["volsync.backube/v1alpha1", "ReplicationSource", "reboots"],
+    ["postgresql.cnpg.io/v1", "Backup", "reboots"],
+    ["postgresql.cnpg.io/v1", "Cluster", undefined],
+    ["ceph.rook.io/v1", "CephCluster", undefined],
+  ])("lets only a check for backups guard reboots: %s %s", async ([apiVersion, kind, guards]) => {
+    const { cluster } = await propose({ "apps/os.yaml": tuppr({ healthChecks: [{ ...pool, apiVersion, kind }] }) });
+    expect(cluster?.checks.map((check) => check.guards)).toEqual([guards]);
+  });
+
   test("lists what it can't carry over", async () => {
     const { cluster, losses } = await propose({
       "apps/os.yaml": tuppr({

@@ -33,6 +33,8 @@ describe("toChecks()", () => {
     ["        expr: state.ready == 1", "unknown variable: state (column 1 of the expression)", 8],
     ["        expr: \"'ready'\"", "returns a string", 8],
     ["        expr: status.ready\n        name: web\n        labelSelector: {}", "together with name", 10],
+    ["        expr: 1 == 1\n        guards: reboots\n        onFailure: revert", "together with onFailure", 9],
+    ["        expr: 1 == 1\n    jobs: [{ file: a.yaml, when: after, guards: reboots }]", "with when: check", 9],
     ["        expr: 1 == 1\n        timeout: soon", "duration", 9],
     ["        expr: 1 == 1\n        labelSelector: { matchLabel: {} }", "is an unknown setting", 9],
   ])("refuses %j", async (check, message, line) => {

@@ -67,7 +67,7 @@ export async function withCommonGates(
     ...gateNewerTalos(plan),
     ...(await gateConfigOwner(plan, revision)),
     ...gateAccess(observation.access, observation.nodes),
-    ...failing.map((finding) => gateCheck(finding, plan)),
+    ...failing.map((check) => gateCheck(check, plan)),
   ]);
 }
 

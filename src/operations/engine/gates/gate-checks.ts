@@ -1,47 +1,56 @@
 /** Runs the user's checks for a plan. One that fails never refuses it: the plan says what the operation will do about it. */
-import type { Cluster } from "../../../desired/cluster/cluster.ts";
+import { type Cluster, guardsAll, type HealthCheck } from "../../../desired/cluster/cluster.ts";
 import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
-import { runChecks, skippedChecks } from "../../../health/gates/run-checks.ts";
+import { findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
 import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { meaningOf, obstacleOf } from "../../rules/obstacles.ts";
-import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import { type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
 
-/** Runs the checks once, if the operation changes a node in a rollout. */
+interface FailingCheck {
+  readonly finding: GateFinding;
+  /** Undefined if no check could run. */
+  readonly check?: HealthCheck;
+}
+
+/** Runs the checks that guard the plan's work once, if the operation changes a node in a rollout. */
 export async function findFailingChecks(
-  { prepared, passes = [] }: ExecutablePlan,
-  { checks }: Cluster,
+  plan: ExecutablePlan,
+  cluster: Cluster,
   probe: KubernetesProbe,
   abortable: Abortable,
-): Promise<readonly GateFinding[]> {
+): Promise<readonly FailingCheck[]> {
+  const { prepared, passes = [] } = plan;
   if (passes.length === 0 || prepared.nodes.every(({ unchanged }) => unchanged)) return [];
 
-  const run = (limited: Abortable) => runChecks(checks, probe, limited);
-  return (await unlessEtcdIsDown(Promise.resolve(prepared.observation), run, abortable)) ?? skippedChecks(checks);
+  const checks = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
+  const run = (limited: Abortable) => findFailures(checks, probe, limited);
+  const failures = await unlessEtcdIsDown(Promise.resolve(prepared.observation), run, abortable);
+  return failures ?? skippedChecks(checks).map((finding) => ({ finding }));
 }
 
 /** Turns a failing check into a warning that says what the operation does about it. */
-export function gateCheck(finding: GateFinding, plan: ExecutablePlan): GateFinding {
+export function gateCheck(failing: FailingCheck, plan: ExecutablePlan): GateFinding {
+  const { finding } = failing;
   const { consents } = plan.intent;
   if (meaningOf("check_false", consents) === "accepted") return requireConsent("failing-checks", finding, consents);
 
-  const effect = `${describeEffect(finding, plan)} To go on without the checks, run \`<command> --allow failing-checks\`.`;
+  const effect = `${describeEffect(failing, plan)} To go on without the checks, run \`<command> --allow failing-checks\`.`;
   return { ...asWarning(finding), hint: finding.hint ? `${finding.hint} ${effect}` : effect };
 }
 
-function describeEffect(
-  finding: GateFinding,
-  { intent, undone = [], passes = [], knownFailures }: ExecutablePlan,
-): string {
+function describeEffect({ finding, check }: FailingCheck, plan: ExecutablePlan): string {
+  const { intent, undone = [], knownFailures } = plan;
   const exempt = [...(intent.repairs ?? []), ...undone];
+  if (check !== undefined && !guardsAll(check)) {
+    const exception = exempt.length === 0 ? "" : ` The change of ${exempt.join(", ")} starts anyway.`;
+    return `The operation waits for the check only before it takes a node down or upgrades Kubernetes, and pauses if that takes too long.${exception}`;
+  }
   if (exempt.length > 0)
     return `Changing ${exempt.join(", ")} may fix the check, so that change starts anyway. The other nodes wait until the check passes.`;
 
-  const disrupts = passes.some(
-    ({ tasks, isKubernetes }) => isKubernetes || tasks.some(({ intent }) => intent.disrupts),
-  );
-  if (disrupts || obstacleOf(finding) === "check_unreadable") {
+  if (hasDisruptiveWork(plan) || obstacleOf(finding) === "check_unreadable") {
     return "The operation waits for the check before each node, and pauses if that takes too long.";
   }
   if (knownFailures !== undefined)

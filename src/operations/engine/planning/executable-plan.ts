@@ -143,3 +143,10 @@ function withoutDuplicates(findings: readonly GateFinding[]): readonly GateFindi
   });
   return errorsFirst(unique);
 }
+
+/** Checks whether the plan has work for which every check has to pass: a node goes down, or Kubernetes is upgraded. */
+export function hasDisruptiveWork({ passes = [] }: ExecutablePlan): boolean {
+  return passes.some(({ tasks, isKubernetes }) =>
+    tasks.some(({ intent, unchanged }) => !unchanged && (isKubernetes || intent.disrupts)),
+  );
+}

@@ -1,6 +1,6 @@
 /** Decides which of the user's Kubernetes Jobs an operation runs, and binds the approval to their manifests. */
 
-import type { JobSetting } from "../../../desired/cluster/cluster.ts";
+import { guardsAll, type JobSetting } from "../../../desired/cluster/cluster.ts";
 import { type KubernetesJob, parseJob } from "../../../desired/config/parse-job.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
@@ -8,7 +8,7 @@ import { formatLocation, UserError } from "../../../shared/errors.ts";
 import type { OperationRecord } from "../../state/operation-record.ts";
 import { bindParts } from "./bind-plan.ts";
 import { jobsPart, owedJobsPart } from "./compare-digests.ts";
-import { type ExecutablePlan, replaceFindings } from "./executable-plan.ts";
+import { type ExecutablePlan, hasDisruptiveWork, replaceFindings } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
 import { repairsApi } from "./plan-repair.ts";
 
@@ -50,7 +50,7 @@ export function withJobs(
   const owesAfterJobs = runsAfterJobs && (isOwed || repairsApi(plan));
   const takesNodeDown = isDisruptive(plan);
   const due = { check: needsChecks(plan, spec), before: takesNodeDown, after: takesNodeDown || owesAfterJobs };
-  const wanted = settings.filter(({ when }) => due[when]);
+  const wanted = settings.filter((job) => due[job.when] && (guardsAll(job) || hasDisruptiveWork(plan)));
   const skipped = wanted.filter(({ when }) => given.allow?.includes(consents[when]));
 
   const parsed = wanted.filter((setting) => !skipped.includes(setting)).map(tryParse);

@@ -82,8 +82,8 @@ function noAttempts({ jobs }: Execution): ReadonlyMap<KubernetesJob, Attempts> {
 
 /** A new message would start the wait again, so only the evidence says what changes from one attempt to the next. */
 function toFailure(job: KubernetesJob, { result, pending }: Attempts): Omit<FailedCheck, "seconds"> {
-  const { namespace, name } = job;
-  const check = { apiVersion: "batch/v1", kind: "Job", namespace, name, expr: "the Job passes" };
+  const { namespace, name, guards } = job;
+  const check = { apiVersion: "batch/v1", kind: "Job", namespace, name, expr: "the Job passes", guards };
   const findingOf = (code: GateFinding["code"], state: string, cause: string | undefined): GateFinding => ({
     code,
     severity: "error",
