@@ -22,8 +22,9 @@ export interface ClusterReport {
 /**
  * - `invalid`: the repository doesn't give the node's role and address.
  * - `config-refused`: Talos refuses the config of the kubelet or the control plane, whose old processes still run.
+ * - `keeps-bad-change`: it works with a change that has failed on another node.
  */
-export type ReportedState = LiveState | "config-refused" | "invalid" | "version-skew";
+export type ReportedState = LiveState | "config-refused" | "invalid" | "keeps-bad-change" | "version-skew";
 
 export interface NodeReport {
   readonly name: string;

@@ -44,7 +44,8 @@ export function describeCluster(observation: ClusterObservation, options: Descri
     ...observation.nodes
       .filter(({ node }) => isChosen(node.name))
       .map((observed) => describeNode(observed, observation, members, options.targets?.get(observed.node.name)))
-      .map((node) => withMismatches(withSkew(node, findings), mismatches)),
+      .map((node) => withMismatches(withSkew(node, findings), mismatches))
+      .map((node) => withBadChange(node, findings)),
     ...invalid.filter(({ name }) => isChosen(name)).map(describeInvalid),
   ];
 
@@ -66,6 +67,13 @@ function withSkew(node: NodeReport, findings: readonly GateFinding[]): NodeRepor
   if (skew === undefined) return node;
 
   return withState({ ...node, notes: [...node.notes, ...skew.evidence] }, "version-skew");
+}
+
+function withBadChange(node: NodeReport, findings: readonly GateFinding[]): NodeReport {
+  const kept = findings.find((finding) => finding.code === "node_keeps_bad_change" && finding.node === node.name);
+  if (kept === undefined) return node;
+
+  return withState({ ...node, notes: [...node.notes, `${kept.message}. ${kept.hint}`] }, "keeps-bad-change");
 }
 
 /** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */

@@ -1,5 +1,13 @@
 /** A check must stop a bad change at its first node, and must not cost a good change a revert. */
+import assert from "node:assert/strict";
 import { describe, expect, it } from "vitest";
+import { isLateWarning } from "../../src/operations/state/operation.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { describeEnding } from "../../src/report/notice/describe-ending.ts";
+import { operationJson } from "../../src/report/operation/operation-json.ts";
+import { describeOperation } from "../../src/report/operation/operation-plan.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
+import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { operateOverJobs } from "../support/world/over-jobs.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
@@ -284,5 +292,63 @@ describe("a check that guards only reboots", () => {
     const { world, operate } = await sceneOf(upgrade, 2, backup);
     world.resources = () => withStatus({ ok: boots(world).length < 2 });
     expect((await operate("sync workers"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
+  });
+});
+
+describe("a check that turns false with the last node", () => {
+  const falseAtEnd = (world: World) => () => withStatus({ ok: boots(world).length < 2, phase: "Degraded" });
+
+  it("is a warning in each report, and a notice", async () => {
+    const checks = [check("Ceph", { more: "timeout: 3h" }), check("Gpu")];
+    const { world, operate } = await sceneOf(upgrade, 2, ...checks);
+    world.resources = falseAtEnd(world);
+    const start = world.time.now();
+    const result = await operate("sync workers");
+    assert(result);
+    const { progress, prepared } = result;
+
+    expect([progress.state, world.record]).toEqual(["succeeded", undefined]);
+    expect(world.time.now() - start).toBeLessThan(20 * minute);
+
+    const notice = describeEnding(progress, { reader: inComment });
+    expect(notice).toMatchObject({ event: "warning", code: "check_still_false" });
+    for (const text of [
+      renderTerminalResult(progress, { lines: [] }, { color: false, width: 300 }),
+      renderProgress(progress, { revision: progress.revision, now: 0 }),
+      JSON.stringify(operationJson(progress, describeOperation(prepared, progress.requester, inComment), {})),
+      notice?.text,
+    ]) {
+      expect(text).toMatch(/after the last node.*Ceph.*Gpu/);
+    }
+  });
+
+  it("is no warning if it passes within minutes", async () => {
+    const { world, operate } = await sceneOf(upgrade, 2, check("Ceph"));
+    let backAt: number | undefined;
+    world.resources = () => {
+      if (boots(world).length === 2) backAt ??= world.time.now();
+      return withStatus({ ok: backAt === undefined || world.time.now() > backAt + 4 * minute });
+    };
+    expect((await operate("sync workers"))?.progress).toMatchObject({ state: "succeeded", findings: [] });
+  });
+
+  it("still gets that node reverted if it asks for that", async () => {
+    const { world, operate } = await sceneOf(upgrade, 2, check("Gpu", { more: reverts }));
+    world.resources = falseAtEnd(world);
+    expect([(await operate("sync workers"))?.progress.state, boots(world).at(-1)]).toEqual(["failed", "rollback w2"]);
+  });
+
+  it("still pauses if it can't be evaluated", async () => {
+    const { world, operate } = await sceneOf(upgrade, 2, check("Ceph"));
+    world.resources = () => withStatus(boots(world).length < 2 ? { ok: true } : {});
+    expect((await operate("sync workers"))?.progress.state).toBe("paused");
+  });
+
+  it("still holds back the next round", async () => {
+    const change = syncing({}, { talos: "v1.13.9", kubernetes: "v1.34.2" });
+    const { world, operate } = await sceneOf(change, 1, check("Ceph"));
+    world.resources = falseAtEnd(world);
+    const { state, findings = [] } = (await operate("sync --accept-downtime"))?.progress ?? {};
+    expect([state, findings.filter(isLateWarning), having(world, "v1.34.2")]).toEqual(["paused", [], []]);
   });
 });

@@ -11,6 +11,7 @@ const icons: Readonly<Record<Notice["event"], string>> = {
   started: "🚀",
   succeeded: "✅",
   resolved: "✅",
+  warning: "⚠️",
   failed: "❌",
   paused: "⏸️",
   blocked: "✋",

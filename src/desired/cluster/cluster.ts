@@ -129,6 +129,8 @@ export interface Cluster {
   readonly maintenanceAddresses?: Readonly<Record<string, string>>;
   /** Where the repository's other clusters keep their configs. */
   readonly neighborPaths?: readonly string[];
+  /** Another cluster names this one under `after`. */
+  readonly isAwaited?: boolean;
   readonly factory: string;
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];

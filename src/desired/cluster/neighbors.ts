@@ -1,13 +1,16 @@
 /** In a repository with several clusters, a file that no node reads belongs to the cluster whose files are nearest. */
 
-import type { Cluster } from "./cluster.ts";
+import { type Cluster, clustersAfter } from "./cluster.ts";
 import { listPatches } from "./node-sources.ts";
 
-/** Tells each cluster where the others keep their configs. */
+/** Tells each cluster where the others keep their configs, and whether one of them comes after it. */
 export function withNeighbors(clusters: readonly Cluster[]): readonly Cluster[] {
-  return clusters.map(({ neighborPaths: _, ...cluster }, index) => {
+  return clusters.map(({ neighborPaths: _, isAwaited: __, ...cluster }, index) => {
     const others = clusters.toSpliced(index, 1);
-    return others.length === 0 ? cluster : { ...cluster, neighborPaths: others.flatMap(configPaths) };
+    if (others.length === 0) return cluster;
+
+    const isAwaited = clustersAfter(cluster, others).length > 0 || undefined;
+    return { ...cluster, neighborPaths: others.flatMap(configPaths), isAwaited };
   });
 }
 

@@ -34,6 +34,7 @@ import type {
 } from "./planning/operation-spec.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
 import { listOldConfigs } from "./planning/plan-takeover.ts";
+import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor, withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withRedactedWarnings } from "./redact-logs.ts";
@@ -260,7 +261,9 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
 /** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
 async function executeAndClose(context: OperationContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
-  const result = unlessStopped(await changeCluster(plan, execution), execution);
+  const changed = unlessStopped(await changeCluster(plan, execution), execution);
+  const isSync = plan.prepared.command.name === "sync";
+  const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
   // A pause leaves no cordon.
   const reason = result.state === "paused" ? result.reason : result.reason && withCordons(result.reason, execution);
   const ended = await close({ ...result, reason }, execution.journal, context);

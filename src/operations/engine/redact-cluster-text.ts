@@ -12,7 +12,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { upgradersIn } from "../../health/gates/gate-upgraders.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { NodeProgress, OperationProgress, StepProgress } from "../state/operation.ts";
+import { isLateWarning, type NodeProgress, type OperationProgress, type StepProgress } from "../state/operation.ts";
 import type { OperationPlan } from "./planning/operation-spec.ts";
 
 /** Returns a port whose errors hide config values like a log does. A server can quote both a secret and a guess at it. */
@@ -78,7 +78,14 @@ export function createProgressRedactor({ observation, redactor }: OperationPlan)
     ...redact<NodeProgress>({ ...node, steps: [] }),
     steps: node.steps.map(redactStep),
   }));
-  const redactAll = byIdentity((findings: readonly GateFinding[]) => redactor.data(findings));
+  // The plan has redacted its own findings.
+  const redactLate = (finding: GateFinding): GateFinding => ({
+    ...redactNames({ ...finding, evidence: finding.evidence.map(redactor.liveText) }),
+    code: finding.code,
+  });
+  const redactAll = byIdentity((findings: readonly GateFinding[]) =>
+    redactor.data(findings.map((finding) => (isLateWarning(finding) ? redactLate(finding) : finding))),
+  );
 
   return (progress: OperationProgress): Safe<OperationProgress> => ({
     ...redact<OperationProgress>({ ...progress, nodes: [], findings: [] }),

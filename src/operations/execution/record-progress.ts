@@ -1,5 +1,6 @@
 /** Tracks the steps and nodes of a running operation. */
 
+import type { GateFinding } from "../../health/gate.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ExpectedBatch } from "../state/estimate-time.ts";
 import type {
@@ -22,6 +23,8 @@ export interface ProgressRecorder {
   step<T>(node: string | undefined, name: StepName, run: (detail: Detail) => Promise<T>): Promise<T>;
   skip(node: string | undefined, name: StepName, detail: string): void;
   node(name: string, state: NodeState, reason?: Reason): void;
+  /** Adds a warning to the report. It replaces an earlier one with the same code and node. */
+  warn(finding: GateFinding): void;
   /** Shows a step until its `end` is called. */
   open(node: string | undefined, name: StepName): OpenStep;
   /** Updates the time left. Call the result when the work on the node has ended. */
@@ -110,6 +113,10 @@ export function recordProgress(
       changeSteps(node, (steps) => [...steps, { name, state: "skipped", startedAt: now, endedAt: now, detail }]);
     },
     node: (name, state, reason) => changeNode(name, (node) => withReason({ ...node, state }, reason)),
+    warn: (finding) => {
+      const others = progress.findings.filter(({ code, node }) => code !== finding.code || node !== finding.node);
+      change({ ...progress, findings: [...others, finding] });
+    },
     end: (state, reason) => change(withReason({ ...progress, state, endedAt: clock.now() }, reason)),
   };
 }

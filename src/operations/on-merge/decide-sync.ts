@@ -7,6 +7,7 @@ import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { UserError } from "../../shared/errors.ts";
 import { changedSince, jobsPart } from "../engine/planning/compare-digests.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { listCarriers } from "../state/bad-changes.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -65,21 +66,23 @@ export async function decideSync(merge: Merge | undefined, context: OnMergeConte
   }
 
   const { handled } = await context.lock.readMerges(context);
-  return decideUnlocked(merge, { ...context, handled, journal: state.record, abortedAt: state.abortedAt });
+  const { record: journal, abortedAt, badChanges } = state;
+  return decideUnlocked(merge, { ...context, handled, journal, abortedAt, badChanges });
 }
 
 /** Decides for a cluster that nobody holds. An unfinished sync comes before a new merge. */
 async function decideUnlocked(merge: Merge | undefined, context: SyncContext): Promise<SyncDecision> {
   const { journal } = context;
   const own = isScheduled(journal) && journal?.approval?.pullRequest === merge?.number ? journal : undefined;
+  const carriers = listCarriers(context.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
+  const nodes = own ? statesIn(own, carriers) : [];
   if (merge && isAborted(merge.at, context)) {
-    const nodes = own ? statesIn(own) : [];
     return { kind: "notify", pull: merge, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
   }
 
   // Its run was cancelled or killed before it could report.
   if (merge && own && isStopped(own)) {
-    return { kind: "notify", pull: merge, notice: { kind: own.state, nodes: statesIn(own) } };
+    return { kind: "notify", pull: merge, notice: { kind: own.state, nodes } };
   }
 
   if (journal?.approval && isScheduled(journal) && !isStopped(journal)) {

@@ -2,6 +2,7 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { approvalDays } from "../../desired/settings/check-order.ts";
+import type { BadChange } from "../state/bad-changes.ts";
 import { type HandledMerges, isOpen } from "../state/merge-state.ts";
 import { isStopped, type JournalApproval, type OperationRecord } from "../state/operation-record.ts";
 import { findApprover, type MergePeople } from "./find-approver.ts";
@@ -19,6 +20,7 @@ export interface SyncContext extends OnMergeContext {
   readonly handled?: HandledMerges;
   /** The last `abort`, in Unix milliseconds. */
   readonly abortedAt?: number;
+  readonly badChanges?: readonly BadChange[];
 }
 
 export type MergeApproval = Receipt & MergePeople;

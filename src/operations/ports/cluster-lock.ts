@@ -1,6 +1,7 @@
 /** The port to the lock. It is a Lease in the cluster, so that bots, laptops and workflows exclude each other. */
 
 import type { Abortable } from "../../health/probes.ts";
+import type { BadChange } from "../state/bad-changes.ts";
 import type { MergeState, MergeStateChange } from "../state/merge-state.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 
@@ -19,6 +20,8 @@ interface StoredState {
   readonly hasInvalidJournal?: boolean;
   /** When `abort` last ran, in Unix milliseconds. */
   readonly abortedAt?: number;
+  /** As they were stored. A node may have changed since. */
+  readonly badChanges?: readonly BadChange[];
 }
 
 export type LockState =
@@ -35,7 +38,12 @@ export type LockState =
       readonly renewedAt: number | undefined;
     })
   /** Set by `/talos lock`. It never expires. */
-  | { readonly kind: "person"; readonly holder: LockHolder; readonly since: string; readonly reason?: string };
+  | (Pick<StoredState, "badChanges"> & {
+      readonly kind: "person";
+      readonly holder: LockHolder;
+      readonly since: string;
+      readonly reason?: string;
+    });
 
 export interface HeldLock {
   /** Aborts if the lock wasn't renewed in time. Another process may hold it now. */
@@ -59,6 +67,8 @@ export interface ClusterLock {
   readMerges(abortable: Abortable): Promise<MergeState>;
   /** It needs no lock. @throws UserError `kubernetes_unreachable` */
   saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void>;
+  /** Replaces all of them. It needs no lock. @throws UserError `kubernetes_unreachable` */
+  saveBadChanges(changes: readonly BadChange[], abortable: Abortable): Promise<void>;
   /**
    * Acquires a lock that is free, expired or held by the same identity. Renews it until it is released.
    * @throws UserError `lock_held`, `kubernetes_unreachable`

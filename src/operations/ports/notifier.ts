@@ -6,10 +6,11 @@ import type { Abortable } from "../../health/probes.ts";
 /** A message for a person. Its texts are redacted, and plain apart from backticks around commands. */
 export interface Notice {
   /**
+   * `warning`: the operation is done, but it has left something that a person should look at.
    * `blocked`: nothing has started, and it won't without a person.
    * `resolved`: what an earlier notice has reported is over.
    */
-  readonly event: "started" | "succeeded" | "failed" | "paused" | "blocked" | "resolved" | "test";
+  readonly event: "started" | "succeeded" | "warning" | "failed" | "paused" | "blocked" | "resolved" | "test";
   /** A notice replaces the alert and the issue of the previous one with its topic and cluster. */
   readonly topic: "operation" | "backup" | "drift" | "sync";
   /** Missing for a scheduled run, which covers all clusters. */

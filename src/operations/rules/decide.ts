@@ -9,6 +9,7 @@ import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { answers, type Board, idleMembers, type Journaled, type Member, toBoard } from "./board.ts";
 import { awaitSilent, blameRestart, findRestarted, findUnwell, firstBroken } from "./changed-nodes.ts";
 import { awaitChecks, findBrokenChecks, findSuspects, findWorseChecks, hashFailures, toWait } from "./judge-checks.ts";
+import { finishDespiteChecks } from "./judge-end.ts";
 import { type Candidate, findNext } from "./order-work.ts";
 import type { Decision, Rollout, Situation } from "./rollout.ts";
 import { startNext } from "./start-next.ts";
@@ -133,5 +134,6 @@ function finish(board: Board, now: number): Decision {
 
   const waits = awaitChecks(board, { isDisruptive: false });
   if (waits.length === 0) return { kind: "finish" };
-  return board.seen.hold ? pause(board.seen.hold, board) : waitOrPause(waits, board, now);
+  if (board.seen.hold) return pause(board.seen.hold, board);
+  return finishDespiteChecks(board, now) ?? waitOrPause(waits, board, now);
 }

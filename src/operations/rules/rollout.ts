@@ -1,6 +1,7 @@
 /** The input and the output of `decide`, as plain data. */
 
 import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import type { CheckFailure } from "../../health/gates/run-checks.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
@@ -21,6 +22,8 @@ export interface Rollout {
   readonly owned: ReadonlySet<string>;
   /** The workers that their owner switches off and on. */
   readonly mayBeOff?: readonly string[];
+  /** Nothing follows this rollout that a false check would have to hold back. */
+  readonly endsDespiteChecks?: boolean;
 }
 
 /** What is known at one moment, apart from the journal. Nothing in it outlives the process. */
@@ -106,7 +109,7 @@ export type Decision =
   | RolloutEnd;
 
 export type RolloutEnd =
-  | { readonly kind: "finish" }
+  | { readonly kind: "finish"; readonly warning?: GateFinding }
   | { readonly kind: "hand-over"; readonly node: string }
   | { readonly kind: "pause" | "cancel"; readonly reason: Reason }
   | { readonly kind: "stop"; readonly reason: Reason; readonly failed: ReadonlyMap<string, Reason> };

@@ -229,9 +229,19 @@ const shownStates: Readonly<Record<NodePhase["kind"], NodeState>> = {
   reverting: "failed",
 };
 
-/** Lists the nodes of a journal with the states that a report shows. */
-export function statesIn({ nodes }: OperationRecord): readonly { readonly name: string; readonly state: NodeState }[] {
-  return nodes.map(({ name, phase }) => ({ name, state: shownStates[phase.kind] }));
+/**
+ * Lists the nodes of a journal with the states that a report shows.
+ *
+ * @param carriers the nodes that keep its change, although that has failed
+ */
+export function statesIn(
+  { nodes }: OperationRecord,
+  carriers: readonly string[],
+): readonly { readonly name: string; readonly state: NodeState }[] {
+  return nodes.map(({ name, phase }) => ({
+    name,
+    state: carriers.includes(name) ? "keeps-bad-change" : shownStates[phase.kind],
+  }));
 }
 
 /** The reason of a pause for something that has taken too long. */

@@ -62,6 +62,11 @@ export type NodeState =
   | "not-started"
   | "handed-over";
 
+/** Checks whether the node's change has failed, on this node or on another one. Nothing that follows may hide that. */
+export function hasGoneWrong(state: NodeState): boolean {
+  return state === "failed" || state === "reverted" || state === "keeps-bad-change";
+}
+
 export interface NodeProgress {
   readonly name: string;
   readonly role: Role;
@@ -115,6 +120,11 @@ export interface OperationProgress {
   readonly findings: readonly GateFinding[];
   readonly reason?: Reason;
   readonly timeLeft?: TimeLeft;
+}
+
+/** Checks whether a finding is a warning about what the operation has left behind. The others come from its plan. */
+export function isLateWarning({ code }: { readonly code: string }): boolean {
+  return ["check_still_false", "workloads_not_ready"].includes(code);
 }
 
 /** An estimate. It stops counting down while a batch takes longer than expected. */

@@ -7,7 +7,7 @@ import { rollOut } from "../engine/rollout/roll-out.ts";
 import { conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { type NodeTask, unplanned } from "../execution/node-task.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
-import type { NodeState } from "../state/operation.ts";
+import { hasGoneWrong, type NodeState } from "../state/operation.ts";
 import { baselineOf, type Round } from "../state/operation-record.ts";
 import { pullFirst } from "../steps/pull-first.ts";
 import type { KubernetesRound } from "../upgrade-kubernetes/plan-kubernetes.ts";
@@ -80,7 +80,8 @@ function isRepairRound({ nodes }: Round, { repairs = [] }: SyncPlan): boolean {
 async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
   if (round.kind === "kubernetes") {
     // Planning waits for healthy nodes, so it would never tell that an interrupted change has broken one.
-    const earlier = execution.journal.nodes().some(baselineOf) ? await rollOut([], execution) : undefined;
+    const isInterrupted = execution.journal.nodes().some(baselineOf);
+    const earlier = isInterrupted ? await rollOut([], execution, { endsRound: false }) : undefined;
     if (earlier !== undefined && earlier.state !== "succeeded") return earlier;
 
     const { plan, intent, observation } = await sync.planKubernetes(round.version, execution);
@@ -123,7 +124,7 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
 /** Wraps the progress so that it shows a node's state over all rounds. A round reports only its own part. */
 function acrossRounds({ progress, journal }: Execution): ProgressRecorder {
   const overall = (name: string, state: NodeState): NodeState => {
-    if (state === "running" || state === "failed" || state === "handed-over") return state;
+    if (state === "running" || state === "handed-over" || hasGoneWrong(state)) return state;
 
     const { rounds = [], nodes } = journal.current();
     const record = nodes.find((node) => node.name === name);

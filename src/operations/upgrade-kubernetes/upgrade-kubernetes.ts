@@ -11,7 +11,7 @@ import { rollOut } from "../engine/rollout/roll-out.ts";
 import { checkStop, conclude, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";
 import type { ProgressRecorder } from "../execution/record-progress.ts";
-import type { NodeState } from "../state/operation.ts";
+import { hasGoneWrong, type NodeState } from "../state/operation.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import { type ImagePull, pullFirst } from "../steps/pull-first.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
@@ -96,7 +96,8 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
 
   // Each component builds on all earlier changes, so undoing one of them could break the version skew policy.
   execution.waysBack.clear();
-  const result = await rollOut(tasks, { ...execution, progress: acrossComponents(component, execution) });
+  const progress = acrossComponents(component, execution);
+  const result = await rollOut(tasks, { ...execution, progress }, { endsRound: false });
   if (result.state === "succeeded") journal.startRound(journal.current().rounds);
   return result;
 }
@@ -105,7 +106,7 @@ async function updateEverywhere(component: Component, upgrade: Upgrade): Promise
 function acrossComponents(component: Component, { progress, journal }: Execution): ProgressRecorder {
   const overall = (name: string, state: NodeState): NodeState => {
     const isOver = state === "done" || state === "unchanged";
-    if (state === "running" || state === "failed") return state;
+    if (state === "running" || hasGoneWrong(state)) return state;
     if (!wasChanged(journal.entry(name))) return isOver ? "waiting" : state;
     return isOver && component === components.at(-1) ? "done" : "partly-done";
   };
@@ -114,7 +115,7 @@ function acrossComponents(component: Component, { progress, journal }: Execution
 
 /** Gives a last state to each node that has none yet. */
 function showOutcome({ nodes }: KubernetesPlan, { state }: ExecutionResult, { progress, journal }: Execution): void {
-  const open = progress.current().nodes.filter((node) => node.state !== "done" && node.state !== "failed");
+  const open = progress.current().nodes.filter((node) => node.state !== "done" && !hasGoneWrong(node.state));
   const planned = new Set(nodes.map(({ intent }) => intent.node.name));
   for (const { name } of open.filter((node) => planned.has(node.name))) {
     const isChanged = wasChanged(journal.entry(name));

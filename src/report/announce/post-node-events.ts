@@ -4,7 +4,7 @@ import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { OperationPlan, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import type { NodeEvent } from "../../operations/ports/audit-trail.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
-import type { StepName } from "../../operations/state/operation.ts";
+import { hasGoneWrong, type StepName } from "../../operations/state/operation.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { type Announcer, createWriteQueue, type Progress, type ProgressListener } from "./announcer.ts";
 
@@ -56,7 +56,13 @@ function listNews(before: NodeProgress, after: NodeProgress): readonly News[] {
   if (before.state === after.state) return started;
 
   if (after.state === "done") return [...started, { type: "Normal", reason: "TalosChangeDone", message: "Done" }];
-  if (after.state !== "failed") return started;
+  if (after.state === "reverted") {
+    return [
+      ...started,
+      { type: "Warning", reason: "TalosChangeReverted", message: after.reason?.message ?? "Reverted" },
+    ];
+  }
+  if (!hasGoneWrong(after.state)) return started;
   return [...started, { type: "Warning", reason: "TalosChangeFailed", message: after.reason?.message ?? "Failed" }];
 }
 

@@ -1,5 +1,6 @@
 /** The inspect journey: reads a cluster and reports its health. It changes nothing. */
 
+import pMap from "p-map";
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import { type Cluster, checkJobsOf, type Node } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
@@ -23,7 +24,8 @@ import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe } from "../../health/probes.ts";
-import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
+import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
+import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 
@@ -73,7 +75,7 @@ export async function inspectCluster(
   try {
     const checks = runsChecks ? cluster.checks : [];
     const observing = observeCluster(nodes, access, { signal });
-    const [observation, checked = skippedChecks(checks), targets, lock] = await Promise.all([
+    const [observation, checked = skippedChecks(checks), targets, stored] = await Promise.all([
       observing,
       unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), { signal }),
       readTargets(cluster, identified, context, redactor),
@@ -85,9 +87,16 @@ export async function inspectCluster(
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
     const mismatches = await describeMismatches(shown, effectNames, { ...access, kubernetes, redactor, signal });
 
+    const lock = stored && describeLock(stored);
+    const kept = await findBadChanges(stored, nodes, access, signal);
     const absent = findAbsent(cluster, identified, observation, lock);
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
-    const findings = [...checked, ...unrun, ...gateCluster(observation, absent, toDrainPolicy(cluster.operations))];
+    const findings = [
+      ...kept,
+      ...checked,
+      ...unrun,
+      ...gateCluster(observation, absent, toDrainPolicy(cluster.operations)),
+    ];
     const invalid = identified.flatMap((node) =>
       "error" in node ? [{ name: node.name, reason: node.error.message }] : [],
     );
@@ -115,20 +124,45 @@ function findAbsent(
   });
 }
 
-async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReport> {
-  try {
-    const state = await lock.read({ signal });
-    const command = "record" in state ? state.record?.command : undefined;
-    if (state.kind === "free") return { kind: "free", unfinished: command };
+type LockReading = LockState | { readonly kind: "unknown" };
 
-    const holder = { by: state.holder.name, since: state.since };
-    if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
-    return { kind: "operation", ...holder, expired: state.expired, command };
+async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promise<LockReading> {
+  try {
+    return await lock.read({ signal });
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof UserError) return { kind: "unknown" };
     throw error;
   }
+}
+
+function describeLock(state: LockReading): LockReport {
+  if (state.kind === "unknown") return state;
+
+  const command = "record" in state ? state.record?.command : undefined;
+  if (state.kind === "free") return { kind: "free", unfinished: command };
+
+  const holder = { by: state.holder.name, since: state.since };
+  if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
+  return { kind: "operation", ...holder, expired: state.expired, command };
+}
+
+/** Reports the nodes that still have a change that has failed on another node. It reads only their configs. */
+async function findBadChanges(
+  stored: LockReading | undefined,
+  nodes: readonly Node[],
+  { liveNodes }: InspectAccess,
+  signal: AbortSignal,
+) {
+  if (stored?.kind === "unknown" || stored?.badChanges === undefined) return [];
+
+  const names = listCarriers(stored.badChanges);
+  const read = async (node: Node) => {
+    const reading = await liveNodes.read(node, { signal });
+    return [node.name, reading.kind === "read" ? reading.live : undefined] as const;
+  };
+  const carriers = nodes.filter(({ name }) => names.includes(name));
+  return describeBadChanges(stored.badChanges, new Map(await pMap(carriers, read, { concurrency })));
 }
 
 /** Renders the Talos that each node should run. Needs no secret store. A node that can't be rendered has no target. */

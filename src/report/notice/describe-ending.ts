@@ -2,9 +2,9 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
-import type { OperationProgress } from "../../operations/state/operation.ts";
+import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
-import { durationText, shorten, shortList, singleLine, visibleText } from "../../shared/plain-text.ts";
+import { durationText, plural, shorten, shortList, singleLine, visibleText } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
 
@@ -23,6 +23,8 @@ const plannedPauses: readonly string[] = [timeLimitCode, "outside_window", "supe
 /** A person has just caused these refusals. */
 const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_refused"];
 
+const maxWarnings = 2;
+
 const verbs = {
   running: "has started",
   succeeded: "is done",
@@ -39,18 +41,20 @@ export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): N
   if (event === undefined) return undefined;
 
   const { command, cluster, state, reason } = ending;
-  const hint = [reason?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
+  const warnings = warningsOf(ending);
+  const problems = [...(reason ? [reason] : []), ...warnings.slice(0, maxWarnings)];
+  const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
+  const hint = [problems[0]?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
+  const verb = event === "warning" ? `is done with ${plural(warnings.length, "warning")}` : verbs[state];
   const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
   return {
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
-    title: `${shorten(command, 100)} ${verbs[state]} in cluster ${cluster}`,
-    text:
-      [reason && `${shorten(reason.message, 300)}.`, countNodes(ending)].filter(Boolean).join(" ") ||
-      describeRequest(ending),
+    title: `${shorten(command, 100)} ${verb} in cluster ${cluster}`,
+    text: [...messages, countNodes(ending)].filter(Boolean).join(" ") || describeRequest(ending),
     hint: shortenHint(completeHint(hint, subject, reader)),
-    code: reason?.code,
+    code: problems[0]?.code,
     operation: "id" in ending ? ending.id : undefined,
     url,
   };
@@ -64,6 +68,7 @@ function eventOf(ending: Ending, isInTerminal: boolean): Notice["event"] | undef
     case "running":
       return "started";
     case "succeeded":
+      return warningsOf(ending).length > 0 ? "warning" : state;
     case "failed":
       return state;
     case "refused":
@@ -85,11 +90,15 @@ function eventOf(ending: Ending, isInTerminal: boolean): Notice["event"] | undef
 
 /** Checks whether a notice is a call for a person, and not only news. */
 export function needsPerson({ event }: Notice): boolean {
-  return event === "failed" || event === "paused" || event === "blocked";
+  return event === "warning" || event === "failed" || event === "paused" || event === "blocked";
 }
 
 function nodesOf(ending: Ending) {
   return "nodes" in ending ? ending.nodes : [];
+}
+
+function warningsOf(ending: Ending) {
+  return "findings" in ending ? ending.findings.filter(isLateWarning) : [];
 }
 
 function adviseResuming(ending: Ending): string | undefined {
@@ -102,7 +111,13 @@ function countNodes(ending: Ending): string {
   const nodes = nodesOf(ending).filter(({ state, expectsNoWork }) => state !== "unchanged" && !expectsNoWork);
   if (nodes.length === 1 && ending.reason !== undefined) return "";
 
-  const labels = { waiting: "Nodes", done: "Done", "not-started": "Not started" } as const;
+  const labels = {
+    waiting: "Nodes",
+    "keeps-bad-change": "Still with the bad change",
+    reverted: "Reverted",
+    done: "Done",
+    "not-started": "Not started",
+  } as const;
   return Object.entries(labels)
     .flatMap(([state, label]) => {
       const names = nodes.filter((node) => node.state === state).map(({ name }) => name);

@@ -11,7 +11,7 @@ export interface NoticeContext extends Pick<ReportContext, "docsUrl"> {
   readonly detailsUrl?: string;
 }
 
-const icons: Partial<Record<Notice["event"], string>> = { failed: "❌", paused: "⏸️", blocked: "✋" };
+const icons: Partial<Record<Notice["event"], string>> = { warning: "⚠️", failed: "❌", paused: "⏸️", blocked: "✋" };
 
 /** Renders a notice as Markdown that mentions the people. */
 export function renderNotice({ event, code, title, text, hint, url }: Notice, context: NoticeContext): string {

@@ -241,15 +241,18 @@ type Actions = readonly { readonly unchanged: boolean }[];
  * Checks whether executing the plan would do anything.
  *
  * An operation without nodes or stages, such as a snapshot, always has work. A resumed one has its final steps,
- * and one that takes over may have the Jobs that the unfinished operation has left.
+ * and one that takes over may have the Jobs that the unfinished operation has left. A sync that accepts a bad change
+ * has to tell the cluster.
  */
 export function hasWork(plan: {
   readonly nodes: Actions;
   readonly stages?: Actions;
   readonly resumes?: unknown;
   readonly kubernetesJobs?: readonly unknown[];
+  readonly findings?: readonly { readonly code: string }[];
 }): boolean {
   const actions = plan.stages ?? plan.nodes;
-  const hasRest = plan.resumes !== undefined || Boolean(plan.kubernetesJobs?.length);
+  const acceptsBadChange = plan.findings?.some(({ code }) => code === "node_keeps_bad_change") === true;
+  const hasRest = plan.resumes !== undefined || Boolean(plan.kubernetesJobs?.length) || acceptsBadChange;
   return hasRest || actions.length === 0 || actions.some((action) => !action.unchanged);
 }

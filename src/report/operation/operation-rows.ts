@@ -53,6 +53,8 @@ export const nodeStates: Readonly<Record<NodeState, Badge & { readonly sign: str
   done: { icon: "✅", sign: "✓", text: "done", color: "green" },
   unchanged: { icon: "🟢", sign: "✓", text: "nothing to do", color: "green" },
   failed: { icon: "❌", sign: "✗", text: "failed", color: "red" },
+  reverted: { icon: "↩️", sign: "↩", text: "reverted", color: "yellow" },
+  "keeps-bad-change": { icon: "⚠️", sign: "!", text: "keeps bad change", color: "red" },
   "not-started": { icon: "⬜", sign: "·", text: "not started", color: "yellow" },
   "partly-done": { icon: "🌓", sign: "◐", text: "partly done", color: "yellow" },
   "handed-over": { icon: "🤝", sign: "→", text: "left for another runner", color: "yellow" },

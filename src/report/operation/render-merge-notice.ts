@@ -134,7 +134,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "cancelled": {
       const rows = notice.nodes.map(({ name, state }) => [
         codeSpan(redactor.text(name)),
-        escapeMarkdown(redactor.text(state.replace("-", " "))),
+        escapeMarkdown(redactor.text(state.replaceAll("-", " "))),
       ]);
       return [
         `The sync didn't finish, and won't be retried. ${reason}`,

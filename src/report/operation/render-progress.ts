@@ -9,6 +9,7 @@ import type {
   StepProgress,
   SuggestedChange,
 } from "../../operations/state/operation.ts";
+import { isLateWarning } from "../../operations/state/operation.ts";
 import { durationText, plural, visibleText } from "../../shared/plain-text.ts";
 import { commandBlock, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
@@ -98,7 +99,8 @@ function titleOf(progress: Progress): string {
   const working = nodes.filter((node) => node.state !== "unchanged");
   const done = working.filter((node) => node.state === "done").length;
   const count = working.length === 0 ? "" : `, ${done} of ${plural(working.length, "node")}`;
-  return `${commandTitle(progress)}: ${operationStates[state]}${count}`;
+  const hasWarning = state === "succeeded" && progress.findings.some(isLateWarning);
+  return `${commandTitle(progress)}: ${hasWarning ? "⚠️ done with a warning" : operationStates[state]}${count}`;
 }
 
 function leadText(progress: Progress, context: ProgressContext): string {
@@ -257,7 +259,10 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
   const folded = reasons.splice(maxAlerts).map(({ text }) => text);
   return [
     ...reasons.map(({ state, text }) =>
-      paragraph(alertBlock(state === "failed" ? "CAUTION" : "NOTE", text), "node errors"),
+      paragraph(
+        alertBlock(state === "failed" || state === "keeps-bad-change" ? "CAUTION" : "NOTE", text),
+        "node errors",
+      ),
     ),
     ...foldedList(plural(folded.length, "more node"), folded, "node errors"),
   ];

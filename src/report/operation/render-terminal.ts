@@ -8,6 +8,7 @@ import type {
   OperationState,
   Reason,
 } from "../../operations/state/operation.ts";
+import { isLateWarning } from "../../operations/state/operation.ts";
 import { durationText, logText } from "../../shared/plain-text.ts";
 import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
@@ -97,7 +98,7 @@ export function renderTerminalResult(
 ): string {
   const { reason, state, nodes, findings } = withoutRepeats(completeProgress(progress, reader));
   // The plan showed all other warnings.
-  const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : repeated.has(finding.code)));
+  const shown = findings.filter((finding) => (isBlocking(finding) ? state === "refused" : needsAction(finding)));
   return joinSections([
     titleText(progress, options),
     progress.stages ? alignColumns(stageCells(progress), options) : outcomeTable(nodes, options),
@@ -108,6 +109,10 @@ export function renderTerminalResult(
     resumeText(progress, reason?.hint, reader),
     ...(reason === undefined || state === "cancelled" ? [] : helpLine(reason.code)),
   ]);
+}
+
+function needsAction(warning: { readonly code: string }): boolean {
+  return repeated.has(warning.code) || isLateWarning(warning);
 }
 
 function resumeText(progress: Safe<OperationProgress>, hint: string | undefined, reader: Reader): string {

@@ -9,7 +9,9 @@ type Node = Safe<NodeProgress>;
 /** What needs attention comes first. */
 const stateOrder: readonly NodeState[] = [
   "failed",
+  "keeps-bad-change",
   "running",
+  "reverted",
   "handed-over",
   "partly-done",
   "done",

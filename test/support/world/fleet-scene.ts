@@ -21,7 +21,8 @@ export async function fleetScene<Name extends string>(
   const scenes: MergeScene[] = [];
   for (const [name, own] of Object.entries<Partial<Cluster>>(settings)) {
     const scene = await mergeScene({ ...options, time });
-    scene.cluster = { ...scene.cluster, ...own, name };
+    const isAwaited = Object.values<Partial<Cluster>>(settings).some(({ after }) => after?.includes(name));
+    scene.cluster = { ...scene.cluster, ...own, name, isAwaited };
     scenes.push(scene);
   }
   return new FleetScene<Name>(scenes, time);

@@ -644,7 +644,11 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
     read: () =>
       read(() =>
         ask(() => {
-          const record = { ...(world.record && { record: world.record }), abortedAt: world.abortedAt };
+          const record = {
+            ...(world.record && { record: world.record }),
+            abortedAt: world.abortedAt,
+            badChanges: world.badChanges,
+          };
           if (world.lease === undefined) return { kind: "free" as const, ...record };
           const { holder, dead } = world.lease.process;
           const expired = dead || world.lease.lost.signal.aborted;
@@ -665,6 +669,12 @@ function lockOf(world: World, process: Process, read: Read, write: Write): Clust
         ask(() => {
           const kept = soak === null ? undefined : (soak ?? world.merges.soak);
           world.merges = { handled: handled ?? world.merges.handled, soak: kept };
+        }),
+      ),
+    saveBadChanges: (changes) =>
+      read(() =>
+        ask(() => {
+          world.badChanges = changes.length === 0 ? undefined : changes;
         }),
       ),
     acquire: () =>

@@ -24,6 +24,7 @@ import type {
 } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { JobState } from "../../../src/operations/ports/job-control.ts";
+import type { BadChange } from "../../../src/operations/state/bad-changes.ts";
 import type { MergeState } from "../../../src/operations/state/merge-state.ts";
 import type { OperationRecord } from "../../../src/operations/state/operation-record.ts";
 import { staticPods } from "../../../src/talos/images/kubernetes-images.ts";
@@ -205,6 +206,7 @@ export class World {
   members: ReadonlyMap<string, string>;
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   abortedAt: number | undefined;
+  badChanges: readonly BadChange[] | undefined;
   merges: MergeState = { handled: { latest: { number: 0, at: 0 }, absent: {} } };
   #record: OperationRecord | undefined;
   #apiBackAt = 0;

@@ -1,5 +1,6 @@
 /**
- * The checkpoint says which version of the journal is current, when `abort` last ran, and which merges are handled.
+ * The checkpoint says which version of the journal is current, when `abort` last ran, which merges are handled, and
+ * which nodes keep a bad change.
  * It is in annotations of the Namespace itself, because many controllers may write every Lease and ConfigMap of a cluster.
  */
 import type { V1Namespace } from "@kubernetes/client-node";
@@ -18,6 +19,7 @@ const keys = {
   abortedBy: "talos-chatops/aborted-by",
   handled: "talos-chatops/handled-merges",
   soak: "talos-chatops/soak",
+  badChanges: "talos-chatops/bad-changes",
 } as const;
 
 type Field = keyof typeof keys;

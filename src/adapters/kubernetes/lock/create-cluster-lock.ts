@@ -4,6 +4,7 @@ import { randomUUID } from "node:crypto";
 import type { Abortable } from "../../../health/probes.ts";
 import type { ClusterLock, HeldLock, LockHolder, LockState } from "../../../operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "../../../operations/ports/cluster-signer.ts";
+import type { BadChange } from "../../../operations/state/bad-changes.ts";
 import type { MergeState, MergeStateChange } from "../../../operations/state/merge-state.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { attempt, refused } from "../connection/api-failure.ts";
@@ -17,7 +18,7 @@ import { LeaseClock, type Timers } from "./lease-clock.ts";
 import { createLeaseStore, type LeaseStore } from "./lease-store.ts";
 import { createPermitStore, type PermitStore } from "./permit-store.ts";
 import { hasEnded, verifyJournal, withPermit } from "./signed-journal.ts";
-import { signMergeState, verifyMergeState } from "./signed-merge-state.ts";
+import { signBadChanges, signMergeState, verifyBadChanges, verifyMergeState } from "./signed-state.ts";
 
 export interface LockOptions {
   readonly namespace: string;
@@ -33,6 +34,8 @@ export function createClusterLock(call: CallApi, options: LockOptions): ClusterL
     read: (abortable) => attempt("read the cluster lock", () => lock.read(abortable)),
     readMerges: (abortable) => attempt("read which merges are handled", () => lock.readMerges(abortable)),
     saveMerges: (change, abortable) => attempt("record the merge", () => lock.saveMerges(change, abortable)),
+    saveBadChanges: (changes, abortable) =>
+      attempt("record the bad change", () => lock.saveBadChanges(changes, abortable)),
     acquire: (holder, abortable) => attempt("acquire the cluster lock", () => lock.acquire(holder, abortable)),
     lockFor: (holder, reason, abortable) => attempt("lock the cluster", () => lock.lockFor(holder, reason, abortable)),
     unlock: (abortable) => attempt("unlock the cluster", () => lock.unlock(abortable)),
@@ -79,6 +82,10 @@ class LeaseLock {
 
   saveMerges(change: MergeStateChange, abortable: Abortable): Promise<void> {
     return this.#checkpoints.update(signMergeState(change, this.#now().getTime(), this.#signer), abortable);
+  }
+
+  saveBadChanges(changes: readonly BadChange[], abortable: Abortable): Promise<void> {
+    return this.#checkpoints.update(signBadChanges(changes, this.#now().getTime(), this.#signer), abortable);
   }
 
   async acquire(holder: LockHolder, abortable: Abortable): Promise<HeldLock> {
@@ -179,11 +186,17 @@ class LeaseLock {
     const journal = verifyJournal(lease?.journal, checkpoint, this.#signer);
     const record = journal && withPermit(journal, await this.#permits.read(abortable));
     const hasInvalidJournal = (lease?.journal || checkpoint.failed) && record === undefined ? true : undefined;
-    const journalState = { record, hasInvalidJournal, abortedAt: readTime(checkpoint.abortedAt)?.getTime() };
+    const badChanges = verifyBadChanges(checkpoint, this.#signer);
+    const journalState = {
+      record,
+      hasInvalidJournal,
+      badChanges,
+      abortedAt: readTime(checkpoint.abortedAt)?.getTime(),
+    };
 
     const { holder, person, renewedAt, since = "" } = lease ?? {};
     if (lease === undefined || holder === undefined) return { kind: "free", ...journalState };
-    if (person !== undefined) return { kind: "person", holder, since, ...person };
+    if (person !== undefined) return { kind: "person", holder, since, badChanges, ...person };
 
     const expiresInMs = this.#clock.untilExpiry(lease);
     return { kind: "operation", holder, since, expired: expiresInMs === 0, expiresInMs, renewedAt, ...journalState };

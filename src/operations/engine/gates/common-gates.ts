@@ -14,6 +14,7 @@ import type { Attendance } from "../planning/plan-absent.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
 import { gateDamage } from "../planning/plan-repair.ts";
 import { findUndone, inheritFailures } from "../planning/plan-takeover.ts";
+import { gateBadChanges } from "./gate-bad-changes.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
 import { gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
@@ -56,6 +57,7 @@ export async function withCommonGates(
     ...own,
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
+    ...gateBadChanges(plan, inputs.lock),
     ...gateSuspects(plan, own, spec, inputs),
     ...(await gateDangers(plan, inputs, ports)),
     ...gateFirewall(plan, inputs),

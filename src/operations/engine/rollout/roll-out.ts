@@ -1,5 +1,6 @@
 /** The loop of every rollout: observe, ask `decide`, and do what it says. It has no rule of its own. */
 
+import { checkJobsOf, guardsAll } from "../../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.ts";
 import { conclude, type Execution, type ExecutionResult, setState } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
@@ -7,6 +8,7 @@ import { decide } from "../../rules/decide.ts";
 import { outdatesChecks } from "../../rules/judge-checks.ts";
 import type { Decision, Rollout, RolloutEnd, Situation } from "../../rules/rollout.ts";
 import { toWork } from "../../rules/work.ts";
+import { hasGoneWrong } from "../../state/operation.ts";
 import { isFinished } from "../../state/operation-record.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { changedNodes } from "../planning/compare-digests.ts";
@@ -16,9 +18,17 @@ import { type Activity, createSituationReader } from "./read-situation.ts";
 import { RunningActions } from "./running-actions.ts";
 import { Waiting } from "./waiting.ts";
 
-/** Brings each node through its task, from wherever the journal has it. Never rejects. A failure is part of the result. */
-export async function rollOut(tasks: readonly NodeTask[], execution: Execution): Promise<ExecutionResult> {
-  const plan = toRollout(tasks, execution);
+/**
+ * Brings each node through its task, from wherever the journal has it. Never rejects. A failure is part of the result.
+ *
+ * @param options.endsRound false if the same round goes on with other changes
+ */
+export async function rollOut(
+  tasks: readonly NodeTask[],
+  execution: Execution,
+  { endsRound = true } = {},
+): Promise<ExecutionResult> {
+  const plan = { ...toRollout(tasks, execution), endsDespiteChecks: endsRound && !hasFollowUp(execution) };
   const actions = new RunningActions(tasks, execution);
   const waiting = new Waiting(execution);
   const checkJobs = new CheckJobs(execution);
@@ -46,6 +56,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
 
   for (;;) {
     const next = decide(plan, journal.current(), seen, clock.now());
+    if (next.kind === "finish" && next.warning) waiting.end(true);
     if (isEnding(next)) return { ending: next, seen };
 
     if (next.kind === "settle") {
@@ -77,12 +88,19 @@ function toRollout(tasks: readonly NodeTask[], { intent, cluster, nodes, runnerN
   return { work, intent, settings: cluster.operations, owned, mayBeOff: findOptionalWorkers(cluster, nodes).mayBeOff };
 }
 
+/** Checks for a later round, or for a later cluster that learns only from an unfinished journal that a check Job fails. */
+function hasFollowUp({ journal, cluster }: Execution): boolean {
+  const { rounds = [] } = journal.current();
+  return rounds.length > 1 || (cluster.isAwaited === true && checkJobsOf(cluster).some(guardsAll));
+}
+
 async function end(
   { ending, seen }: { readonly ending: RolloutEnd; readonly seen: Situation },
   execution: Execution,
 ): Promise<ExecutionResult> {
   switch (ending.kind) {
     case "finish":
+      if (ending.warning) execution.progress.warn(ending.warning);
       return { state: "succeeded" };
     case "pause":
       return { state: "paused", reason: ending.reason };
@@ -102,7 +120,7 @@ function showFinished({ work }: Rollout, { journal, progress }: Execution): void
 
 function showUnfinished({ work }: Rollout, { state }: ExecutionResult, execution: Execution): void {
   const { journal, progress } = execution;
-  const failed = new Set(progress.current().nodes.flatMap((node) => (node.state === "failed" ? [node.name] : [])));
+  const failed = new Set(progress.current().nodes.flatMap((node) => (hasGoneWrong(node.state) ? [node.name] : [])));
   const changed = changedNodes(journal.nodes());
   for (const { name } of work) {
     const entry = journal.entry(name);

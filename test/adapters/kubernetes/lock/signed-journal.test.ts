@@ -242,3 +242,25 @@ describe("the state of merges", () => {
     expect(await lock().readMerges(abortable)).toEqual(empty);
   });
 });
+
+describe("the bad changes", () => {
+  const changes = [{ operation: "one", failedOn: "m3", nodes: [{ name: "m1", state: "abc" }, { name: "m2" }] }];
+
+  test("outlive an operation, show under a person's lock, and can be removed", async () => {
+    const { lock } = scene();
+    const holder = { name: "mona", identity: "laptop" };
+    await lock().saveBadChanges(changes, abortable);
+    await (await lock().acquire(holder, abortable)).release({});
+    await lock().lockFor(holder, undefined, abortable);
+    expect((await lock().read(abortable)).badChanges).toEqual(changes);
+
+    await lock().saveBadChanges([], abortable);
+    expect((await lock().read(abortable)).badChanges).toBeUndefined();
+  });
+
+  test("are ignored unless an admin has signed them", async () => {
+    const { lock } = scene();
+    await lock(signerFor(["os:operator"])).saveBadChanges(changes, abortable);
+    expect((await lock().read(abortable)).badChanges).toBeUndefined();
+  });
+});

@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { createAuthority } from "../../../../simulators/certificates/authority.ts";
 import { signJournal, verifyJournal } from "../../../../src/adapters/kubernetes/lock/signed-journal.ts";
-import { signMergeState, verifyMergeState } from "../../../../src/adapters/kubernetes/lock/signed-merge-state.ts";
+import { signMergeState, verifyMergeState } from "../../../../src/adapters/kubernetes/lock/signed-state.ts";
 import { checkSignatures, signSnapshot } from "../../../../src/adapters/snapshots/snapshot-signature.ts";
 import { createSigner } from "../../../../src/adapters/talos/talosconfig/create-signer.ts";
 import { readAuthority } from "../../../../src/adapters/talos/talosconfig/read-authority.ts";

@@ -1,0 +1,17 @@
+/** A change that has failed on one node may be right for the others. A sync that leaves it there accepts it. */
+
+import { asWarning, type GateFinding } from "../../../health/gate.ts";
+import { describeBadChanges } from "../../state/bad-changes.ts";
+import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import type { LockReading } from "./gate-lock.ts";
+
+const hint = "The repository has that change too. After this sync, `status` and `health` no longer name the node.";
+
+/** Warns of each node that keeps a bad change, and that the sync has no work for. It never blocks the repair. */
+export function gateBadChanges({ prepared }: ExecutablePlan, lock: LockReading): readonly GateFinding[] {
+  if (prepared.command.name !== "sync" || lock.kind === "unreadable" || lock.badChanges === undefined) return [];
+
+  const idle = new Set(prepared.nodes.filter(({ unchanged }) => unchanged).map(({ node }) => node.name));
+  const nodes = new Map(prepared.configs.filter(({ name }) => idle.has(name)).map(({ name, live }) => [name, live]));
+  return describeBadChanges(lock.badChanges, nodes).map((finding) => ({ ...asWarning(finding), hint }));
+}

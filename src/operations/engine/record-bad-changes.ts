@@ -1,0 +1,67 @@
+/** Tells the cluster which nodes keep a bad change. The journal can't, because it ends with its operation. */
+
+import pMap from "p-map";
+import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
+import { retryKubernetes } from "../execution/poll.ts";
+import type { ClusterLock } from "../ports/cluster-lock.ts";
+import { type BadChange, type Carrier, hashState, listCarriers, withoutNodes } from "../state/bad-changes.ts";
+import type { NodeState } from "../state/operation.ts";
+
+const concurrency = 8;
+
+/**
+ * Stores the nodes that have ended as `keeps-bad-change`, or forgets those that a sync has succeeded with. Never rejects.
+ *
+ * @returns the result. Its reason says so if the nodes couldn't be stored.
+ */
+export async function recordBadChanges(
+  result: ExecutionResult,
+  { lock, isSync }: { readonly lock: ClusterLock; readonly isSync: boolean },
+  execution: Execution,
+): Promise<ExecutionResult> {
+  try {
+    if (isSync && result.state === "succeeded") await forgetSynced(lock, execution);
+    else await addCarriers(lock, execution);
+    return result;
+  } catch (error) {
+    const note = "The cluster couldn't be told which nodes keep the change, so `status` won't name them";
+    const reason = result.reason && { ...result.reason, message: `${result.reason.message}. ${note}` };
+    return { ...result, reason, bug: result.bug ?? bugOf(error, execution.signal) };
+  }
+}
+
+/** It isn't worth a wait: a node that the sync has changed is no longer named in any case. */
+async function forgetSynced(lock: ClusterLock, execution: Execution): Promise<void> {
+  const synced = [...namesIn("done", execution), ...namesIn("unchanged", execution)];
+  const { badChanges = [] } = await lock.read(execution);
+  if (!listCarriers(badChanges).some((name) => synced.includes(name))) return;
+
+  await lock.saveBadChanges(withoutNodes(badChanges, synced), execution);
+}
+
+async function addCarriers(lock: ClusterLock, execution: Execution): Promise<void> {
+  const names = namesIn("keeps-bad-change", execution);
+  if (names.length === 0) return;
+
+  const [failedOn = "another node"] = namesIn("failed", execution);
+  const change: BadChange = { operation: execution.id, failedOn, nodes: await readCarriers(names, execution) };
+  await retryKubernetes(async () => {
+    const { badChanges = [] } = await lock.read(execution);
+    await lock.saveBadChanges([...withoutNodes(badChanges, names), change], execution);
+  }, execution);
+}
+
+function namesIn(state: NodeState, { progress }: Execution): readonly string[] {
+  return progress.current().nodes.flatMap((node) => (node.state === state ? [node.name] : []));
+}
+
+function readCarriers(names: readonly string[], { nodes, ports, signal }: Execution): Promise<readonly Carrier[]> {
+  return pMap(
+    nodes.filter(({ name }) => names.includes(name)),
+    async (node) => {
+      const reading = await ports.liveNodes.read(node, { signal });
+      return { name: node.name, state: reading.kind === "read" ? hashState(reading.live) : undefined };
+    },
+    { concurrency },
+  );
+}

@@ -1,0 +1,65 @@
+/** What the cluster remembers of a change that has failed on one node, and that other nodes still have. */
+
+import { sha256 } from "../../diff/digest-plan.ts";
+import type { LiveNode } from "../../diff/live-nodes.ts";
+import type { GateFinding } from "../../health/gate.ts";
+import { shortHash } from "./operation-record.ts";
+
+export interface BadChange {
+  /** The id of the operation that made it. */
+  readonly operation: string;
+  /** The node on which it has failed. */
+  readonly failedOn: string;
+  readonly nodes: readonly Carrier[];
+}
+
+export interface Carrier {
+  readonly name: string;
+  /** The node's `hashState` with the change. Undefined if it couldn't be read. */
+  readonly state?: string;
+}
+
+/** Hashes a node's active config and the Talos that it runs. */
+export function hashState({ config, version, schematicId }: LiveNode): string {
+  return shortHash(sha256(`${sha256(config)} ${version} ${schematicId}`));
+}
+
+/** Names the nodes that had one of the changes when it was stored. */
+export function listCarriers(changes: readonly BadChange[]): readonly string[] {
+  return changes.flatMap(({ nodes }) => nodes.map(({ name }) => name));
+}
+
+/** Forgets these nodes, and the changes that no other node has. */
+export function withoutNodes(changes: readonly BadChange[], names: readonly string[]): readonly BadChange[] {
+  return changes
+    .map((change) => ({ ...change, nodes: change.nodes.filter(({ name }) => !names.includes(name)) }))
+    .filter(({ nodes }) => nodes.length > 0);
+}
+
+/**
+ * Reports each node that still has its bad change. Only another config or another Talos shows that it is gone.
+ *
+ * @param nodes the nodes to judge, by name. Undefined for one that couldn't be read.
+ */
+export function describeBadChanges(
+  changes: readonly BadChange[],
+  nodes: ReadonlyMap<string, LiveNode | undefined>,
+): readonly GateFinding[] {
+  const stillHas = ({ name, state }: Carrier) => {
+    const live = nodes.get(name);
+    return nodes.has(name) && (live === undefined || state === undefined || hashState(live) === state);
+  };
+
+  return changes.flatMap(({ operation, failedOn, nodes: carriers }) =>
+    carriers.filter(stillHas).map(
+      ({ name }): GateFinding => ({
+        code: "node_keeps_bad_change",
+        severity: "error",
+        node: name,
+        message: `${name} still has the change that has failed on ${failedOn}`,
+        evidence: [`operation ${operation}`],
+        hint: "Revert the commit, then run `sync`.",
+      }),
+    ),
+  );
+}

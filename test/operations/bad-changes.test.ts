@@ -1,0 +1,113 @@
+/** A node that keeps a change that has failed elsewhere is never done or healthy, until the change is gone or accepted. */
+import { describe, expect, it } from "vitest";
+import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
+import { hashState } from "../../src/operations/state/bad-changes.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
+import { inspectCluster } from "../../src/report/inspect/inspect-cluster.ts";
+import { describeEnding } from "../../src/report/notice/describe-ending.ts";
+import { hasWork } from "../../src/report/operation/operation-plan.ts";
+import { renderProgress } from "../../src/report/operation/render-progress.ts";
+import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
+import { context, progress, progressNode } from "../report/operation/operation-cases.ts";
+import { operateScene, portsOf, type Scene } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
+
+const plain = { color: false, width: 200 };
+const nodes = [
+  { name: "m1", role: "controlplane" },
+  ...["w1", "w2", "w3"].map((name) => ({ name, role: "worker" as const })),
+] as const;
+
+function inspect(scene: Scene) {
+  const { cluster, files } = scene.request("sync");
+  const { access } = portsOf(scene.world, scene.world.process("laptop"), {});
+  const ports = { openAccess: async () => access, redactor: createRedactor() };
+  return inspectCluster({ cluster, files, selectors: ["all"], runsChecks: true }, ports, new AbortController());
+}
+
+async function unhealthy(scene: Scene): Promise<readonly string[]> {
+  return (await inspect(scene)).nodes.filter(({ healthy }) => !healthy).map(({ name }) => name);
+}
+
+/** w1 and w2 have a sysctl that has failed on w3. */
+async function withCarriers() {
+  const options = { ...syncing({}, { machine: needsNoReboot }), nodes };
+  const scene = await operateScene(options);
+  await scene.operate("sync w1 w2");
+  const { configs } = await scene.prepare("sync w1 w2");
+  const carriers = configs.map(({ name, live }) => ({ name, state: live && hashState(live) }));
+  scene.world.badChanges = [{ operation: "earlier", failedOn: "w3", nodes: carriers }];
+  return { ...scene, options };
+}
+
+describe("a node that keeps a bad change", () => {
+  it("is named by `status` and `health`, with the command", async () => {
+    const report = await inspect(await withCarriers());
+
+    expect(report.healthy).toBe(false);
+    expect(report.nodes.filter(({ state }) => state === "keeps-bad-change")).toHaveLength(2);
+    for (const text of [renderStatusTerminal(report, plain), renderHealthTerminal(report, plain)]) {
+      expect(text).toMatch(/w1 still has the change that has failed on w3.*`sync`/s);
+    }
+  });
+
+  it("is still named after a reboot, and after a sync of other nodes", async () => {
+    const scene = await withCarriers();
+    await scene.operate("reboot w1");
+    await scene.operate("sync m1");
+    expect(await unhealthy(scene)).toEqual(["w1", "w2"]);
+  });
+
+  it("is no longer named when it has another config", async () => {
+    const scene = await withCarriers();
+    scene.options.desired = versionedConfig();
+    await scene.operate("apply w1");
+    expect(await unhealthy(scene)).toEqual(["w2"]);
+  });
+
+  it("doesn't hold up the sync that repairs it", async () => {
+    const scene = await withCarriers();
+    scene.options.desired = versionedConfig();
+    expect((await scene.prepare("sync workers")).findings).toEqual([]);
+    expect([(await scene.operate("sync workers"))?.progress.state, scene.world.badChanges]).toEqual([
+      "succeeded",
+      undefined,
+    ]);
+  });
+
+  it("is accepted by a sync that has nothing else to do", async () => {
+    const scene = await withCarriers();
+    const plan = await scene.prepare("sync w1");
+    expect(plan.findings).toMatchObject([{ code: "node_keeps_bad_change", severity: "warning", node: "w1" }]);
+    expect(hasWork(plan)).toBe(true);
+
+    await scene.operate("sync w1");
+    expect(await unhealthy(scene)).toEqual(["w2"]);
+  });
+});
+
+it("no report counts a node as done if its change has failed on another one", () => {
+  const message = "m1 still has the change that has failed on m3";
+  const ended = progress({
+    state: "failed",
+    reason: { code: "canary_failed", message: "m3 was reverted" },
+    nodes: [
+      progressNode("m1", { state: "keeps-bad-change", reason: { code: "node_failed", message, hint: "Run `sync`." } }),
+      progressNode("m2", { state: "reverted" }),
+      progressNode("m3", { state: "failed" }),
+    ],
+  });
+
+  for (const text of [
+    renderTerminalResult(ended, { lines: [] }, plain),
+    renderProgress(ended, { ...context, now: 0 }),
+  ]) {
+    expect(text).toMatch(/m1.*keeps bad change.*\n.*m2.*reverted/);
+    expect(text).toContain(message);
+    expect(text).not.toContain("done");
+  }
+  expect(describeEnding(ended, { reader: inComment })?.text).toBe(
+    "m3 was reverted. Still with the bad change: m1. Reverted: m2.",
+  );
+});
