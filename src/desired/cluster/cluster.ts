@@ -129,6 +129,8 @@ export interface Cluster {
   readonly maintenanceAddresses?: Readonly<Record<string, string>>;
   /** Where the repository's other clusters keep their configs. */
   readonly neighborPaths?: readonly string[];
+  /** Another cluster names this one under `after`. */
+  readonly isAwaited?: boolean;
   readonly factory: string;
   readonly secrets: SecretSettings;
   readonly checks: readonly HealthCheck[];
@@ -238,7 +240,7 @@ export interface SecretSettings {
   readonly commandEnvironment?: readonly string[];
 }
 
-/** The field names are the same as in tuppr, except for `allowEmpty`. */
+/** The field names are the same as in tuppr, except for `allowEmpty`, `onFailure` and `guards`. */
 export interface HealthCheck {
   readonly apiVersion: string;
   readonly kind: string;
@@ -250,11 +252,13 @@ export interface HealthCheck {
   readonly timeout?: string;
   /** Default: `wait`. */
   readonly onFailure?: "wait" | "revert";
+  /** Default: `all`. */
+  readonly guards?: "all" | "reboots";
   readonly description?: string;
 }
 
 /** A Kubernetes Job that operations run. */
-export interface JobSetting {
+export interface JobSetting extends Pick<HealthCheck, "guards"> {
   readonly file: string;
   readonly when: "check" | "before" | "after";
   readonly timeoutSeconds: number;
@@ -313,4 +317,9 @@ export function hasChecks(cluster: Pick<Cluster, "checks" | "jobs">): boolean {
 /** Lists the clusters that name this one under `after`. */
 export function clustersAfter({ name }: Cluster, clusters: readonly Cluster[]): readonly Cluster[] {
   return clusters.filter(({ after }) => after?.includes(name));
+}
+
+/** Checks whether a check judges every change. If not, it only says when a reboot or a Kubernetes upgrade may start. */
+export function guardsAll({ guards }: Pick<HealthCheck, "guards">): boolean {
+  return guards !== "reboots";
 }
