@@ -37,7 +37,9 @@ async function readPods(
   { ports, signal }: ProbeAccess,
 ): Promise<readonly KubernetesPod[] | undefined> {
   if (name === undefined) return [];
-  const reading = await ports.probes.kubernetes.observe({ signal, node: name, podsOn: [name] });
+  const read = () => ports.probes.kubernetes.observe({ signal, node: name, podsOn: [name] });
+  const first = await read();
+  const reading = first.kind === "read" ? first : await read();
   return reading.kind === "read" ? reading.facts.pods.filter(({ node }) => node === name) : undefined;
 }
 

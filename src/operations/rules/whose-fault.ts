@@ -15,16 +15,18 @@ export function hasToKeep({ probe }: Ability, { allow = [] }: Pick<Consents, "al
 
 const maxWitnesses = 2;
 
-/** Chooses the nodes to compare with. Unchanged nodes go first, and among them those with the same role. */
+/** Chooses the nodes to compare with: those without the change as long as there are any, and the same role first. */
 export function chooseWitnesses(
   changed: Node,
   nodes: readonly Node[],
   entries: readonly NodeRecord[],
 ): readonly Node[] {
-  const touched = new Set(entries.flatMap(({ name, step, changedEarlier }) => (step || changedEarlier ? [name] : [])));
-  const distance = ({ name, role }: Node) => 2 * Number(touched.has(name)) + Number(role !== changed.role);
-  return nodes
-    .filter(({ name }) => name !== changed.name)
+  const others = nodes.filter(({ name }) => name !== changed.name);
+  const withChange = new Set(entries.flatMap(({ name, step }) => (step === undefined ? [] : [name])));
+  const unchanged = others.filter(({ name }) => !withChange.has(name));
+
+  const distance = ({ role }: Node) => Number(role !== changed.role);
+  return (unchanged.length > 0 ? unchanged : others)
     .toSorted((one, other) => distance(one) - distance(other))
     .slice(0, maxWitnesses);
 }

@@ -21,8 +21,9 @@ export function windDown(board: Board, now: number): Decision | undefined {
 
   const serious = new Map([...failures].filter(([name, failure]) => !isExcused(name, failure, board)));
   const [first] = failures.values();
-  if (serious.size === 0 && first !== undefined) return pause(tooLong(first.message, first.hint), board);
-  return followUp(serious, board) ?? stop(serious, board, now);
+  if (serious.size > 0 || first === undefined) return followUp(serious, board) ?? stop(serious, board, now);
+  // What has held up this node may be an earlier node that has failed with the change.
+  return watchBroken(board) ?? pause(tooLong(first.message, first.hint), board);
 }
 
 /**
@@ -62,6 +63,10 @@ function followUp(failures: ReadonlyMap<string, Failure>, board: Board): Decisio
   if (carrier !== undefined) return { kind: "start", actions: [{ kind: "undo", node: carrier }] };
 
   // A node that needs a reboot goes back only if it is broken itself.
+  return watchBroken(board);
+}
+
+function watchBroken(board: Board): Decision | undefined {
   const broken = firstBroken(board);
   return broken === undefined ? undefined : { kind: "start", actions: [{ kind: "watch", node: broken }] };
 }

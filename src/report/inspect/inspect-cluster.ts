@@ -12,6 +12,7 @@ import { effectNames } from "../../diff/effects.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
+import { describeLosses } from "../../health/abilities/describe-losses.ts";
 import { type Absence, isOff } from "../../health/absent-workers.ts";
 import type { ClusterReport, LockReport } from "../../health/cluster-report.ts";
 import { describeCluster } from "../../health/describe-cluster.ts";
@@ -23,7 +24,7 @@ import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/r
 import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
-import type { EffectProbe, KubernetesProbe, NodeProbe } from "../../health/probes.ts";
+import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -38,7 +39,7 @@ export interface InspectRequest {
 }
 
 export interface InspectAccess {
-  readonly nodes: NodeProbe & EffectProbe;
+  readonly nodes: NodeProbe & EffectProbe & OutboundProbe;
   readonly liveNodes: LiveNodes;
   readonly kubernetes: KubernetesProbe;
   readonly lock: Pick<ClusterLock, "read">;
@@ -87,12 +88,16 @@ export async function inspectCluster(
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
     const mismatches = await describeMismatches(shown, effectNames, { ...access, kubernetes, redactor, signal });
 
+    const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
+    const losses = runsChecks ? await describeLosses(shown, observation.kubernetes, { ports, nodes, signal }) : [];
+
     const lock = stored && describeLock(stored);
     const kept = await findBadChanges(stored, nodes, access, signal);
     const absent = findAbsent(cluster, identified, observation, lock);
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...kept,
+      ...losses,
       ...checked,
       ...unrun,
       ...gateCluster(observation, absent, toDrainPolicy(cluster.operations)),

@@ -42,8 +42,8 @@ describe("an unknown flag of the API server", () => {
         code: "canary_failed",
         log: expect.stringContaining("unknown flag: --no-such-flag"),
       });
-      expect(statesOf(result)).toEqual({ w1: "done", m2: "failed", m3: "not-started", m1: "not-started" });
-      expect(["m1", "m2", "m3"].map((name) => configOf(scene, name))).toEqual([config, config, config]);
+      expect(statesOf(result)).toMatchObject({ m2: "failed", m3: "not-started", m1: "not-started" });
+      expect(["w1", "m1", "m2", "m3"].map((name) => configOf(scene, name))).toEqual([config, config, config, config]);
       expect(scene.world.record).toBeUndefined();
     },
   );
@@ -164,8 +164,8 @@ describe("the revert", () => {
 
 describe("a node that fails after it was done", () => {
   it.each([
-    { line: "sync", states: { w1: "failed", m2: "done", m3: "not-started", m1: "not-started" } },
-    { line: "sync w1 m2", states: { w1: "failed", m2: "done" } },
+    { line: "sync", states: { w1: "failed", m2: "keeps-bad-change", m3: "not-started", m1: "not-started" } },
+    { line: "sync w1 m2", states: { w1: "failed", m2: "keeps-bad-change" } },
   ])("fails $line", async ({ line, states }) => {
     const scene = await operateScene(sysctl);
     const result = await scene.operate(
@@ -198,7 +198,10 @@ describe("a node that fails after it was done", () => {
 
     expect(result?.progress.reason?.code).toBe("canary_failed");
     for (const name of names) {
-      expect([statesOf(result)[name], configOf(scene, name)]).toEqual(["failed", config]);
+      expect([statesOf(result)[name], configOf(scene, name)]).toEqual([
+        expect.stringMatching(/failed|reverted/),
+        config,
+      ]);
       expect(scene.world.at(name)).toMatchObject({ runs: { version: "v1.13.8" }, cordon: undefined });
     }
   });

@@ -347,7 +347,7 @@ describe("the checks", () => {
 
     expect(result.reason?.code).toBe("canary_failed");
     expect(inState(result, "failed")).toEqual(["w2", "w3"]);
-    expect(["w1", "w2", "w3", "w4", "w5"].filter(hasChange)).toEqual(["w1"]);
+    expect(["w1", "w2", "w3", "w4", "w5"].filter(hasChange)).toEqual([]);
   });
 
   it("don't block the revert of the commit if the batch that broke them was killed", async () => {

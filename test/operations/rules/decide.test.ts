@@ -151,13 +151,13 @@ const tables: Readonly<Record<string, readonly Case[]>> = {
       name: "with onFailure: revert blames the change after its timeout",
       entries: { "c-w1": stable },
       seen: { checks: [reverting] },
-      expected: ["wait check_false", "blame c-w1"],
+      expected: ["wait check_broken", "blame c-w1"],
     },
     {
       name: "with onFailure: revert gets its verdict before a pause or a stop",
       entries: { "c-w1": stable },
       seen: { checks: [reverting], hold: reason, stop: reason },
-      expected: ["wait check_false", "blame c-w1"],
+      expected: ["wait check_broken", "blame c-w1"],
     },
     {
       name: "with onFailure: revert blames no node that it has passed with",

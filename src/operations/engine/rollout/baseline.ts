@@ -105,13 +105,20 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
 /** A pod that has crashed this recently may crash again by itself. */
 const steadySeconds = 600;
 
-/** Lists the probes that the node passes. One without an answer is asked again, or it would guard nothing. */
+/** Lists the probes that the node passes. The others are tried again, so that one lost answer leaves nothing unguarded. */
 async function readAbilities(node: Node, facts: NodeFacts, servesApi: boolean, execution: Execution) {
   const at = execution.clock.now();
   const read = async () => {
     const source = await openSource({ node, facts, steadySince: at - steadySeconds * 1000 }, execution);
     const abilities = listAbilities(source).filter(({ probe }) => servesApi || !probe.needsRoute);
-    return testAbilities(source, abilities);
+    const tested = await testAbilities(source, abilities);
+    return [
+      ...tested,
+      ...(await testAbilities(
+        source,
+        tested.filter(({ state }) => state === "fails"),
+      )),
+    ];
   };
 
   const readings = await readUntilSure(read, (all) => all.some(({ state }) => state === "unknown"), execution);

@@ -119,7 +119,9 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
     return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log: failure.log });
   }
 
-  journal.note(node.name, { phase: { kind: "pending" }, step: undefined, steps: undefined, bootTime: undefined });
+  const { changedEarlier, sent } = journal.entry(node.name) ?? {};
+  const untouched = { step: undefined, steps: undefined, bootTime: undefined, sent: changedEarlier ? sent : undefined };
+  journal.note(node.name, { ...untouched, phase: { kind: "pending" } });
   const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
   return new UserError(`${back}. Nothing shows that the change is the cause`, {
     code: waitingCode,
