@@ -80,6 +80,14 @@ export function defectsIn(config: Uint8Array | undefined): readonly Defect[] {
 const hasUnknownFlag = (config: Uint8Array | undefined, program: string) =>
   settingsOf(config, program).includes("no-such-flag");
 
+/**
+ * Checks whether a controller manager or scheduler exits once it leads. `fails-as-leader` in its settings does that.
+ * So does a template for the volume recycler, because no simulated machine has the file.
+ */
+export function failsAsLeader(config: Uint8Array | undefined, program: string): boolean {
+  return /fails-as-leader|pv-recycler-pod-template-filepath/.test(settingsOf(config, program));
+}
+
 /** Returns what a broken program has logged. */
 export function crashLog(config: Uint8Array | undefined, program: string): readonly string[] {
   const reason = hasUnknownFlag(config, program) ? "unknown flag: --no-such-flag" : "context deadline exceeded";

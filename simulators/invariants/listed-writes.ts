@@ -73,6 +73,10 @@ export function findUnlisted(write: Write, plan: ShownPlan): string | undefined 
 }
 
 function whyUnlisted(write: Write, plan: ShownPlan): string | undefined {
+  if ("object" in write && write.object.kind === "Lease" && isLeaderLease(write.object)) {
+    const namesElection = plan.findings?.some(({ code }) => code === "leader_election");
+    return namesElection === false ? "doesn't name an election" : undefined;
+  }
   if (plan.stages) {
     const isDue = plan.stages.some(({ name, unchanged }) => !unchanged && stagesByMethod[write.method]?.includes(name));
     return isDue ? undefined : "has no stage for it";
@@ -83,6 +87,11 @@ function whyUnlisted(write: Write, plan: ShownPlan): string | undefined {
   const actions = write.method === "DeleteObject" ? ["delete"] : ["create", "change", "may-change", "overwrite"];
   const isListed = plan.objects?.some((one) => actions.includes(one.action) && isSame(one, write.object));
   return isListed ? undefined : "doesn't list that";
+}
+
+/** Checks for the name of the Lease by which the controller managers or the schedulers elect their leader. */
+export function isLeaderLease({ namespace, name }: Omit<WrittenObject, "kind">): boolean {
+  return namespace === "kube-system" && ["kube-controller-manager", "kube-scheduler"].includes(name);
 }
 
 /** Each copy of a Job has a suffix. Before a hook starts, the copies that an earlier run has left are deleted. */

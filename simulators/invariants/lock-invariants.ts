@@ -8,6 +8,7 @@ import { isWrite, type RecordedRequest } from "../kubernetes/server/request-log.
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import type { ClusterView } from "../talos/state/machine.ts";
 import type { Invariants } from "./cluster-invariants.ts";
+import { isLeaderLease } from "./listed-writes.ts";
 
 export interface LockedCluster {
   readonly invariants: Invariants;
@@ -35,7 +36,8 @@ const freeResources = ["leases.coordination.k8s.io", "events", "pods/proxy"];
 /** Checks for a write that is neither informational, nor to the lock's Lease, ConfigMap or namespace. */
 export function changesCluster(request: RecordedRequest): boolean {
   const belongsToLock = ["configmaps", "namespaces"].includes(request.resource) && lockNames.includes(request.name);
-  return isWrite(request) && !freeResources.includes(request.resource) && !belongsToLock;
+  const isFree = freeResources.includes(request.resource) && !isLeaderLease(request);
+  return isWrite(request) && !isFree && !belongsToLock;
 }
 
 /**

@@ -185,6 +185,22 @@ export class SimulatedKubernetes {
     life.wake();
   }
 
+  /** Sets the conditions that say what the node lacks: `DiskPressure`, `MemoryPressure`, `PIDPressure`. */
+  setPressure(nodeName: string, conditions: readonly string[]): void {
+    const { life } = this.#parts;
+    for (const kubelet of life.kubelets) if (kubelet.machine.nodeName === nodeName) kubelet.pressure = conditions;
+    life.wake();
+  }
+
+  /** Lets the containers of a ready pod crash once. It can't be a static pod. */
+  crashPod(namespace: string, name: string): void {
+    const { life } = this.#parts;
+    const pod = this.get("pods", name, namespace);
+    if (pod === undefined) throw new RangeError(`There is no pod ${namespace}/${name}`);
+    for (const kubelet of life.kubelets) kubelet.crash(pod);
+    life.wake();
+  }
+
   /** Cordons the node as another user. */
   cordon(nodeName: string): void {
     const { api } = this.#parts;

@@ -40,6 +40,8 @@ export interface KubernetesOptions {
   readonly timing?: Partial<KubernetesTiming>;
   /** Whether a machine's etcd member is available. Default: always. */
   readonly etcdAnswers?: (machineName: string) => boolean;
+  /** Whether the cluster's endpoint leads to a machine. Default: always. */
+  readonly isBehindEndpoint?: (machineName: string) => boolean;
   /** Whether etcd has the NOSPACE alarm. Default: never. */
   readonly isEtcdFull?: () => boolean;
   /** Subscribes to changes of `etcdAnswers`. */
@@ -66,6 +68,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   const servers = await placeServers(options, api, (machine) => ({
     ...shared,
     machines,
+    authorizers: () => life.kubelet(machine)?.static.authorizers ?? [],
     version: () => versionOfImage(life.kubelet(machine)?.static.imageOf("kube-apiserver") ?? ""),
   }));
   const endpoint = await openEndpoint(options, servers);
@@ -81,6 +84,10 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
       for (const { machine, server } of servers) void server.setRunning(isServing(machine));
     },
     ...(options.onNode !== undefined && { onNode: options.onNode }),
+  });
+  shared.log.onRequest(({ verb, resource, namespace }) => {
+    const readsLease = ["get", "list"].includes(verb) && resource === "leases.coordination.k8s.io";
+    if (readsLease && ["", "kube-system"].includes(namespace)) life.renewLeases();
   });
   const stopEtcd = options.onEtcdChange?.(() => life.wake());
   const stop = async () => {
@@ -102,7 +109,10 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
   });
 }
 
-type SharedOptions = Pick<ServingOptions, "faults" | "log" | "readers" | "logOf" | "podUrls" | "machines" | "version">;
+type SharedOptions = Pick<
+  ServingOptions,
+  "faults" | "log" | "readers" | "logOf" | "podUrls" | "machines" | "version" | "authorizers"
+>;
 
 async function placeServers(
   options: KubernetesOptions,
@@ -135,11 +145,13 @@ async function placeServers(
 }
 
 /** Uses a separate loopback address if the operating system has more than one. */
-async function openEndpoint({ port = usualPort }: KubernetesOptions, servers: readonly PlacedServer[]) {
+async function openEndpoint(options: KubernetesOptions, servers: readonly PlacedServer[]) {
+  const { port = usualPort, isBehindEndpoint = () => true } = options;
   const [first, second] = servers;
   if (first === undefined) return undefined;
   const host = first.host === second?.host ? first.host : virtualHost(first.host);
-  return await openVirtualEndpoint(host, port, () => servers.map(({ server }) => server));
+  const behind = () => servers.filter(({ machine }) => isBehindEndpoint(machine.name)).map(({ server }) => server);
+  return await openVirtualEndpoint(host, port, behind);
 }
 
 const virtualHost = (host: string): string => host.replace(/\d+$/, "254");

@@ -8,6 +8,7 @@ import { seedCluster } from "../kubernetes/seed-cluster.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import { type KubernetesOptions, startSimulatedKubernetes } from "../kubernetes/start-simulated-kubernetes.ts";
 import { followKubelet } from "./lifecycle/kubelet-service.ts";
+import { isBehindEndpoint } from "./lifecycle/virtual-ips.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 import type { Etcd } from "./state/etcd.ts";
 import type { ClusterView, Machine } from "./state/machine.ts";
@@ -30,6 +31,7 @@ export async function attachKubernetes(
     machines: nodes.map(({ machine, host }) => ({ machine, host })),
     authority: () => view.kubernetesAuthority,
     etcdAnswers: (name) => view.machines.some(({ etcd }) => etcdAnswers(etcd, name)),
+    isBehindEndpoint: (name) => view.machines.some((one) => one.name === name && isBehindEndpoint(view, one)),
     isEtcdFull: () => view.etcd.isOutOfSpace,
     onEtcdChange: (listener) => view.etcd.onChange(listener),
     onNode: (name, state) => {

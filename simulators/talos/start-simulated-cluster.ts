@@ -10,6 +10,7 @@ import { attachKubernetes } from "./attach-kubernetes.ts";
 import { waitForConfig } from "./lifecycle/boot.ts";
 import { syncEtcd } from "./lifecycle/etcd-member.ts";
 import { type Timing, usualTiming } from "./lifecycle/timing.ts";
+import { followVirtualIps } from "./lifecycle/virtual-ips.ts";
 import { describeMachine } from "./resources/describe-machine.ts";
 import { bindListeners, bindOn, type Listener } from "./server/bind-listeners.ts";
 import { createConnections } from "./server/node-connections.ts";
@@ -108,6 +109,8 @@ export interface SimulatedTalos {
   readonly nodes: readonly SimulatedNode[];
   readonly etcd: Etcd;
   readonly images: ImageSource;
+  /** Add the name or address of a nameserver, time server, registry or mirror, and it answers no node. */
+  readonly deadHosts: Set<string>;
   /** The machines' clock. */
   readonly clock: Clock;
   readonly view: ClusterView;
@@ -183,6 +186,7 @@ export async function startSimulatedTalos(options: Omit<ClusterOptions, "kuberne
       return view.etcd;
     },
     images,
+    deadHosts: view.deadHosts,
     nodes,
     view,
     get kubernetesAuthority() {
@@ -236,7 +240,7 @@ function createMachines(places: readonly PlacedNode[], options: ClusterOptions, 
   const images = createImages(places, options);
   let authority: Authority | undefined;
   const view: ClusterView = {
-    ...{ name, id, etcd, machines, images, refresh, writes: new WriteLog() },
+    ...{ name, id, etcd, machines, images, refresh, deadHosts: new Set<string>(), writes: new WriteLog() },
     // Lazy, because it parses configs and only kubeconfigs need it.
     get kubernetesAuthority() {
       authority ??= kubernetesAuthority(places.map(({ config }) => toBytes(config)));
@@ -252,6 +256,7 @@ function createMachines(places: readonly PlacedNode[], options: ClusterOptions, 
   etcd.onChange(() => {
     for (const machine of machines) syncEtcd(machine);
   });
+  followVirtualIps(view);
   return view;
 }
 

@@ -7,12 +7,14 @@ import type { StoreChange } from "../objects/object-store.ts";
 import { isReady, nodeSchema, viewAs } from "../objects/shapes.ts";
 import { collectGarbage, emptyNamespace } from "./collect-garbage.ts";
 import { countBudgets } from "./count-budgets.ts";
+import { Election } from "./election.ts";
 import { Kubelet } from "./kubelet.ts";
 import type { MachineView } from "./machine-view.ts";
 import { Programs } from "./programs.ts";
 import { publishEndpoints } from "./publish-endpoints.ts";
 import { runWorkloads } from "./run-workloads.ts";
 import { schedulePods } from "./schedule-pods.ts";
+import { type ElectedComponent, electedComponents } from "./static-components.ts";
 import type { PodStatus } from "./static-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
 import { watchNodes } from "./watch-nodes.ts";
@@ -48,6 +50,9 @@ export class ClusterLife {
   readonly heldPods = new Set<string>();
   readonly programs = new Programs();
   readonly #options: ClusterLifeOptions;
+  readonly #elections: readonly Election[];
+  /** The index of the machine whose API server the kubelets are connected to. */
+  #server = 0;
   /** The last state reported to each machine since its kubelet started, by node name. */
   readonly #told = new Map<string, NodeState>();
   /** The last boot of each machine in which an API server answered, by node name. */
@@ -79,12 +84,21 @@ export class ClusterLife {
           onChange,
         }),
     );
+    this.#elections = electedComponents.map((component) => {
+      const candidates = () => this.kubelets.flatMap((kubelet) => kubelet.static.candidate(component) ?? []);
+      return new Election({ api, component, candidates, again: (delayMs) => this.#wakeAfter(delayMs) });
+    });
     for (const machine of options.machines) this.#cleanups.push(machine.onChange(() => this.wake()));
     this.#cleanups.push(api.store.onChange((change) => this.#noteChange(change)));
   }
 
   kubelet(machine: MachineView): Kubelet | undefined {
     return this.kubelets.find((kubelet) => kubelet.machine === machine);
+  }
+
+  /** Call this before a client reads a Lease. */
+  renewLeases(): void {
+    if (this.#options.canWrite()) for (const election of this.#elections) election.renew();
   }
 
   /** Schedules a reconciliation before the next I/O event and before the clock advances. */
@@ -140,16 +154,43 @@ export class ClusterLife {
   }
 
   #react(): void {
-    for (const kubelet of this.kubelets) this.#follow(kubelet);
+    for (const kubelet of this.kubelets) kubelet.follow();
+    const areHeard = this.#connectKubelets();
+    for (const kubelet of this.kubelets) this.#noteSilence(kubelet, areHeard);
     for (const kubelet of this.kubelets) kubelet.static.followApi();
     this.#options.onMachines();
-    if (this.#options.canWrite()) this.#runControllers();
+    if (this.#options.canWrite()) this.#runControllers(areHeard);
     for (const kubelet of this.kubelets) if (kubelet.isUp) this.#tell(kubelet);
   }
 
-  #runControllers(): void {
+  /**
+   * Kubelets leave an API server that stops, and stay with the next one, even if it refuses them.
+   * @returns whether it admits them
+   */
+  #connectKubelets(): boolean {
+    const ring = [...this.kubelets.slice(this.#server), ...this.kubelets.slice(0, this.#server)];
+    const server = ring.find((kubelet) => kubelet.static.isRunning("kube-apiserver"));
+    if (server === undefined) return true;
+
+    this.#server = this.kubelets.indexOf(server);
+    return server.static.authorizers.includes("Node");
+  }
+
+  /** The work goes on during an election, so that tests don't wait for it. It stops only if no instance can lead. */
+  #canLead(component: ElectedComponent): boolean {
+    const failures = this.kubelets.map((kubelet) => kubelet.static.failsAsLeader(component));
+    return failures.includes(false) || !failures.includes(true);
+  }
+
+  #runControllers(areKubeletsHeard: boolean): void {
+    if (areKubeletsHeard) for (const kubelet of this.kubelets) kubelet.sync();
+    for (const election of this.#elections) election.follow();
+    if (this.#canLead("kube-controller-manager")) this.#runControllerManager();
+    if (this.#canLead("kube-scheduler")) schedulePods(this.#options.api);
+  }
+
+  #runControllerManager(): void {
     const { api } = this.#options;
-    for (const kubelet of this.kubelets) kubelet.sync();
     for (const change of this.#removed.splice(0)) collectGarbage(api, change);
     watchNodes(api, {
       nodeLostMs: this.#options.timing.nodeLostMs,
@@ -158,7 +199,6 @@ export class ClusterLife {
     });
     this.#emptyNamespaces();
     runWorkloads(api, (replicaSet) => this.#isDue(replicaSet, this.#options.timing.replicaSetMs));
-    schedulePods(api);
     countBudgets(api);
     publishEndpoints(api);
   }
@@ -197,13 +237,10 @@ export class ClusterLife {
     this.#options.onNode?.(nodeName, state);
   }
 
-  #follow(kubelet: Kubelet): void {
-    kubelet.follow();
-    const { nodeName } = kubelet.machine;
-    if (kubelet.isUp) this.#silentSince.delete(nodeName);
-    else this.#told.delete(nodeName);
-    if (kubelet.isUp) return;
-    if (!this.#silentSince.has(nodeName)) this.#silentSince.set(nodeName, this.#options.api.clock.now().getTime());
+  #noteSilence({ isUp, machine: { nodeName } }: Kubelet, isHeard: boolean): void {
+    if (!isUp) this.#told.delete(nodeName);
+    if (isUp && isHeard) this.#silentSince.delete(nodeName);
+    else if (!this.#silentSince.has(nodeName)) this.#silentSince.set(nodeName, this.#options.api.clock.now().getTime());
   }
 
   #silentMs(nodeName: string): number | undefined {

@@ -33,6 +33,8 @@ export function describeNode(machine: MachineView): JsonObject {
 export interface NodeFacts {
   readonly kubeletVersion: string;
   readonly ready: boolean;
+  /** The conditions that hold, such as `DiskPressure`. */
+  readonly pressure: readonly string[];
 }
 
 const pressures = [
@@ -48,10 +50,10 @@ export function nodeStatus(
   api: ApiState,
   machine: MachineView,
   node: KubeObject,
-  { kubeletVersion, ready }: NodeFacts,
+  { kubeletVersion, ready, pressure }: NodeFacts,
 ): JsonObject {
   const { conditions } = viewAs(nodeSchema, node).status;
-  const states = [...pressures.map((one) => ({ ...one, status: "False" as const })), readyState(ready)];
+  const states = [...pressures.map((one) => pressureState(one, pressure)), readyState(ready)];
   const next = states.reduce<readonly Json[]>(
     (current, state) => withCondition(api, current as typeof conditions, state), // both lists hold conditions
     conditions as readonly Json[], // they come from a JSON document
@@ -68,6 +70,12 @@ export function nodeStatus(
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
     nodeInfo: describeSystem(machine, kubeletVersion),
   };
+}
+
+function pressureState(calm: (typeof pressures)[number], pressure: readonly string[]) {
+  const { type } = calm;
+  if (!pressure.includes(type)) return { ...calm, status: "False" } as const;
+  return { type, status: "True", reason: `KubeletHas${type}`, message: `kubelet has ${type}` } as const;
 }
 
 function readyState(ready: boolean) {

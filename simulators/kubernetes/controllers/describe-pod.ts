@@ -1,7 +1,7 @@
 /** The status of a pod that a kubelet runs. */
 import { type ApiState, nowText } from "../api/api-state.ts";
 import { asList, asObject, asText, type Json, type JsonObject } from "../objects/json.ts";
-import type { KubeObject } from "../objects/kube-object.ts";
+import { formatTime, type KubeObject } from "../objects/kube-object.ts";
 import { podSchema, viewAs } from "../objects/shapes.ts";
 import type { MachineView } from "./machine-view.ts";
 import { withCondition } from "./write-objects.ts";
@@ -10,6 +10,8 @@ export interface PodFacts {
   readonly machine: MachineView;
   readonly ready: boolean;
   readonly restarts: number;
+  /** When its containers last crashed, since the boot. */
+  readonly crashedAt?: Date | undefined;
   /** Set once its containers have ended. */
   readonly exitCode?: number | undefined;
 }
@@ -24,7 +26,7 @@ export function podStatus(api: ApiState, object: KubeObject, facts: PodFacts): J
   return { ...status, phase: exitCode === 0 ? "Succeeded" : "Failed", containerStatuses };
 }
 
-function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restarts }: PodFacts): JsonObject {
+function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restarts, crashedAt }: PodFacts): JsonObject {
   const { spec, status } = viewAs(podSchema, object);
   const wasRunning = status.phase === "Running";
   const before = asObject(object["status"]);
@@ -43,6 +45,7 @@ function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restart
         image,
         imageID: "",
         restartCount: restarts,
+        lastState: describeLastRun(restarts, crashedAt),
         ready,
         started: ready,
         state: ready
@@ -51,6 +54,13 @@ function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restart
       }),
     ),
   };
+}
+
+/** The kubelet doesn't know how a container ended that it finds dead after a boot. */
+function describeLastRun(restarts: number, crashedAt: Date | undefined): JsonObject {
+  if (crashedAt !== undefined)
+    return { terminated: { exitCode: 1, reason: "Error", finishedAt: formatTime(crashedAt) } };
+  return restarts === 0 ? {} : { terminated: { exitCode: 255, reason: "Unknown" } };
 }
 
 const states = ["PodScheduled", "Initialized", "ContainersReady", "Ready"] as const;

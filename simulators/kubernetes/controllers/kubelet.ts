@@ -36,6 +36,7 @@ type PodState = "starting" | "ready" | "stopping" | "stopped";
 interface LocalPod {
   state: PodState;
   restarts: number;
+  crashedAt?: Date;
   cancel: () => void;
 }
 
@@ -46,6 +47,8 @@ export class Kubelet {
   readonly static: StaticPods;
   /** A fault: the node never reports itself Ready again. */
   neverReady = false;
+  /** A fault: the conditions that it reports, such as `DiskPressure`. It evicts nothing. */
+  pressure: readonly string[] = [];
   /** Makes pods ready immediately. Used during setup. */
   isHurried = false;
   readonly #options: KubeletOptions;
@@ -54,6 +57,8 @@ export class Kubelet {
   /** The machine is shutting down, and the kubelet hasn't reported it yet. */
   #isLeaving = false;
   #image: string;
+  /** The limit that it has started with. */
+  #maxPods: number | undefined;
   #nodeReady = false;
   #cancelReady: () => void = () => undefined;
 
@@ -64,6 +69,7 @@ export class Kubelet {
     this.#isUp = options.machine.kubeletRunning;
     this.#nodeReady = this.#isUp;
     this.#image = imageOf(options.machine);
+    this.#maxPods = readComponents(options.machine).maxPods;
     this.static = new StaticPods({ ...options, isUp: () => runsPods(this.machine) });
   }
 
@@ -82,7 +88,7 @@ export class Kubelet {
     this.#isUp = kubeletRunning;
     this.#nodeReady = false;
     this.#cancelReady();
-    if (kubeletRunning) this.#image = imageOf(this.machine);
+    if (kubeletRunning) this.#readSettings();
     if (kubeletRunning)
       this.#cancelReady = this.#later(this.#options.timing.nodeReadyMs, () => (this.#nodeReady = true));
     this.#options.onChange();
@@ -93,7 +99,12 @@ export class Kubelet {
     if (this.#isUp) {
       this.#syncNode();
       this.static.sync();
-      for (const object of this.#assigned()) this.#syncPod(object);
+      const assigned = this.#assigned();
+      const surplus = this.#findSurplus(assigned);
+      for (const object of assigned) {
+        if (surplus.includes(object)) this.#refuse(object);
+        else this.#syncPod(object);
+      }
     } else if (this.#isLeaving && this.machine.stage !== "running") {
       this.#isLeaving = false;
       this.#reportShutdown();
@@ -109,10 +120,51 @@ export class Kubelet {
     }
   }
 
+  /** Lets the containers of a pod crash once, if it runs here. They start again as a new pod's would. */
+  crash({ metadata }: KubeObject): void {
+    const local = this.#pods.get(metadata.uid);
+    if (local?.state !== "ready") return;
+
+    local.state = "starting";
+    local.restarts += 1;
+    local.crashedAt = this.#options.api.clock.now();
+    local.cancel = this.#later(this.#options.timing.podStartMs, () => (local.state = "ready"));
+  }
+
   stop(): void {
     this.#cancelReady();
     this.#stopAll();
     this.static.stop();
+  }
+
+  #readSettings(): void {
+    const [before, after] = [this.#image, imageOf(this.machine)];
+    this.#image = after;
+    this.#maxPods = readComponents(this.machine).maxPods;
+    // A real cluster did that at this step. Other steps weren't tried.
+    const isStepTo134 = versionOfImage(before).startsWith("v1.33.") && versionOfImage(after).startsWith("v1.34.");
+    if (isStepTo134) this.static.recreate();
+  }
+
+  /** Lists the pods above its limit. Static pods get their room first, then those of DaemonSets. */
+  #findSurplus(assigned: readonly KubeObject[]): readonly KubeObject[] {
+    if (this.#maxPods === undefined) return [];
+
+    const rank = ({ metadata }: KubeObject) => (metadata.ownerReferences?.[0]?.kind === "DaemonSet" ? 0 : 1);
+    const active = assigned.filter((object) => {
+      const hasEnded = ["Succeeded", "Failed"].includes(viewAs(podSchema, object).status.phase);
+      return !hasEnded && object.metadata.deletionTimestamp === undefined;
+    });
+    return active.toSorted((a, b) => rank(a) - rank(b)).slice(Math.max(0, this.#maxPods - this.static.count));
+  }
+
+  /** In Kubernetes, the pod fails, and so does each that its owner creates in its place. Here one pod waits for room. */
+  #refuse(object: KubeObject): void {
+    const { api } = this.#options;
+    this.#pods.get(object.metadata.uid)?.cancel();
+    this.#pods.delete(object.metadata.uid);
+    const status = podStatus(api, object, { machine: this.machine, ready: false, restarts: 0 });
+    setStatus(api, podKind, object, { ...status, phase: "Pending" }, "kubelet");
   }
 
   #assigned(): readonly KubeObject[] {
@@ -134,6 +186,7 @@ export class Kubelet {
     const node = this.machine.stage === "running" ? uncordonSelf(api, current) : current;
     const facts = {
       kubeletVersion: versionOfImage(this.#image),
+      pressure: this.pressure,
       ready: this.#nodeReady && !this.neverReady && !this.machine.broken?.has("node") && this.#hasNetwork(),
     };
     setStatus(api, nodeKind, node, nodeStatus(api, this.machine, node, facts), "kubelet");
@@ -180,7 +233,13 @@ export class Kubelet {
     }
     const facts = { machine: this.machine, ready: local.state === "ready", restarts: local.restarts };
     const exitCode = facts.ready ? this.#options.programs.run(object) : undefined;
-    setStatus(api, podKind, object, podStatus(api, object, { ...facts, exitCode }), "kubelet");
+    setStatus(
+      api,
+      podKind,
+      object,
+      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode }),
+      "kubelet",
+    );
   }
 
   #start(object: KubeObject): LocalPod {

@@ -1,6 +1,9 @@
+import { randomUUID } from "node:crypto";
 import type { Clock } from "../../clock.ts";
 
 const renewDeadlineMs = 10_000;
+/** From taking the lease until the controllers have started. */
+const leaderStartMs = 1000;
 const firstBackOffMs = 10_000;
 const longestBackOffMs = 300_000;
 /** The kubelet forgets the crashes of a container that has run for this long. */
@@ -8,6 +11,9 @@ const forgetMs = 600_000;
 
 export interface LeaseHolderOptions {
   readonly clock: Clock;
+  readonly hostname: string;
+  /** It is ready as long as it waits, and exits once it leads. */
+  readonly failsAsLeader: boolean;
   readonly hasApi: () => boolean;
   readonly onChange: () => void;
 }
@@ -16,15 +22,29 @@ export interface LeaseHolderOptions {
 export class LeaseHolder {
   isBackingOff = false;
   restarts = 0;
+  /** Undefined until it has exited for the first time. */
+  exitedAt: Date | undefined;
+  /** When its container started. */
+  waitsSinceMs: number;
   readonly #options: LeaseHolderOptions;
+  #startId = randomUUID();
+  #hasLed = false;
   /** Talos starts no static pods before etcd is up, so an outage counts only after that. */
   #hasHadApi = false;
   #backOffMs = firstBackOffMs;
-  #exitedAtMs = 0;
+  /** Of the exit during an outage, or of the restart. */
   #cancel: (() => void) | undefined;
+  /** Of an exit that nothing prevents any more. */
+  #cancelEnd: (() => void) | undefined;
 
   constructor(options: LeaseHolderOptions) {
     this.#options = options;
+    this.waitsSinceMs = options.clock.now().getTime();
+  }
+
+  /** Its name in the lease. It is new with each start. */
+  get identity(): string {
+    return `${this.#options.hostname}_${this.#startId}`;
   }
 
   /** Call this when the API may have come or gone. */
@@ -33,20 +53,32 @@ export class LeaseHolder {
 
     if (this.#options.hasApi()) {
       this.#hasHadApi = true;
-      this.stop();
+      this.#cancel?.();
+      this.#cancel = undefined;
     } else if (this.#hasHadApi) this.#cancel ??= this.#options.clock.after(renewDeadlineMs, () => this.#exit());
+  }
+
+  /** Call this with the name that the lease has now. */
+  see(holder: string): void {
+    const leads = holder === this.identity;
+    this.#hasLed ||= leads;
+    if (leads ? !this.#options.failsAsLeader : !this.#hasLed) return;
+    this.#cancelEnd ??= this.#options.clock.after(leads ? leaderStartMs : renewDeadlineMs, () => this.#exit());
   }
 
   stop(): void {
     this.#cancel?.();
+    this.#cancelEnd?.();
     this.#cancel = undefined;
+    this.#cancelEnd = undefined;
   }
 
   #exit(): void {
     const { clock, onChange } = this.#options;
-    const nowMs = clock.now().getTime();
-    if (nowMs - this.#exitedAtMs > forgetMs) this.#backOffMs = firstBackOffMs;
-    this.#exitedAtMs = nowMs;
+    this.stop();
+    const now = clock.now();
+    if (now.getTime() - (this.exitedAt?.getTime() ?? 0) > forgetMs) this.#backOffMs = firstBackOffMs;
+    this.exitedAt = now;
 
     this.isBackingOff = true;
     this.#cancel = clock.after(this.#backOffMs, () => this.#restart());
@@ -58,6 +90,9 @@ export class LeaseHolder {
     this.#cancel = undefined;
     this.isBackingOff = false;
     this.restarts += 1;
+    this.#startId = randomUUID();
+    this.#hasLed = false;
+    this.waitsSinceMs = this.#options.clock.now().getTime();
     this.#options.onChange();
   }
 }

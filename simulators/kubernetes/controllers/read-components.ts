@@ -1,6 +1,6 @@
 /** Reads Kubernetes images and arguments from a machine config. */
 import { z } from "zod";
-import { viewConfig } from "../../config-view.ts";
+import { type ConfigView, viewConfig } from "../../config-view.ts";
 import { asObject, type Json } from "../objects/json.ts";
 import type { MachineView } from "./machine-view.ts";
 import type { StaticComponent } from "./static-components.ts";
@@ -9,6 +9,8 @@ export interface KubernetesComponents {
   readonly images: Readonly<Record<StaticComponent | "kubelet" | "kube-proxy", string>>;
   /** Extra arguments, such as `--feature-gates=…`. */
   readonly arguments: Readonly<Record<StaticComponent | "kubelet", readonly string[]>>;
+  /** Undefined unless the config limits the kubelet's pods. */
+  readonly maxPods: number | undefined;
   readonly cniDisabled: boolean;
   readonly proxyDisabled: boolean;
   readonly schedulerDisabled: boolean;
@@ -82,10 +84,16 @@ function parseComponents(config: Uint8Array, profile: MachineView["profile"]): K
       "kube-scheduler": argumentsOf(cluster?.scheduler?.extraArgs),
       kubelet: argumentsOf(view.section("KubeletConfig", "machine.kubelet")["extraArgs"]),
     },
+    maxPods: readMaxPods(view),
     cniDisabled: cluster?.network?.cni?.name === "none",
     proxyDisabled: cluster?.proxy?.disabled ?? false,
     schedulerDisabled: machine?.controlPlane?.scheduler?.disabled ?? false,
   };
+}
+
+function readMaxPods(view: ConfigView): number | undefined {
+  const { config, extraConfig, extraArgs } = view.section("KubeletConfig", "machine.kubelet");
+  return Number(asObject(extraArgs)["max-pods"] ?? asObject(config ?? extraConfig)["maxPods"]) || undefined;
 }
 
 /** Turns `extraArgs` into flags. */

@@ -1,6 +1,7 @@
 /** Runs a control plane node's static pods. It restarts them when their settings change and recreates deleted mirror pods. */
 
 import { createHash } from "node:crypto";
+import { failsAsLeader } from "../../defects.ts";
 import { type ApiState, nowText } from "../api/api-state.ts";
 import { createObject } from "../api/create-object.ts";
 import { nodeKind, podKind } from "../objects/built-in-kinds.ts";
@@ -9,6 +10,7 @@ import type { KubeObject } from "../objects/kube-object.ts";
 import { podStatus } from "./describe-pod.ts";
 import { LeaseHolder } from "./lease-holder.ts";
 import type { MachineView, PodManifest } from "./machine-view.ts";
+import { readAuthorizers } from "./read-authorizers.ts";
 import { readComponents } from "./read-components.ts";
 import { type StaticComponent, staticComponents } from "./static-components.ts";
 import { staticPodMetadata } from "./static-pod-metadata.ts";
@@ -37,6 +39,8 @@ interface PodReport {
 
 interface StaticPod {
   readonly manifest: PodManifest;
+  /** The machine config at its start. */
+  readonly config: Uint8Array | undefined;
   readonly restarts: number;
   /** Its manifest has changed, even if it has changed back since. */
   isOutdated?: boolean;
@@ -61,7 +65,13 @@ export class StaticPods {
     for (const name of staticComponents) {
       const manifest = this.#manifestOf(name);
       if (manifest !== undefined)
-        this.#pods.set(name, { manifest, restarts: 0, ready: options.isUp(), cancel: () => undefined });
+        this.#pods.set(name, {
+          manifest,
+          config: options.machine.activeConfig,
+          restarts: 0,
+          ready: options.isUp(),
+          cancel: () => undefined,
+        });
     }
     this.reported = this.#report();
   }
@@ -81,6 +91,32 @@ export class StaticPods {
     return pod?.ready === true && !pod.lease?.isBackingOff && !this.#options.machine.broken?.has(name);
   }
 
+  get count(): number {
+    return this.#existing().length;
+  }
+
+  /** The types of the authorizers that its API server has started with. */
+  get authorizers(): readonly string[] {
+    return readAuthorizers(this.#pods.get("kube-apiserver")?.config);
+  }
+
+  /** Its instance of the controller manager or the scheduler, if that runs. */
+  candidate(name: StaticComponent): LeaseHolder | undefined {
+    return this.isRunning(name) ? this.#pods.get(name)?.lease : undefined;
+  }
+
+  /** Undefined if it has no such pod. */
+  failsAsLeader(name: StaticComponent): boolean | undefined {
+    const pod = this.#pods.get(name);
+    return pod && failsAsLeader(pod.config, name);
+  }
+
+  /** Replaces all pods, although their manifests are the same. */
+  recreate(): void {
+    this.#stopAll();
+    this.#pods.clear();
+  }
+
   /** Starts and stops pods to match the machine and its config. Works without the API. */
   follow(): void {
     if (!this.#applies) return;
@@ -93,10 +129,16 @@ export class StaticPods {
 
   /** Lets the pods that hold a lease notice an outage of the API. Call it after every machine's `follow`. */
   followApi(): void {
-    const { api, hasApi, onChange } = this.#options;
+    const { api, machine, hasApi, onChange } = this.#options;
     for (const [name, pod] of this.#pods) {
       if (name === "kube-apiserver" || !pod.ready) continue;
-      pod.lease ??= new LeaseHolder({ clock: api.clock, hasApi, onChange });
+      pod.lease ??= new LeaseHolder({
+        clock: api.clock,
+        hostname: machine.name,
+        failsAsLeader: failsAsLeader(pod.config, name),
+        hasApi,
+        onChange,
+      });
       pod.lease.follow();
     }
   }
@@ -154,11 +196,13 @@ export class StaticPods {
     current?.lease?.stop();
     const pod: StaticPod = {
       manifest,
+      config: this.#options.machine.activeConfig,
       restarts: isNew ? 0 : (current?.restarts ?? 0) + 1,
       ready: false,
       cancel: () => undefined,
     };
-    pod.cancel = this.#options.api.clock.after(this.#options.timing.staticPodMs, () => {
+    const { staticPodMs, apiServerExtraMs } = this.#options.timing;
+    pod.cancel = this.#options.api.clock.after(staticPodMs + (name === "kube-apiserver" ? apiServerExtraMs : 0), () => {
       pod.ready = true;
       this.#options.onChange();
     });
@@ -217,7 +261,12 @@ export class StaticPods {
       api,
       podKind,
       object,
-      podStatus(api, object, { machine, ready: this.isRunning(name), restarts: restartsOf(pod) }),
+      podStatus(api, object, {
+        machine,
+        ready: this.isRunning(name),
+        restarts: restartsOf(pod),
+        crashedAt: pod.lease?.exitedAt,
+      }),
       "kubelet",
     );
   }

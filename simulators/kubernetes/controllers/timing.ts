@@ -14,6 +14,8 @@ export interface KubernetesTiming {
   readonly nodeLostMs: number;
   /** From a new manifest, or the kubelet's start, until a static pod is ready. */
   readonly staticPodMs: number;
+  /** How much longer than that the API server takes. */
+  readonly apiServerExtraMs: number;
   /** From a change of a static pod until Talos asks the kubelet about it. */
   readonly podStatusMs: number;
   /** From a failed attempt to replace a mirror pod until the next one. */
@@ -30,7 +32,11 @@ export const usualTiming: KubernetesTiming = {
   nodeReadyMs: 3000,
   nodeLostMs: 40_000,
   staticPodMs: 8000,
+  apiServerExtraMs: 0,
   podStatusMs: 15_000,
   mirrorRetryMs: 80_000,
   etcdTimeoutMs: 7000,
 };
+
+/** What a real cluster on a busy machine took. Tests choose it if the length of an outage matters. */
+export const measuredTiming: Partial<KubernetesTiming> = { staticPodMs: 30_000, apiServerExtraMs: 15_000 };

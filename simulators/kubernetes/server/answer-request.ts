@@ -17,7 +17,7 @@ import {
 import { answerResource, type Content } from "./answer-resource.ts";
 import { discover } from "./discovery.ts";
 import type { ApiFault, ApiFaults } from "./faults.ts";
-import { authorize, identifyUser, type User } from "./identify-user.ts";
+import { authorize, identifyUser, impersonate, type User } from "./identify-user.ts";
 import { isKubeletProxy, isPodProxy, type ParsedRequest, parseRequest, type ResourceRequest } from "./parse-request.ts";
 import { proxyKubelet } from "./proxy-kubelet.ts";
 import { type ProxiedPods, proxyPod } from "./proxy-pod.ts";
@@ -34,6 +34,8 @@ export interface ServingOptions extends ProxiedPods {
   readonly log: RequestLog;
   /** Users with read-only access. */
   readonly readers: ReadonlySet<string>;
+  /** The types of its authorizers, such as `RBAC`. */
+  readonly authorizers: () => readonly string[];
   /** Name of the control plane node. */
   readonly server: string;
   readonly address: string;
@@ -83,9 +85,10 @@ async function open(
   response: ServerResponse,
   url: URL,
 ): Promise<Exchange> {
-  const user = request.socket instanceof TLSSocket ? identifyUser(request.socket) : undefined;
+  const client = request.socket instanceof TLSSocket ? identifyUser(request.socket) : undefined;
   const content = await readContent(request);
-  if (user === undefined) throw unauthorized();
+  if (client === undefined) throw unauthorized();
+  const user = impersonate(client, request.headersDistinct);
   const parsed = parseRequest(options.api.kinds, request.method ?? "GET", url);
   return {
     options,
@@ -181,7 +184,7 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   }
   if (parsed.kind === "unknown-resource") throw unknownResource();
   if (parsed.kind === "method") throw methodNotAllowed();
-  authorize(exchange.user, options.readers, parsed.request);
+  authorize(exchange.user, options, parsed.request);
   await reachEtcd(options);
   const stores = isWrite(record) && record.verb !== "delete";
   if (stores && options.isEtcdFull()) throw internal("etcdserver: mvcc: database space exceeded");

@@ -6,6 +6,8 @@ import { type Link, readLinks } from "./read-links.ts";
 
 const defaultRouteMetric = 1024;
 
+export const operatorSpecs = "OperatorSpecs.net.talos.dev";
+
 export const networkControllers: readonly Controller[] = [
   publish("Link", "Specs", "Merge", (link) => [describeLinkSpec(link)]),
   publish("Link", "Statuses", "Status", (link) => [describeLinkStatus(link)]),
@@ -13,7 +15,24 @@ export const networkControllers: readonly Controller[] = [
   publish("Address", "Statuses", "Status", describeAddresses),
   publish("Route", "Specs", "Merge", describeRoutes),
   publish("Route", "Statuses", "Status", describeRoutes),
+  { name: "network.OperatorMergeController", run: writeOperators },
 ];
+
+/** Only the operators of virtual IPs. A document doesn't create the link that it names. */
+function writeOperators(context: ControllerContext): undefined {
+  const links = listLinks(context);
+  const ofDocuments = context.config.ofKind("Layer2VIPConfig", "HCloudVIPConfig").map(({ name, link }) => {
+    const linkName = links.find(({ alias }) => alias === link)?.name ?? asText(link);
+    return describeOperator(linkName, asText(name));
+  });
+  const ofLinks = links.flatMap(({ name, virtualIps }) => virtualIps.map((ip) => describeOperator(name, ip)));
+  context.replace(operatorSpecs, [...ofLinks, ...ofDocuments]);
+}
+
+function describeOperator(linkName: string, ip: string): Output {
+  const spec = { operator: "vip", linkName, requireUp: true, vip: { ip, gratuitousARP: true }, layer: "configuration" };
+  return { id: `vip/${linkName}/${ip}`, spec };
+}
 
 function publish(
   noun: string,
@@ -43,7 +62,16 @@ function listLinks({ config, machine: { address } }: ControllerContext): readonl
   return [leased, ...links.filter((link) => link !== first)];
 }
 
-const bareLink: Link = { name: "eth0", kind: "", exists: true, up: true, mtu: 0, addresses: [], routes: [] };
+const bareLink: Link = {
+  name: "eth0",
+  kind: "",
+  exists: true,
+  up: true,
+  mtu: 0,
+  addresses: [],
+  routes: [],
+  virtualIps: [],
+};
 
 function describeLinkSpec({ name, kind, up, mtu }: Link): Output {
   return { id: name, spec: { name, logical: kind !== "", up, mtu, kind, type: kind === "" ? "netrom" : "ether" } };

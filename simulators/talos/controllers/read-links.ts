@@ -15,6 +15,8 @@ export interface Link {
   /** `192.0.2.7/24` */
   readonly addresses: readonly string[];
   readonly routes: readonly JsonObject[];
+  /** From `machine.network.interfaces`. A virtual IP with its own document isn't among them. */
+  readonly virtualIps: readonly string[];
 }
 
 const documentKinds: Readonly<Record<string, string>> = {
@@ -68,10 +70,11 @@ function readDocument(document: JsonObject, resolve: (name: string) => Link): Li
   return { ...link, exists: exists && resolve(asText(document["parent"])).exists };
 }
 
-function readLink(name: string, kind: string, { up, mtu, cidr, addresses, routes }: JsonObject): Link {
+function readLink(name: string, kind: string, { up, mtu, cidr, addresses, routes, vip }: JsonObject): Link {
   const prefixes = [cidr ?? [], addresses ?? []].flat().map(prefixOf);
   const settings = { up: up !== false, mtu: Number(mtu ?? 0), addresses: prefixes, routes: objectsIn(routes) };
-  return { name, kind, exists: !isMissing(name), ...settings };
+  const virtualIps = textsIn([valueAt(vip, "ip") ?? []].flat());
+  return { name, kind, exists: !isMissing(name), ...settings, virtualIps };
 }
 
 function prefixOf(entry: Json): string {
@@ -88,5 +91,6 @@ function merge(first: Link, second: Link): Link {
     mtu: second.mtu || first.mtu,
     addresses: [...first.addresses, ...second.addresses],
     routes: [...first.routes, ...second.routes],
+    virtualIps: [...first.virtualIps, ...second.virtualIps],
   };
 }

@@ -4,7 +4,8 @@ const stopMs = 1000;
 const startMs = 3000;
 const healthyMs = 1000;
 /** From a crash until Talos starts the kubelet again. */
-const crashPauseMs = 10_000;
+const crashPauseMs = 5000;
+const crashMessage = 'Error running Containerd(kubelet), going to restart forever: task "kubelet" failed: exit code 1';
 
 /** Restarts the kubelet when its KubeletSpec changes, and again and again while it is broken. */
 export function followKubelet(machine: Machine): () => void {
@@ -14,7 +15,7 @@ export function followKubelet(machine: Machine): () => void {
 
   const crash = () => {
     cancelLoop = machine.later(crashPauseMs, startBroken);
-    machine.setService("kubelet", "Waiting", false, "exit code 1");
+    machine.setService("kubelet", "Waiting", false, crashMessage);
     machine.changed();
   };
   const startBroken = () => {

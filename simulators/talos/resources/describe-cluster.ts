@@ -2,6 +2,8 @@
 import { create, toBinary } from "@bufbuild/protobuf";
 import { MachineConfigSpecSchema } from "../../../src/adapters/talos/proto/resource/config/config_pb.ts";
 import type { Machine } from "../state/machine.ts";
+import { readTimeSettings } from "../state/way-out.ts";
+import { isAtLeast } from "../version-profile.ts";
 import { describeResource, describeValue } from "./describe-resource.ts";
 import { encodeYamlSpec } from "./encode-spec.ts";
 import type { ResourceDescription } from "./resource-store.ts";
@@ -49,6 +51,19 @@ export const clusterDescribers = {
     ),
   ),
   "AddressSpecs.net.talos.dev": configured(({ virtualAddresses }) => virtualAddresses.map(describeVirtualAddress)),
+  "TimeServerStatuses.net.talos.dev": (machine: Machine) => {
+    const { servers, usesNts } = readTimeSettings(machine);
+    const spec = { timeServers: servers, ...(isAtLeast(machine.profile, "1.14") && { useNTS: usesNts }) };
+    return [describeResource("TimeServerStatuses.net.talos.dev", "timeservers", spec)];
+  },
+  // It stays synced after it has lost its servers.
+  "TimeStatuses.v1alpha1.talos.dev": (machine: Machine) => [
+    describeResource("TimeStatuses.v1alpha1.talos.dev", "node", {
+      synced: !machine.faults.has("time-not-synced"),
+      epoch: 0,
+      syncDisabled: readTimeSettings(machine).isDisabled,
+    }),
+  ],
   "Nodenames.kubernetes.talos.dev": configured(({ name }) => [
     describeResource("Nodenames.kubernetes.talos.dev", "nodename", {
       nodename: name,

@@ -310,6 +310,18 @@ export const filledTypes = {
     },
     columns: { Type: "{.type}", Discovered: "{.name}", PartitionLabel: "{.partition_label}" },
   },
+  "TimeServerStatuses.net.talos.dev": {
+    namespace: "network",
+    owner: "network.TimeServerSpecController",
+    shape: { timeServers: [1, "string"], useNTS: [2, "bool"] },
+    columns: { TimeServers: "{.timeServers}" },
+  },
+  "TimeStatuses.v1alpha1.talos.dev": {
+    namespace: "runtime",
+    owner: "time.SyncController",
+    shape: { synced: [1, "bool"], epoch: [2, "int"], syncDisabled: [3, "bool"] },
+    columns: { Synced: "{.synced}" },
+  },
   "VolumeStatuses.block.talos.dev": {
     namespace: "runtime",
     owner: "block.VolumeManagerController",

@@ -7,6 +7,7 @@ import {
 } from "../../../src/adapters/talos/proto/machine/image_pb.ts";
 import { pause } from "../lifecycle/pause.ts";
 import { imageFor } from "../lifecycle/pull-image.ts";
+import { isProbe } from "../state/image-source.ts";
 import type { Machine } from "../state/machine.ts";
 import { toInstance } from "./containerd-instance.ts";
 import { recordWrite } from "./record-write.ts";
@@ -24,7 +25,7 @@ export function createImageService(machine: Machine): ServiceImpl<typeof ImageSe
     },
     pull: async function* ({ containerd, imageRef }, { signal }) {
       const instance = toInstance(containerd);
-      recordWrite(machine, "ImageService.Pull", { image: imageRef, instance });
+      if (!isProbe(imageRef)) recordWrite(machine, "ImageService.Pull", { image: imageRef, instance });
       const known = machine.imageStore.find(instance, imageRef);
       const image = known?.image ?? imageFor(machine, imageRef);
       if (known === undefined) {

@@ -120,12 +120,12 @@ function platformMode(platform: string): string {
 
 function describeService(service: ServiceState): MessageInitShape<typeof ServiceInfoSchema> {
   const ts = timestampFromDate(service.since);
-  const { id, state, healthy, message } = service;
+  const { id, state, healthy, message, events } = service;
   return {
     id,
     state,
     events: {
-      events: [{ msg: message || (state === "Preparing" ? "Running pre state" : "Service started"), state, ts }],
+      events: events.map((event) => ({ msg: event.message, state: event.state, ts: timestampFromDate(event.at) })),
     },
     health: { unknown: healthy === undefined, healthy: healthy ?? false, lastMessage: message, lastChange: ts },
   };

@@ -9,6 +9,7 @@ import { ImageService } from "../../../src/adapters/talos/proto/machine/image_pb
 import { LifecycleService } from "../../../src/adapters/talos/proto/machine/lifecycle_pb.ts";
 import { MachineService } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
 import { StorageService } from "../../../src/adapters/talos/proto/storage/storage_pb.ts";
+import { TimeService } from "../../../src/adapters/talos/proto/time/time_pb.ts";
 import { endWithError } from "../server/grpc-wire.ts";
 import type { Machine } from "../state/machine.ts";
 import { callerRolesKey } from "./call-context.ts";
@@ -18,6 +19,7 @@ import { createLifecycleService } from "./lifecycle-service.ts";
 import { createMachineService, type NodeControls } from "./machine-service.ts";
 import { createStateService } from "./state-service.ts";
 import { createStorageService } from "./storage-service.ts";
+import { createTimeService } from "./time-service.ts";
 
 /** The limit that Talos' server and client share. */
 const maxMessageBytes = 32 * 1024 * 1024;
@@ -58,10 +60,11 @@ export function createNodeServices(machine: Machine, controls: NodeControls): No
       router.service(StorageService, createStorageService(machine));
       router.service(ImageService, createImageService(machine));
       router.service(LifecycleService, createLifecycleService(machine));
+      router.service(TimeService, createTimeService(machine));
     },
   });
   const streaming = new Map([
-    ...methodKinds([MachineService, State, StorageService, ImageService, LifecycleService]),
+    ...methodKinds([MachineService, State, StorageService, ImageService, LifecycleService, TimeService]),
     [healthCheckPath, true],
   ]);
   return {

@@ -12,7 +12,7 @@ import { pause } from "../lifecycle/pause.ts";
 import { imageFor } from "../lifecycle/pull-image.ts";
 import { upgrade } from "../lifecycle/upgrade.ts";
 import type { ImageContents } from "../state/disk.ts";
-import type { FoundImage } from "../state/image-source.ts";
+import { type FoundImage, isProbe } from "../state/image-source.ts";
 import type { ImageInstance } from "../state/image-store.ts";
 import type { Machine } from "../state/machine.ts";
 import { isAtLeast } from "../version-profile.ts";
@@ -40,7 +40,7 @@ export function createUpgradeMethods(machine: Machine): UpgradeMethods {
     },
     imagePull: async ({ namespace, reference }, context) => {
       const instance = toLegacyInstance(namespace);
-      recordWrite(machine, "ImagePull", { image: reference, instance });
+      if (!isProbe(reference)) recordWrite(machine, "ImagePull", { image: reference, instance });
       await pull(machine, instance, reference, context);
       return { messages: [{}] };
     },

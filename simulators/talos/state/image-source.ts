@@ -28,6 +28,9 @@ export const emptySchematic: MachineSchematic = {
   text: "customization: {}\n",
 };
 
+/** No registry has the tags with which talos-chatops tests it. So such a pull changes nothing. */
+export const isProbe = (reference: string): boolean => reference.includes(":talos-chatops-probe-");
+
 export class ImageSource {
   readonly #schematics = new Map<string, KnownSchematic>();
   readonly #versions: readonly string[] | undefined;
@@ -45,6 +48,7 @@ export class ImageSource {
 
   /** Undefined when no registry has it. */
   find(reference: string): FoundImage | undefined {
+    if (isProbe(reference)) return undefined;
     const installer = parseInstaller(reference);
     if (installer === undefined) return { kind: "other" };
     const { version, schematicId, registry } = installer;

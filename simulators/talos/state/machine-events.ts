@@ -26,7 +26,7 @@ export function publishStatus(events: EventLog, { stage, ready, unmet }: Status)
 
 export function publishService(
   events: EventLog,
-  { id, state, healthy, message }: Omit<ServiceState, "since" | "startedAt">,
+  { id, state, healthy, message }: Omit<ServiceState, "since" | "startedAt" | "events">,
 ): void {
   events.publish(ServiceStateEventSchema, {
     service: id,

@@ -38,7 +38,7 @@ import {
 } from "./machine-description.ts";
 import { publishService, publishStatus } from "./machine-events.ts";
 import { MachineFaults } from "./machine-faults.ts";
-import { createServices, type ServicePhase, type ServiceState } from "./services.ts";
+import { createServices, type ServicePhase, type ServiceState, withEvents } from "./services.ts";
 import type { WriteLog } from "./write-log.ts";
 
 /** What a machine sees of its cluster. */
@@ -49,6 +49,8 @@ export interface ClusterView {
   etcd: Etcd;
   readonly machines: readonly Machine[];
   readonly images: ImageSource;
+  /** The nameservers, time servers, registries and mirrors that answer no machine: `192.0.2.1`, `ghcr.io`. */
+  readonly deadHosts: Set<string>;
   readonly writes: WriteLog;
   /** Signs the client certificates in kubeconfigs. */
   readonly kubernetesAuthority: Authority;
@@ -158,7 +160,7 @@ export class Machine {
   awaitsApi = false;
   /** The address that it has in the network of its first config, which `address` may not be in. */
   leasedAddress: string | undefined;
-  /** The virtual IPs that this machine holds. */
+  /** The virtual IPs that this machine holds. An election decides about those that a config names. */
   virtualAddresses: readonly string[] = [];
   bootId: string = randomUUID();
   bootTime: Date;
@@ -375,8 +377,9 @@ export class Machine {
   setService(id: string, state: ServicePhase | undefined, healthy?: boolean, problem = ""): void {
     const others = this.services.filter((service) => service.id !== id);
     const message = healthy === true ? "Health check successful" : problem;
-    const startedAt = this.services.find((old) => old.id === id && old.state === state)?.startedAt ?? this.stamp();
-    const service = state && { id, state, healthy, message, since: this.clock.now(), startedAt };
+    const startedAt = this.services.find((one) => one.id === id && one.state === state)?.startedAt ?? this.stamp();
+    const old = this.services.find((service) => service.id === id);
+    const service = state && withEvents(old, { id, state, healthy, message, since: this.clock.now(), startedAt });
     this.services = service === undefined ? others : [...others, service].toSorted((a, b) => (a.id < b.id ? -1 : 1));
     if (state === undefined) return;
     publishService(this.events, { id, state, healthy, message });

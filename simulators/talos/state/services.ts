@@ -20,6 +20,14 @@ export interface ServiceState {
   readonly since: Date;
   /** When it entered its state. A health check doesn't change this. */
   readonly startedAt: Date;
+  /** Oldest first. */
+  readonly events: readonly ServiceEvent[];
+}
+
+export interface ServiceEvent {
+  readonly message: string;
+  readonly state: ServicePhase;
+  readonly at: Date;
 }
 
 export interface ServiceHost {
@@ -44,14 +52,31 @@ export function createServices(host: ServiceHost, since: Date): readonly Service
 
 export function runningService(id: string, since: Date): ServiceState {
   const checked = !unchecked.has(id);
-  return {
+  return withEvents(undefined, {
     id,
     state: "Running",
     healthy: checked ? true : undefined,
     message: checked ? "Health check successful" : "",
     since,
     startedAt: since,
-  };
+  });
+}
+
+const mostEvents = 64;
+
+/** Adds the events that Talos records when a service goes from one state to the next. */
+export function withEvents(old: ServiceState | undefined, next: Omit<ServiceState, "events">): ServiceState {
+  const added = describeChange(old, next).map((message) => ({ message, state: next.state, at: next.since }));
+  return { ...next, events: [...(old?.events ?? []), ...added].slice(-mostEvents) };
+}
+
+function describeChange(old: ServiceState | undefined, next: Omit<ServiceState, "events">): readonly string[] {
+  const { id, state, healthy, message } = next;
+  if (state !== "Running") return [message || (state === "Preparing" ? "Running pre state" : `Service is ${state}`)];
+
+  const start = old?.state === state ? [] : [`Started task ${id} (PID 2048) for container ${id}`];
+  if (healthy === undefined) return start;
+  return [...start, healthy ? message : `Health check failed: ${message}`];
 }
 
 /** Running, and healthy if it has a health check. */
