@@ -285,12 +285,14 @@ function forNextRound({
   verifiedBoot,
   restarted,
   sent,
+  fields,
   changedEarlier,
 }: NodeRecord): NodeRecord {
   return {
     name,
     phase: { kind: "pending" },
     sent,
+    fields,
     changedEarlier: steps ? true : changedEarlier,
     verified,
     verifiedBoot,

@@ -1,32 +1,38 @@
 /** The other nodes can hide a bad config until the last one has it. So it comes off every node that got it. */
 
+import { sha256 } from "../../diff/digest-plan.ts";
 import type { Reason } from "../state/operation.ts";
-import { hasRebootedFor, hasStarted } from "../state/operation-record.ts";
+import { hasStarted } from "../state/operation-record.ts";
+import type { PlannedTask } from "../state/planned-task.ts";
 import type { Board, Member } from "./board.ts";
 import type { Failure } from "./rollout.ts";
 
 type Failures = ReadonlyMap<string, Failure>;
 
+/** Keeps the journal small. Nodes with the same change have the same first fields. */
+const maxFields = 40;
+
+/** Returns `NodeRecord.fields` for a task. */
+export function hashFields({ effects, changes }: PlannedTask): readonly string[] | undefined {
+  return effects && changes?.slice(0, maxFields).map((field) => sha256(field).slice(0, 6));
+}
+
 /** Finds the nodes that were verified with a config that has harmed another node, in the order of the plan. */
 function findCarriers(failures: Failures, { members }: Board): readonly Member[] {
   const harmed = [...failures].flatMap(([name, { symptoms }]) => (symptoms && members.get(name)) ?? []);
-  const badFields = new Set(harmed.flatMap(({ work }) => work?.fields ?? []));
-  if (badFields.size === 0) return [];
+  // A new Talos may fail on one machine only, which says nothing about the config that came with it.
+  const badFields = new Set(harmed.flatMap(({ entry, work }) => (work?.intent.target ? [] : (entry.fields ?? []))));
 
-  // After an interruption, a node that is done has no work that could tell which fields it got.
-  const hasBadField = ({ work }: Member) =>
-    work === undefined || work.unchanged || work.fields.some((field) => badFields.has(field));
   return [...members.values()].filter(
-    (member) =>
-      member.entry.verified && hasStarted(member.entry, "apply") && !failures.has(member.name) && hasBadField(member),
+    ({ name, entry }) => entry.verified && !failures.has(name) && entry.fields?.some((field) => badFields.has(field)),
   );
 }
 
-/** Names the next node to take the config off: the latest one that needs no reboot for it. */
+/** Names the next node to take the config off: the last one that needs no reboot for it. */
 export function nextToUndo(failures: Failures, board: Board): string | undefined {
   const { plan, seen } = board;
-  const canUndo = ({ name, entry }: Member) => seen.reversible.has(name) && !hasRebootedFor(entry);
-  return plan.settings.autoRevert ? findCarriers(failures, board).findLast(canUndo)?.name : undefined;
+  const carriers = plan.settings.autoRevert ? findCarriers(failures, board) : [];
+  return carriers.findLast(({ name }) => seen.undoable?.has(name))?.name;
 }
 
 /** Gives a reason for each node that keeps the config. */

@@ -9,8 +9,6 @@ export interface Work {
   readonly intent: NodeIntent;
   /** The same for all nodes of one role that get the same kind of change. */
   readonly change: string;
-  /** The fields that it changes in the config. Empty if it is an upgrade, which may fail on one machine only. */
-  readonly fields: readonly string[];
   readonly unchanged: boolean;
   readonly revertible: boolean;
   /** Every check has to pass before it. Other work only needs the checks to be no worse than they were. */
@@ -33,7 +31,6 @@ export function toWork(task: PlannedTask, { repairs = [] }: OperationIntent, run
     name,
     intent,
     change: sha256(change).slice(0, 12),
-    fields: (task.effects && !target && task.changes) || [],
     unchanged,
     revertible,
     isDisruptive,

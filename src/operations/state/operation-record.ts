@@ -90,6 +90,8 @@ export interface NodeRecord {
   readonly changedEarlier?: boolean;
   /** The `shortHash` of the latest configs that a sync has sent. */
   readonly sent?: readonly string[];
+  /** Hashes of the config fields that its latest change has set, in any round. */
+  readonly fields?: readonly string[];
   /** The node has stayed healthy after a change in any round. It has to stay so until the operation ends. */
   readonly verified?: boolean;
   /** The `shortBootId` with which it was verified. */
@@ -171,12 +173,12 @@ export function isSameHash(one: string | undefined, other: string | undefined): 
 }
 
 /** Checks whether any of these steps was started. It may not have reached the node. */
-export function hasStarted(record: NodeRecord | undefined, ...steps: readonly StepName[]): boolean {
+export function hasStarted(record: Pick<NodeRecord, "steps"> | undefined, ...steps: readonly StepName[]): boolean {
   return steps.some((step) => record?.steps?.includes(step));
 }
 
 /** Checks whether the node's change in this round has taken it down. */
-export function hasRebootedFor(record: NodeRecord | undefined): boolean {
+export function hasRebootedFor(record: Pick<NodeRecord, "steps"> | undefined): boolean {
   return hasStarted(record, "reboot", "rollback", "upgrade");
 }
 

@@ -82,6 +82,7 @@ export const recordSchema = z.looseObject({
       restarted: z.optional(z.boolean()),
       verified: z.optional(z.boolean()),
       sent: z.optional(z.array(z.string())),
+      fields: z.optional(z.array(z.string())),
     }),
   ),
 });

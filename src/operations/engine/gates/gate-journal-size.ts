@@ -14,8 +14,8 @@ type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds"> & { readonly inte
 /** For the approval, the signature and the reasons of failures. */
 const reserveBytes = 16 * 1024;
 
-/** Mostly DaemonSets and registries, which are the same on all nodes. */
-const typicalAbilities = Array.from({ length: 16 }, (_, index) => sha256(`ability ${index}`).slice(0, 40));
+/** Stand for a node's abilities and changed fields, which are much the same on all nodes. */
+const typicalHashes = Array.from({ length: 16 }, (_, index) => sha256(`ability ${index}`).slice(0, 40));
 
 /** Reports a plan whose journal wouldn't fit if it held everything about every node at once. */
 export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
@@ -63,6 +63,7 @@ function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined
     ran: system,
     image: target?.image,
     sent: sent.map(shortHash),
+    fields: typicalHashes.map((text) => text.slice(0, 6)),
     phase: {
       kind: "changing",
       change: hash("change").slice(0, 12),
@@ -73,7 +74,7 @@ function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined
         extensions: facts?.extensions.map((extension) => extension.name),
         symptoms: [],
         passedChecks: true,
-        abilities: { keys: typicalAbilities, at: time("probed") },
+        abilities: { keys: typicalHashes, at: time("probed") },
       },
     },
     verified: true,

@@ -5,6 +5,7 @@ import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
+import { hashFields } from "../../rules/carriers.ts";
 import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
@@ -97,7 +98,11 @@ async function begin(action: NodeChange, execution: Execution) {
     return journal.note(name, { phase: { ...open, kind: "changing", change }, verifiedBoot: undefined });
 
   const { before, config } = await readBaseline(task, view, action, execution);
-  journal.note(name, { phase: { kind: "changing", change, before }, verifiedBoot: undefined });
+  journal.note(name, {
+    phase: { kind: "changing", change, before },
+    fields: hashFields(task),
+    verifiedBoot: undefined,
+  });
   waysBack.set(name, { task, config });
 }
 

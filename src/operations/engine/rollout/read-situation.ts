@@ -13,7 +13,7 @@ import { acceptsAll } from "../../rules/obstacles.ts";
 import { type Candidate, findNext } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
 import type { Reason } from "../../state/operation.ts";
-import { isFinished } from "../../state/operation-record.ts";
+import { hasRebootedFor, isFinished } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { awaitsBeforeJobs } from "../../steps/run-hooks.ts";
 import type { CheckJobs } from "./check-jobs.ts";
@@ -57,6 +57,7 @@ export function createSituationReader(plan: Rollout, { actions, waiting, checkJo
       isFailing: actions.isFailing,
       failures: new Map(actions.failures),
       reversible: new Set([...waysBack].flatMap(([name, { late }]) => (late ? [name] : []))),
+      undoable: new Set([...waysBack].flatMap(([name, { late }]) => (late && !hasRebootedFor(late) ? [name] : []))),
       stop: checkStop(execution)?.reason,
       waitingSince: waiting.since,
     };

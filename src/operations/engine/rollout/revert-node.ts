@@ -120,7 +120,13 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
   }
 
   const { changedEarlier, sent } = journal.entry(node.name) ?? {};
-  const untouched = { step: undefined, steps: undefined, bootTime: undefined, sent: changedEarlier ? sent : undefined };
+  const untouched = {
+    step: undefined,
+    steps: undefined,
+    fields: undefined,
+    bootTime: undefined,
+    sent: changedEarlier ? sent : undefined,
+  };
   journal.note(node.name, { ...untouched, phase: { kind: "pending" } });
   const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
   return new UserError(`${back}. Nothing shows that the change is the cause`, {
