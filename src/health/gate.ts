@@ -69,6 +69,7 @@ export type GateCode =
   | "kubernetes_unreadable"
   | "kubernetes_version"
   | "kustomize_missing"
+  | "leader_election"
   | "lock_held"
   | "lock_unavailable"
   | "namespace_incomplete"
@@ -82,6 +83,7 @@ export type GateCode =
   | "node_off"
   | "node_role"
   | "node_not_ready"
+  | "node_pressure"
   | "node_still_running"
   | "node_unreachable"
   | "omni_managed"
@@ -93,6 +95,7 @@ export type GateCode =
   | "platform_unsupported"
   | "pod_status_unreadable"
   | "powercycle_unsupported"
+  | "probe_failed"
   | "reboot_needed"
   | "repository_behind"
   | "runner_in_cluster"
@@ -119,7 +122,8 @@ export type GateCode =
   | "version_path"
   | "version_unchecked"
   | "topology_key_unknown"
-  | "workers_unavailable";
+  | "workers_unavailable"
+  | "workloads_not_ready";
 
 export interface GateFinding extends Problem {
   readonly code: GateCode;

@@ -17,7 +17,7 @@ import { findUndone, inheritFailures } from "../planning/plan-takeover.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
 import { findFailingChecks, gateCheck } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
-import { gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
+import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
 import { gateFirewall } from "./gate-firewall.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
@@ -63,6 +63,7 @@ export async function withCommonGates(
     ...gateFirewall(plan, inputs),
     ...(await gateRefusedConfigs(plan, inputs, ports)),
     ...gateUnverified(plan),
+    ...gateElections(plan, spec.cluster.operations, spec.previous ?? found),
     ...gateSnapshot(snapshotProblem),
     ...gateOnlyNode(plan),
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),

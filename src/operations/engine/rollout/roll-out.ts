@@ -110,6 +110,7 @@ async function end(
       return prepareHandover(ending.node, seen.cluster, execution);
     case "stop":
       for (const [name, reason] of ending.failed) setState({ name }, "failed", execution, reason);
+      for (const [name, reason] of ending.carriers ?? []) execution.progress.node(name, "keeps-bad-change", reason);
       return { state: "failed", reason: ending.reason };
   }
 }
