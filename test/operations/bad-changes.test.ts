@@ -1,7 +1,6 @@
 /** A node that keeps a change that has failed elsewhere is never done or healthy, until the change is gone or accepted. */
 import { describe, expect, it } from "vitest";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
-import { hashState } from "../../src/operations/state/bad-changes.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
 import { inspectCluster } from "../../src/report/inspect/inspect-cluster.ts";
@@ -11,7 +10,7 @@ import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
 import { context, progress, progressNode } from "../report/operation/operation-cases.ts";
 import { operateScene, portsOf, type Scene } from "../support/world/operate-scene.ts";
-import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
+import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
 const plain = { color: false, width: 200 };
 const nodes = [
@@ -30,21 +29,31 @@ async function unhealthy(scene: Scene): Promise<readonly string[]> {
   return (await inspect(scene)).nodes.filter(({ healthy }) => !healthy).map(({ name }) => name);
 }
 
-/** w1 and w2 have a sysctl that has failed on w3. */
-async function withCarriers() {
-  const options = { ...syncing({}, { machine: needsNoReboot }), nodes };
+/** A sysctl has passed on w1 and w2, and has failed on w3. */
+async function afterBadSync(machine = needsNoReboot) {
+  const options = { ...syncing({}, { machine }), nodes };
   const scene = await operateScene(options);
-  await scene.operate("sync w1 w2");
-  const { configs } = await scene.prepare("sync w1 w2");
-  const carriers = configs.map(({ name, live }) => ({ name, state: live && hashState(live) }));
-  scene.world.badChanges = [{ operation: "earlier", failedOn: "w3", nodes: carriers }];
-  return { ...scene, options };
+  const desired = /max_map|needs-reboot/;
+  scene.world.defects = ({ node, config }) =>
+    node.name === "w3" && desired.test(Buffer.from(config).toString()) ? [{ part: "node" }] : [];
+  const result = await scene.operate("sync workers");
+  return { ...scene, options, states: result?.progress.nodes.map(({ state }) => state) };
 }
+
+/** Taking the config off would need a reboot. */
+const withCarriers = () => afterBadSync(needsReboot);
+
+it("a node whose config was taken off again is healthy, but not done", async () => {
+  const scene = await afterBadSync();
+  expect([scene.states, await unhealthy(scene)]).toEqual([["reverted", "reverted", "failed"], []]);
+});
 
 describe("a node that keeps a bad change", () => {
   it("is named by `status` and `health`, with the command", async () => {
-    const report = await inspect(await withCarriers());
+    const scene = await withCarriers();
+    const report = await inspect(scene);
 
+    expect(scene.states).toEqual(["keeps-bad-change", "keeps-bad-change", "failed"]);
     expect(report.healthy).toBe(false);
     expect(report.nodes.filter(({ state }) => state === "keeps-bad-change")).toHaveLength(2);
     for (const text of [renderStatusTerminal(report, plain), renderHealthTerminal(report, plain)]) {

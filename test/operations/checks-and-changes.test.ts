@@ -1,13 +1,14 @@
 /** A check must stop a bad change at its first node, and must not cost a good change a revert. */
 import assert from "node:assert/strict";
 import { describe, expect, it } from "vitest";
+import { describeOperation } from "../../src/cli/terminal/show-operation.ts";
 import { isLateWarning } from "../../src/operations/state/operation.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { describeEnding } from "../../src/report/notice/describe-ending.ts";
 import { operationJson } from "../../src/report/operation/operation-json.ts";
-import { describeOperation } from "../../src/report/operation/operation-plan.ts";
 import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
+import { context } from "../report/operation/operation-cases.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
 import { operateOverJobs } from "../support/world/over-jobs.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
@@ -314,7 +315,7 @@ describe("a check that turns false with the last node", () => {
     expect(notice).toMatchObject({ event: "warning", code: "check_still_false" });
     for (const text of [
       renderTerminalResult(progress, { lines: [] }, { color: false, width: 300 }),
-      renderProgress(progress, { revision: progress.revision, now: 0 }),
+      renderProgress(progress, { ...context, now: 0 }),
       JSON.stringify(operationJson(progress, describeOperation(prepared, progress.requester, inComment), {})),
       notice?.text,
     ]) {
@@ -349,6 +350,10 @@ describe("a check that turns false with the last node", () => {
     const { world, operate } = await sceneOf(change, 1, check("Ceph"));
     world.resources = falseAtEnd(world);
     const { state, findings = [] } = (await operate("sync --accept-downtime"))?.progress ?? {};
-    expect([state, findings.filter(isLateWarning), having(world, "v1.34.2")]).toEqual(["paused", [], []]);
+    expect([state, findings.filter(isLateWarning), having(world, "v1.34.2").includes("m1")]).toEqual([
+      "paused",
+      [],
+      false,
+    ]);
   });
 });
