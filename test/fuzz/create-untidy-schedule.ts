@@ -17,7 +17,7 @@ export const goodChanges = {
 } as const;
 
 /** The limits in the settings, in seconds. All but the backup's are the defaults. */
-export const limits = { backup: 300, storage: 600, drain: 600, reboot: 900 };
+export const limits = { backup: 300, storage: 600, drain: 600, reboot: 900, restart: 300 };
 const daySeconds = 86_400;
 
 /** When a trouble starts: some seconds after a share of the operation's writes. 0 is before the plan. */
@@ -61,6 +61,13 @@ const storage = fc.record({
   asksForRevert: sometimes(30, fc.constant(true)),
 });
 
+/** What looks like a bad change: an app that crashes, Flux updating a DaemonSet, a registry that is down for all. */
+const lookAlike = fc.oneof(
+  fc.record({ trouble: fc.constant("app" as const), when: lasting(40, 600, daySeconds) }),
+  fc.record({ trouble: fc.constant("daemon-set" as const), when: lasting(20, 90, 240) }),
+  fc.record({ trouble: fc.constant("registry" as const), when: lasting(20, 200, 2000) }),
+);
+
 const schedule = fc.record({
   change: fc.constantFrom(...(Object.keys(goodChanges) as (keyof typeof goodChanges)[])), // `keys` loses their type.
   usesSync: fc.boolean(),
@@ -96,6 +103,7 @@ export function createUntidySchedule(seed: number) {
   const alwaysRecovers = storage?.warnings.length === 0 && storage.recoverySeconds < limits.storage;
   return {
     ...sampled,
+    lookAlike: [0, 3].includes(seed % 5) ? sample(lookAlike, seed) : undefined,
     /** The check for backups has `guards: reboots`. */
     guardsReboots: seed % 2 === 0,
     command: `${commands.at(usesSync ? 0 : -1)}${size.controlPlanes === 1 ? " --accept-downtime" : ""}`,

@@ -2,11 +2,13 @@
  * Merges one bad change, perhaps kills the runner, and tries to go on. Then it reverts the commit.
  * At most one node may be harmed, no broken node may be "done", and the sync of the revert has to succeed.
  */
+
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { Defect, Part } from "../../simulators/defects.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import type { Skill } from "../support/world/node-work.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
 import { hasPart, type WorldNode } from "../support/world/world.ts";
@@ -37,6 +39,19 @@ const components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler
 const parts = [...components, "etcd", "node"] as const;
 const cutsOff = (part: Part) => part === "network" || part === "new-connections";
 const breaking = (kind: keyof typeof changes, some: readonly Part[]) => some.map((part) => ({ kind, part }));
+
+/** With these, a node looks healthy, and the other nodes cover for it. */
+const skills = ["agent", "api-clients", "names", "registry", "time", "virtual-ip"] as const;
+const leaders = ["kube-controller-manager", "kube-scheduler"] as const;
+const losing = (kind: keyof typeof changes, some: readonly Skill[]) => some.map((skill) => ({ kind, skill }));
+const virtualIp = "---\napiVersion: v1alpha1\nkind: Layer2VIPConfig\nname: 10.0.0.100\nlink: eth0\n";
+
+const hiddenCause = fc.constantFrom(
+  ...losing("config", skills),
+  ...losing("reboot", skills),
+  ...losing("talos", skills),
+  ...losing("kubernetes", leaders),
+);
 
 const badChange = fc.record({
   // Only a try can undo a change that cuts the node off. After a reboot, that takes the console.
@@ -74,7 +89,8 @@ const inPool = fc.record({
 });
 
 type ValueOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
-type BadChange = ValueOf<typeof badChange> & Partial<ValueOf<typeof inPool>> & { readonly pool?: Pool };
+type BadChange = ValueOf<typeof badChange> &
+  Partial<ValueOf<typeof inPool>> & { readonly pool?: Pool; readonly hidden?: ValueOf<typeof hiddenCause> };
 
 interface Trial extends BadChange {
   readonly scene: Scene;
@@ -84,7 +100,14 @@ interface Trial extends BadChange {
 }
 
 export function runBadChange(seed: number): Promise<ScheduleResult> {
-  return runTrial(sample(badChange, seed), `--bad-changes 1 ${seed}`);
+  const change = sample(badChange, seed);
+  const repeat = `--bad-changes 1 ${seed}`;
+  if (seed % 4 !== 0) return runTrial(change, repeat);
+
+  const hidden = sample(hiddenCause, seed);
+  const { kind, skill } = hidden;
+  const part = leaders.find((name) => name === skill) ?? (/api-clients|virtual-ip/.test(skill) ? "api" : "node");
+  return runTrial({ ...change, hidden, cause: { kind, part } }, repeat);
 }
 
 export function runBadBatchChange(seed: number): Promise<ScheduleResult> {
@@ -120,7 +143,7 @@ async function runTrial(sampled: BadChange, repeat: string): Promise<ScheduleRes
   }
 }
 
-function sceneOptions({ cause, size, autoRevert, pool }: BadChange) {
+function sceneOptions({ cause, size, autoRevert, pool, hidden }: BadChange) {
   const nodes = Array.from({ length: size }, (_, index) =>
     index < 3
       ? { name: `m${index + 1}`, role: "controlplane" as const }
@@ -128,7 +151,8 @@ function sceneOptions({ cause, size, autoRevert, pool }: BadChange) {
   );
   const operations = `rebootTimeout: 2m, autoRevert: ${autoRevert}`;
   const cluster = pool ? poolOptions(pool, operations) : { nodes, settings: `    operations: { ${operations} }\n` };
-  return { ...syncing({}, changes[cause.kind].desired), ...cluster };
+  const live = hidden?.skill === "virtual-ip" ? { documents: virtualIp } : {};
+  return { ...syncing(live, changes[cause.kind].desired), ...cluster };
 }
 
 function affects({ cause, every, lateSeconds }: Trial, { node }: WorldNode): boolean {
@@ -140,13 +164,14 @@ const isBad = (trial: Trial, one: WorldNode) =>
   affects(trial, one) && changes[trial.cause.kind].isActive(one, trial.cause.part);
 
 async function mergeBadChange(trial: Trial): Promise<void> {
-  const { scene, cause, afterSeconds, absent, harmed, laws, failsChecks, lateSeconds } = trial;
+  const { scene, cause, afterSeconds, absent, harmed, laws, failsChecks, lateSeconds, hidden } = trial;
   const { world } = scene;
   world.defects = (one): readonly Defect[] => {
     if (!isBad(trial, one)) return [];
     harmed.add(one.node.name);
-    return failsChecks ? [] : [{ part: cause.part, afterMs: (lateSeconds ?? afterSeconds) * 1000, absent }];
+    return (failsChecks ?? hidden) ? [] : [{ part: cause.part, afterMs: (lateSeconds ?? afterSeconds) * 1000, absent }];
   };
+  world.work.lacks = (one, skill) => skill === hidden?.skill && isBad(trial, one);
   if (laws && failsChecks) laws.passesChecks = () => !world.nodes.some((one) => isBad(trial, one));
 
   const command = `${trial.usesSync ? "sync" : changes[cause.kind].command} --accept-downtime`;
@@ -155,7 +180,12 @@ async function mergeBadChange(trial: Trial): Promise<void> {
   if (lateSeconds !== undefined || (first !== undefined && harmed.size === 0)) return world.time.elapse(600_000);
 
   const isReverted = first?.reason?.code === "canary_failed";
-  assert(first === undefined || isReverted === trial.autoRevert, `wrong outcome: ${first?.reason?.message}`);
+  // On the only node, nothing but taking the change off shows that it isn't the other host's fault.
+  const isUnproven = trial.size === 1 && cause.kind !== "config" && /names|registry|time/.test(hidden?.skill ?? "");
+  assert(
+    first === undefined || isReverted === (trial.autoRevert && !isUnproven),
+    `wrong outcome: ${first?.reason?.message}`,
+  );
 
   await world.time.elapse(trial.secondsUntilNext * 1000);
   const second = isReverted ? undefined : await run(trial, trial.next === "again" ? command : "continue");
@@ -170,7 +200,7 @@ async function mergeBadChange(trial: Trial): Promise<void> {
 async function syncRevert(trial: Trial): Promise<void> {
   const { every, lateSeconds, failsChecks, cause } = trial;
   // Healthy nodes may run the new version, and may have to restart while the checks fail.
-  const downgrade = (every ?? lateSeconds ?? failsChecks) ? " --allow downgrade" : "";
+  const downgrade = (every ?? lateSeconds ?? failsChecks ?? trial.hidden) ? " --allow downgrade" : "";
   const failingChecks = failsChecks && cause.kind !== "config" ? " --allow failing-checks" : "";
   const outcome = await run(trial, `sync --accept-downtime${downgrade}${failingChecks}`);
   assert(outcome?.state === "succeeded", `locked out: ${outcome?.reason?.message}`);

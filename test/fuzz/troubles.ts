@@ -4,7 +4,16 @@ import { UserError } from "../../src/shared/errors.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 import { goodChanges, type UntidySchedule } from "./create-untidy-schedule.ts";
 
-export type Trouble = "backup" | "storage" | "unreadable" | "budget" | "silence" | `off ${string}`;
+export type Trouble =
+  | "backup"
+  | "storage"
+  | "unreadable"
+  | "budget"
+  | "silence"
+  | "app"
+  | "daemon-set"
+  | "registry"
+  | `off ${string}`;
 
 type Timing = UntidySchedule["unreadableChecks"][number];
 
@@ -32,6 +41,9 @@ export class Troubles {
     this.#world = world;
     this.#schedule = schedule;
     world.resources = ({ kind }) => this.#objectsOf(kind);
+    world.work.lacks = (_, skill) =>
+      skill === "agent" ? this.has("daemon-set") : (skill === "app" || skill === "registry") && this.has(skill);
+    world.work.agentRevision = () => (this.secondsSince("daemon-set", 0) > 0 || this.has("daemon-set") ? "2" : "1");
     world.pullMs = schedule.pullSeconds * 1000;
     for (const machine of schedule.nodes) setUpMachine(world.at(machine.name), machine);
     this.#updateBudget();
@@ -76,6 +88,8 @@ export class Troubles {
     for (const when of backups) this.#plan(when, () => this.#add("backup", when.seconds));
     for (const when of storage?.warnings ?? []) this.#plan(when, () => this.#add("storage", when.seconds));
     for (const when of unreadableChecks) this.#plan(when, () => this.#add("unreadable", when.seconds));
+    const { lookAlike } = this.#schedule;
+    if (lookAlike) this.#plan(lookAlike.when, () => this.#add(lookAlike.trouble, lookAlike.when.seconds));
     if (blockedBudget) this.#plan(blockedBudget, () => this.#blockBudget(blockedBudget.seconds));
     if (switchedOff) this.#plan(switchedOff.when, () => this.#switchOffIdle(switchedOff));
 

@@ -153,10 +153,11 @@ export class UntidyLaws {
     if (failed !== undefined) this.#break(`despite ${failed}: ${what}`);
   }
 
-  /** No part of the change is ever taken off a node: neither by a write, nor by the end of a try. */
+  /** No part of the change is taken off a node, by a write or by the end of a try, unless a long outage hides its result. */
   #checkForward(one: WorldNode, what: string): void {
     const parts = this.#partsOn(one);
-    if (parts < (this.#reached.get(one.node.name) ?? 0)) this.#break(`revert: ${what}`);
+    const isInDoubt = this.#troubles.secondsSince("registry", 0) >= limits.restart - unseenMs / 1000;
+    if (parts < (this.#reached.get(one.node.name) ?? 0) && !isInDoubt) this.#break(`revert: ${what}`);
     this.#reached.set(one.node.name, parts);
   }
 
@@ -175,6 +176,7 @@ export class UntidyLaws {
     const { workers, acceptsChecks } = this.#schedule;
     const others: Cause[] = [
       { trouble: "budget", words: /default\/app/, seconds: limits.drain },
+      { trouble: "registry", words: /can't pull images/, seconds: limits.restart },
       ...workers.map((name): Cause => ({ trouble: `off ${name}`, words: RegExp(name), seconds: limits.reboot })),
     ];
     if (acceptsChecks) return others;

@@ -121,6 +121,7 @@ async function dryRun(context: NodeContext, { config }: ConfigChange) {
   const facts = factsOf(node, reading);
   if (atLeast(facts.version, "1.14") || facts.stagedConfig) return undefined;
 
+  await context.holdLock();
   return context.step("check", async (detail) => {
     const ask = () => ports.nodeControl.apply(node, { config, mode: "auto", dryRun: true }, { signal });
     const { resolved } = await retryNode(ask, context);

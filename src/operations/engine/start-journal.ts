@@ -1,7 +1,7 @@
 /** Says where each node starts: that is all that tells a first run from `continue` and a takeover. */
 
 import { findSymptoms } from "../../health/node-symptoms.ts";
-import { baselineOf, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import { baselineOf, isSameHash, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import { findAccepted } from "./planning/plan-repair.ts";
 
@@ -37,9 +37,21 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
     const before = baselineOf(entry);
     if (before === undefined || accepted.includes(name) || !(entries.has(name) || watchable.has(name))) continue;
 
-    entries.set(name, { name, phase: { kind: "changing", before } });
+    const probes = found && isReplacedInSteps(name, plan, found) ? { abilities: undefined, mustLead: undefined } : {};
+    entries.set(name, { name, phase: { kind: "changing", before: { ...before, ...probes } } });
   }
   return { nodes: [...entries.values()], knownFailures: plan.knownFailures };
+}
+
+/** Checks whether a node gets another state in several steps. The last one may be the fix, so the first can't be probed. */
+function isReplacedInSteps(name: string, { passes = [], prepared }: ExecutablePlan, found: OperationRecord): boolean {
+  const part = `desired/${name}`;
+  if (isSameHash(found.digestParts[part], prepared.digest.parts[part])) return false;
+
+  const own = passes.filter(({ tasks }) =>
+    tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged),
+  );
+  return own.length > 1 || own[0]?.isKubernetes === true;
 }
 
 /** Names the nodes that a rollout can verify without a task for them. The gates deal with those that are unhealthy. */

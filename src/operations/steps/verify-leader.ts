@@ -1,19 +1,27 @@
 /** A controller manager or scheduler that waits for its turn is ready, whatever its config says. So it has to lead once. */
+
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { kubernetesSilent } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { ElectedComponent } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
-import { judgeTrial, newTrial, noteLease } from "../rules/leader-trial.ts";
+import { findLeaders, judgeTrial, newTrial, noteLease } from "../rules/leader-trial.ts";
+import type { Baseline } from "../state/operation-record.ts";
 import type { FindLosses } from "./verify-abilities.ts";
 
 /**
- * Returns a function for each look at the node. It starts elections until the node's instance leads.
+ * Returns a function for each look at the node. It starts elections until the node's instances lead.
  *
  * The function throws UserError `lock_held`.
  */
-export function watchLeader(node: Node, component: ElectedComponent, execution: Execution): FindLosses {
+export function watchLeaders(node: Node, before: Baseline | undefined, execution: Execution): FindLosses {
+  const leaders = findLeaders(before?.mustLead, execution.cluster.operations, execution.intent.consents);
+  const watchers = leaders.map((component) => watchLeader(node, component, execution));
+  return async (facts) => (await Promise.all(watchers.map((find) => find(facts)))).flat();
+}
+
+function watchLeader(node: Node, component: ElectedComponent, execution: Execution): FindLosses {
   const { nodes, ports, journal, cluster, clock, signal } = execution;
   const limits = { settings: cluster.operations, candidates: nodes.filter(({ role }) => role === node.role).length };
   let trial = newTrial(component);

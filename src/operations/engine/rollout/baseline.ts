@@ -4,14 +4,13 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { openSource } from "../../../health/abilities/open-source.ts";
-import { listAbilities, testAbilities } from "../../../health/abilities/probe-node.ts";
+import { listAbilities, type TestedAbility, testAbilities } from "../../../health/abilities/probe-node.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../../health/node-symptoms.ts";
-import type { NodeFacts } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
@@ -46,7 +45,7 @@ export async function readBaseline(
   const wasDrained = hasOurCordon(view, view.observation);
   const servesApi = await hasToServeApi(task, view, execution);
   const [abilities, endpoints, effects] = await Promise.all([
-    readAbilities(node, facts, servesApi, execution),
+    readAbilities(view, servesApi, execution),
     readEndpoints(node, facts.hostname, execution),
     readEffects(task, view, execution),
   ]);
@@ -66,8 +65,8 @@ export async function readBaseline(
     symptoms,
     passedChecks,
     servedApi: servesApi,
-    abilities,
-    mustLead: leaders.length > 0 ? leaders : undefined,
+    abilities: { ...abilities, keys: [...new Set([...(earlier?.abilities?.keys ?? []), ...abilities.keys])] },
+    mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
     effects,
   };
@@ -106,7 +105,8 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
 const steadySeconds = 600;
 
 /** Lists the probes that the node passes. The others are tried again, so that one lost answer leaves nothing unguarded. */
-async function readAbilities(node: Node, facts: NodeFacts, servesApi: boolean, execution: Execution) {
+async function readAbilities({ node, reading, observation }: NodeView, servesApi: boolean, execution: Execution) {
+  const facts = factsOf(node, reading);
   const at = execution.clock.now();
   const read = async () => {
     const source = await openSource({ node, facts, steadySince: at - steadySeconds * 1000 }, execution);
@@ -121,9 +121,11 @@ async function readAbilities(node: Node, facts: NodeFacts, servesApi: boolean, e
     ];
   };
 
-  const readings = await readUntilSure(read, (all) => all.some(({ state }) => state === "unknown"), execution);
+  const lacksAnswer = (all: readonly TestedAbility[]) =>
+    observation.kubernetes.kind === "read" && all.some(({ state }) => state === "unknown");
+  const readings = await readUntilSure(read, lacksAnswer, execution);
   const keys = readings.flat().flatMap(({ key, state }) => (state === "works" ? [key] : []));
-  return { keys: [...new Set(keys)], at };
+  return { keys, at };
 }
 
 /** Lists the endpoints that lead to the node. A change may close any other one without being reverted. */

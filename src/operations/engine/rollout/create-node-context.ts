@@ -14,15 +14,14 @@ import {
   type Verification,
 } from "../../execution/node-task.ts";
 import { judgeGates } from "../../rules/judge-gates.ts";
-import { findLeaders } from "../../rules/leader-trial.ts";
 import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import type { StepName } from "../../state/operation.ts";
 import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
-import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
+import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
-import { watchLeader } from "../../steps/verify-leader.ts";
+import { watchLeaders } from "../../steps/verify-leader.ts";
 
 const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
 
@@ -127,10 +126,7 @@ export function createNodeContext(
 
 function verifyChange(context: NodeContext, options: Verification | undefined, isFirst: boolean, execution: Execution) {
   const { node, task, before, limits } = context;
-  const leaders = findLeaders(before?.mustLead, limits, execution.intent.consents);
-  const watchers = leaders.map((component) => watchLeader(node, component, execution));
-  const findNonLeaders: FindLosses = async (facts) => (await Promise.all(watchers.map((find) => find(facts)))).flat();
-
+  const findNonLeaders = watchLeaders(node, before, execution);
   const stabilizationSeconds = isWatchedMeanwhile(task, isFirst) ? 0 : limits.stabilizationSeconds;
   return verifyNode(
     { ...context, limits: { ...limits, stabilizationSeconds } },

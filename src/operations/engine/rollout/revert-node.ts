@@ -1,58 +1,22 @@
-/** Undoes the change on a node that has failed with it: puts back its config and its Talos, and verifies that. */
+/** The three reasons to take a change off a node: it has failed there, it may have, or it has failed on another node. */
 
-import type { Node } from "../../../desired/cluster/cluster.ts";
-import { compareConfigs, forecastReboot } from "../../../diff/compare-configs.ts";
-import { parseLiveConfig } from "../../../diff/compare-node.ts";
-import { sha256 } from "../../../diff/digest-plan.ts";
-import { runsSystem } from "../../../diff/install-record.ts";
-import type { LiveNode } from "../../../diff/live-nodes.ts";
-import { isApiDown } from "../../../health/api-outage.ts";
-import { errorsOf } from "../../../health/gate.ts";
 import { isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
-import type { ClusterObservation } from "../../../health/observation.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { requireGo } from "../../execution/await-gates.ts";
 import type { Execution } from "../../execution/execution.ts";
-import {
-  factsOf,
-  type NodeContext,
-  type NodeTask,
-  type NodeView,
-  parseBootedSystem,
-  viewOf,
-} from "../../execution/node-task.ts";
-import { apiSeconds, poll, retry } from "../../execution/poll.ts";
+import type { NodeTask, NodeView } from "../../execution/node-task.ts";
+import { poll } from "../../execution/poll.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
-import { hasOurCordon } from "../../rules/board.ts";
-import { judgeErrors } from "../../rules/judge-gates.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { chooseWayBack } from "../../rules/way-back.ts";
 import { hasOtherRebooted } from "../../rules/whose-fault.ts";
-import {
-  type Baseline,
-  baselineOf,
-  hasRebootedFor,
-  hasStarted,
-  openChangeOf,
-  waitingCode,
-} from "../../state/operation-record.ts";
-import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
-import { gateRollback } from "../../steps/gate-rollback.ts";
-import { drainAndReboot, rebootNode } from "../../steps/reboot-node.ts";
-import { rollbackNode } from "../../steps/rollback-node.ts";
-import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
-import { verifyNode } from "../../steps/verify-config.ts";
+import { type Baseline, baselineOf, waitingCode } from "../../state/operation-record.ts";
+import { rebootNode } from "../../steps/reboot-node.ts";
+import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { abilityHint, effectHint } from "../../steps/verify-node.ts";
-import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { reopenChange } from "./late-revert.ts";
+import { goBack, type Restoration, verifyRevert } from "./restore-node.ts";
 
-interface Revert {
-  readonly task: NodeTask;
-  /** Why the node goes back. */
-  readonly failure: string;
-  /** The config before the change. Undefined if another process made the change. */
-  readonly previous?: Uint8Array;
+interface Revert extends Restoration {
   readonly log?: string;
   /** The first symptom of the failure. */
   readonly symptom?: Symptom;
@@ -64,9 +28,6 @@ function fixHint({ symptom, limit }: Revert): string {
   const slow = limit ? ` If the node was only slow, raise \`operations.${limit}\`.` : "";
   return `${symptom?.kind === "ability" ? abilityHint : "Fix or revert the change, then run `<command>`."}${slow}`;
 }
-
-/** A node can end a try later than announced. */
-const graceSeconds = 30;
 
 /**
  * Reverts a node, or finishes an interrupted revert. Returns the error that ends the operation.
@@ -168,7 +129,7 @@ export async function undoChange({ node }: NodeView, execution: Execution): Prom
   const way = execution.waysBack.get(node.name);
   if (way === undefined || !(await reopenChange(node, execution))) return false;
 
-  await restore(
+  await goBack(
     { task: way.task, failure: `The change of ${node.name} has failed on another node`, previous: way.config },
     execution,
   );
@@ -215,151 +176,4 @@ function describeFailedRevert(name: string, error: UserError) {
   const next = "Revert the commit, then run `sync`.";
   const hasOwnHint = ["gate_refused", "waiting"].includes(error.code) && error.hint !== undefined;
   return { state: `The revert has failed. ${error.message}`, hint: hasOwnHint ? `${error.hint} ${next}` : next };
-}
-
-/**
- * Restores the node, or else waits for the end of its try.
- *
- * Talos ends a try by itself, so that works even if we can't write to the node.
- */
-async function goBack(revert: Revert, execution: Execution): Promise<void> {
-  const { node } = revert.task.intent;
-  try {
-    await restore(revert, execution);
-  } catch (error) {
-    if (!(error instanceof UserError) || !(await waitForTry(node, execution))) throw error;
-  }
-}
-
-/** Sends the previous config, then rolls back or reboots the node if that is needed. */
-async function restore({ task, failure, previous }: Revert, execution: Execution): Promise<void> {
-  const context = await openNodeContext(task, execution);
-  const { node, before, ports, signal } = context;
-  const facts = factsOf(node, context.reading);
-  const live = await readLive(context);
-
-  const candidates = [previous, live.persistentConfig, live.config];
-  const found = candidates.find((bytes) => bytes && sha256(bytes) === before?.config);
-  const config = found ?? live.config;
-
-  const way = chooseWayBack({
-    hasRebooted: context.task.intent.disrupts,
-    runsOldSystem: runsSystem(facts, parseBootedSystem(before?.system)),
-    needsReboot: needsReboot(node, live, config),
-  });
-  const rollsBack = way === "rollback";
-  const hasRolledBack = hasStarted(execution.journal.entry(node.name), "rollback");
-  if (found === undefined && !rollsBack && !hasRolledBack) throw configLost();
-  if (rollsBack) requireGo(judgeErrors(errorsOf(await gateRollback(node, facts, config, before))));
-
-  const isInPlace = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
-
-  const open = openChangeOf(execution.journal.entry(node.name));
-  execution.journal.note(node.name, { phase: { ...open, kind: "reverting", before, failure } });
-  // Saved before the drain: from here on, an interruption can't lose the config.
-  await context.write("revert", async (detail) => {
-    detail(rollsBack ? "to its previous Talos" : "to its previous config");
-    const mode = way === "apply" ? "no-reboot" : "staged";
-    if (!isInPlace) await ports.nodeControl.apply(node, { config, mode }, { signal });
-  });
-
-  if (rollsBack) await rollbackNode(node, facts).run(context);
-  if (way === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
-}
-
-/** Creates a context whose gates excuse the damage. It may reboot the node only if the change has done so. */
-async function openNodeContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
-  const { node } = task.intent;
-  const observe = async () => {
-    const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
-    const { stage } = factsOf(node, view.reading);
-    if (stage === "running" || stage === "booting") return view;
-    throw new UserError("It hasn't finished its reboot", { code: "node_busy" });
-  };
-  const view = await retry(observe, execution, apiSeconds);
-
-  const disrupts = hasRebootedFor(execution.journal.entry(node.name));
-  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, repairs: true };
-  const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
-  // The change has taken its snapshot. A new one would only hold the damage.
-  return { ...createNodeContext({ ...task, intent }, view, {}, repair), snapshot: async () => undefined };
-}
-
-/**
- * Observes the cluster until Kubernetes answers, the nodes confirm its outage, or the time is up.
- *
- * Without Kubernetes, the revert skips the drain and the uncordon. So a lost answer mustn't pass for an outage.
- */
-async function observeWithKubernetes(execution: Execution): Promise<ClusterObservation> {
-  const observe = () => execution.observer.all();
-  const attempt = async () => {
-    const observation = await observe();
-    const isConclusive = observation.kubernetes.kind === "read" || isApiDown(observation);
-    return isConclusive ? observation : undefined;
-  };
-  return (await poll(attempt, execution, apiSeconds)) ?? observe();
-}
-
-function needsReboot(node: Node, live: LiveNode, config: Uint8Array): boolean {
-  const documents = compareConfigs(
-    parseLiveConfig(node, { ...live, config }).config,
-    parseLiveConfig(node, live).config,
-  );
-  return forecastReboot(documents, live.version).kind !== "none";
-}
-
-function configLost(): UserError {
-  return new UserError("Its previous config was lost in the interruption", { code: "node_failed" });
-}
-
-/**
- * Waits for Talos to undo a config that was applied in try mode.
- *
- * @returns whether the node has ended a try, and runs its previous config
- */
-async function waitForTry(node: Node, execution: Execution): Promise<boolean> {
-  const { journal, progress, ports, clock, signal } = execution;
-  const { revertsAt, before } = openChangeOf(journal.entry(node.name)) ?? {};
-  if (revertsAt === undefined) return false;
-
-  const isBack = async () => {
-    const reading = await ports.liveNodes.read(node, { signal });
-    return reading.kind === "read" && sha256(reading.live.config) === before?.config ? true : undefined;
-  };
-  return progress.step(node.name, "wait", async (detail) => {
-    detail("for Talos to restore the previous config");
-    const seconds = (revertsAt - clock.now()) / 1000 + graceSeconds;
-    return (await poll(isBack, execution, seconds)) ?? false;
-  });
-}
-
-/**
- * Waits until the reverted node is stable, and uncordons it.
- *
- * @returns a sentence about the node's state
- */
-async function verifyRevert(task: NodeTask, execution: Execution): Promise<string> {
-  const reverted = withoutEffects(await openNodeContext(task, execution));
-  const findAll = watchAbilities(reverted.node, reverted.before, execution);
-  // Other nodes may still have the change, so only what is wrong with this node alone counts.
-  const findLosses: FindLosses = async (facts) => (await findAll(facts)).filter(({ kind }) => kind !== "elsewhere");
-  await verifyNode(reverted, { findLosses });
-
-  // The Kubernetes API may be back only now, and with it the node's cordon.
-  const context = await openNodeContext(task, execution);
-  const { node, observation, before } = context;
-  if (hasOurCordon(context, observation)) await uncordonCurrentNode(context);
-
-  const { version, config } = await readLive(context);
-  if (sha256(config) !== before?.config) {
-    return `${node.name} runs ${version}, but still has the new config: the previous one was lost in the interruption`;
-  }
-  const target = context.task.intent.disrupts ? `${version} and its previous config` : "its previous config";
-  return `${node.name} went back to ${target}, and is healthy`;
-}
-
-/** The previous config may not have been in effect either. Only the controllers have to be as they were. */
-function withoutEffects(context: NodeContext): NodeContext {
-  const { before } = context;
-  return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;
 }

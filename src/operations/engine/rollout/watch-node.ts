@@ -4,12 +4,13 @@ import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import { describeLate } from "../../rules/changed-nodes.ts";
 import { baselineOf, openChangeOf } from "../../state/operation-record.ts";
 import { watchAbilities } from "../../steps/verify-abilities.ts";
+import { watchLeaders } from "../../steps/verify-leader.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
 import type { Achievement } from "./change-node.ts";
 
 /**
- * Waits until a changed node is stable: again, or for the first time after an interruption. It writes nothing.
+ * Waits until a changed node is stable: again, or for the first time after an interruption. It changes no node.
  *
  * @param hasTask the rollout still has work for the node
  * @throws UnhealthyNodeError `node_failed`
@@ -26,11 +27,14 @@ export async function watchNode(
   const expectedName = reading.kind === "read" ? reading.facts.kubernetesName : node.name;
   const kubernetesName = expectsKubernetes ? expectedName : undefined;
   const watch = { ...execution, node, before, kubernetesName, limits: cluster.operations };
-  const findLosses = watchAbilities(node, before, execution);
+  const probes = {
+    findLosses: watchAbilities(node, before, execution),
+    findNonLeaders: watchLeaders(node, openChangeOf(entry)?.before, execution),
+  };
 
   try {
     await progress.step(undefined, "check", (detail) =>
-      waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`), { findLosses }),
+      waitUntilStable(watch, (text) => detail(`${node.name}: ${text}`), probes),
     );
   } catch (error) {
     if (!(error instanceof UnhealthyNodeError)) throw error;
