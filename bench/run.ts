@@ -1,4 +1,5 @@
 /** `npm run bench [name…]`. Every budget is a ratio to a baseline from the same run. Exits with 1 if one is exceeded. */
+
 import { benchBot } from "./bot.ts";
 import { benchMerge } from "./merge.ts";
 import { benchNode } from "./node.ts";
@@ -9,6 +10,7 @@ import { benchScale } from "./scale.ts";
 import { benchSnapshot } from "./snapshot.ts";
 import { benchStartup } from "./startup.ts";
 import { benchUpgrade } from "./upgrade.ts";
+import { benchWatch } from "./watch.ts";
 
 const benches = new Map(
   Object.entries({
@@ -22,6 +24,7 @@ const benches = new Map(
     sync: () => benchUpgrade("sync"),
     scale: benchScale,
     overlap: benchOverlap,
+    watch: benchWatch,
     merge: benchMerge,
     bot: benchBot,
   }),

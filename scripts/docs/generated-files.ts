@@ -3,7 +3,9 @@ import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { effectTable } from "../../src/diff/effects.ts";
+import { probes } from "../../src/health/abilities/probe-node.ts";
 import { obstacles } from "../../src/operations/rules/obstacles.ts";
+import { quickSeconds } from "../../src/operations/rules/whose-fault.ts";
 import { findSymptom } from "../../src/report/help-entries.ts";
 import { consentReasons } from "../../src/shared/consents.ts";
 import { commandsPage } from "./commands-page.ts";
@@ -21,6 +23,7 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", effectTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
   "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", obstacleTables()),
+  "docs/reference/probes.md": () => fillTables("docs/reference/probes.md", probeTables()),
   "docs/settings.schema.json": settingsJsonSchema,
   ...exampleWorkflows,
 };
@@ -69,6 +72,16 @@ function effectTables(): Tables {
     fields.map((field) => `\`${field}\``).join(", "),
   ]);
   return { effects: [["What is verified", "Fields"], ...rows] };
+}
+
+function probeTables(): Tables {
+  const rows = [...probes.values()].map(({ seen, isSlow, isOptional, consents = [] }) => [
+    seen,
+    isSlow ? "`restartTimeout`" : `${quickSeconds} s`,
+    isOptional ? "warning" : "error",
+    consents.map((name) => `\`--allow ${name}\``).join(", "),
+  ]);
+  return { probes: [["Probe", "Time to come back", "In `health`", "Not asked for with"], ...rows] };
 }
 
 function obstacleTables(): Tables {

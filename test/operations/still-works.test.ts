@@ -82,9 +82,7 @@ describe("a change that takes something away", () => {
     const { progress } = (await operate("sync")) ?? {};
 
     expect(progress?.state).toBe("succeeded");
-    expect(progress?.findings).toMatchObject([
-      { code: "workloads_not_ready", node: "m2", message: expect.stringContaining("default/app") },
-    ]);
+    expect(progress?.findings).toMatchObject([{ code: "workloads_not_ready", node: "m2", evidence: ["default/app"] }]);
   });
 });
 

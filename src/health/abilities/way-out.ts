@@ -20,7 +20,8 @@ export const registries: Probe = {
   needsOtherHost: true,
   isOptional: true,
   subjects: listRepositories,
-  describeLoss: (repository) => `it can't pull images from ${hostOf(repository)}`,
+  // The host can be a private domain, which no config has taught the redactor.
+  describeLoss: (repository) => `it can't pull images from the registry that has ${repository.split("/").at(-1)}`,
   test: async ({ node, nodes, signal }, repository) =>
     toOutcome(await nodes.reachesRegistry(node, repository, { signal })),
 };

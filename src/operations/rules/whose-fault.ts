@@ -46,7 +46,7 @@ export interface Comparison {
 }
 
 /** What needs no start of a program is back within seconds, or not at all. */
-const quickSeconds = 30;
+export const quickSeconds = 30;
 
 /** Says whose fault it is that a changed node has lost an ability. */
 export function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {

@@ -61,8 +61,8 @@ function describeUnready(node: string, names: string): GateFinding {
     severity: "warning",
     code: "workloads_not_ready",
     node,
-    message: `These workloads were ready on ${node} before its change, but not after it: ${names}`,
-    evidence: [],
+    message: `Some workloads were ready on ${node} before its change, but not after it`,
+    evidence: [names],
     hint: "They may still be starting. Check them with `kubectl get pods -A`.",
   };
 }
