@@ -63,3 +63,26 @@ test("JobControl refuses a misspelled field", async () => {
   };
   await expect(control.createJob(job, abortable)).rejects.toThrow(/unknown field .*comand/);
 });
+
+// These controllers run without an election, so the test writes the leader's Lease.
+test("startElection() replaces the holder of a leader's Lease, and keeps its duration", async () => {
+  const { probe, control, apply, read } = await openScene(openServer);
+  const name = "kube-scheduler";
+  await control.startElection(name, abortable);
+  expect(await probe.leaderLease(name, abortable)).toBeUndefined();
+
+  const spec = { holderIdentity: "m1_7f3a", leaseDurationSeconds: 20, renewTime: "2020-01-02T03:04:05.000000Z" };
+  const lease = {
+    apiVersion: "coordination.k8s.io/v1",
+    kind: "Lease",
+    metadata: { namespace: "kube-system", name },
+    spec,
+  };
+  await apply(lease);
+  expect(await probe.leaderLease(name, abortable)).toEqual({ holder: "m1_7f3a", renewedAt: spec.renewTime });
+
+  await control.startElection(name, abortable);
+  const after = (await read(lease)).spec;
+  expect(after).toMatchObject({ holderIdentity: "talos-chatops", leaseDurationSeconds: 20 });
+  expect(after.renewTime).not.toBe(spec.renewTime);
+});

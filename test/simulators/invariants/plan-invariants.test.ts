@@ -39,6 +39,19 @@ describe("requirePlan()", () => {
     expect((await operate(request(executed), ports, undefined, signals)).progress.state).toBe("succeeded");
   });
 
+  it.each([
+    { code: "leader_election", violations: [] },
+    { code: "etcd_alarm", violations: ["write-not-in-plan"] },
+  ] as const)("reports $violations for an election if the plan has $code", async ({ code, violations }) => {
+    const cluster = await startCluster({ violations, operated: false });
+    requirePlan(cluster, { command: "sync", nodes: [], findings: [{ code, evidence: [] }] });
+    const { ports, close } = await openOperator(await placeOf(cluster), "laptop");
+    onTestFinished(close);
+
+    await ports.write.kubernetes.startElection("kube-scheduler", { signal: new AbortController().signal });
+    expect(cluster.invariants.violations).toHaveLength(violations.length);
+  });
+
   it("reports writes that the journal's plan doesn't have", async () => {
     const cluster = await startCluster({ violations: ["write-not-in-plan"] });
     const record = JSON.stringify({

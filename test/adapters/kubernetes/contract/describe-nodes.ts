@@ -1,6 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
-import type { KubernetesScope } from "../../../../src/health/probes.ts";
+import type { ApiClient, KubernetesScope } from "../../../../src/health/probes.ts";
 import { drainNode } from "../../../../src/operations/steps/drain-node.ts";
 import { budget, deployment, workload } from "./objects.ts";
 import { abortable, mergePatch, type OpenServer, openScene, type Scene } from "./open-scene.ts";
@@ -13,9 +13,26 @@ const holdLock = async () => undefined;
 export function describeNodes(openServer: OpenServer): void {
   describe("KubernetesControl.cordon()", () => describeCordons(openServer));
   describe("KubernetesProbe.observe()", () => describeObservations(openServer));
+  describe("KubernetesProbe.admits()", () => describeAdmission(openServer));
   describe("KubernetesControl.evict()", () => describeEvictions(openServer));
   describe("KubernetesControl.deletePod()", () => describeDeletions(openServer));
   describe("drainNode()", () => describeDrains(openServer));
+}
+
+function describeAdmission(openServer: OpenServer): void {
+  test("asks in the name of the client", async () => {
+    const { probe, control, node } = await withNode(openServer);
+    const { hostname: address } = new URL((await control.kubeconfig(abortable)).server);
+    const admits = (client: ApiClient) =>
+      probe.admits({ name: "m1", role: "controlplane", address }, client, abortable);
+    const kubelet = (name: string) => ({ user: `system:node:${name}`, path: `/api/v1/nodes/${name}` });
+
+    expect(await admits({ ...kubelet(node), group: "system:nodes" })).toBe(true);
+    expect(await admits({ ...kubelet("unregistered"), group: "system:nodes" })).toBe(true);
+    expect(await admits(kubelet(node))).toBe(false);
+    expect(await admits({ user: "system:kube-controller-manager", path: "/apis/apps/v1/replicasets" })).toBe(true);
+    expect(await admits({ user: "system:kube-scheduler", path: "/api/v1/pods" })).toBe(true);
+  });
 }
 
 async function withNode(openServer: OpenServer) {
