@@ -68,6 +68,6 @@ describe("a crashing kubelet", () => {
     };
 
     await node.setFault({ kind: "defect", part: "kubelet", afterMs: 5000 });
-    expect([await healthAfter(7), await healthAfter(10), await healthAfter(5)]).toEqual([false, true, false]);
+    expect([await healthAfter(7), await healthAfter(5), await healthAfter(5)]).toEqual([false, true, false]);
   });
 });
