@@ -62,6 +62,20 @@ it("every scenario passes", { timeout: 900_000 }, async () => {
   }
 });
 
+it("every fault that the other nodes can hide is found", { timeout: 900_000 }, async () => {
+  const run = async (names: string) => {
+    const nodes = ["m1", "m2", "m3"].map((name) => nodeOf(name, "v1.14.0"));
+    // Without a watch, there are no elections.
+    const watching = "{ stabilization: 1s, restartTimeout: 20s }";
+    return runSuite(await startFreeCluster({ speed: 10, nodes }), names, "--operations", watching);
+  };
+
+  for (const { code, output } of await Promise.all(["hidden-[a-k]*", "hidden-[l-m]*", "hidden-[n-z]*"].map(run))) {
+    expect(output.split("\n").at(-2), output).toMatch(/^\d+ passed, 0 failed, 0 not run$/);
+    expect(code).toBe(0);
+  }
+});
+
 it("a bad config that stays on a node fails its scenario, and is then removed", async () => {
   const nodes = [nodeOf("m1", "v1.13.8")];
   const cluster = await startFreeCluster({ nodes });

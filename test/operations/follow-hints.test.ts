@@ -47,7 +47,7 @@ async function powerOn({ world }: Scene, name: string): Promise<void> {
 
 function failCheck(scene: Scene): Promise<Ending> {
   scene.world.resources = () => [{ status: { done: !scene.world.log.includes("reboot w1") } }];
-  return scene.operate("reboot w1");
+  return scene.operate("reboot w1 m2");
 }
 
 const failures: readonly Failure[] = [

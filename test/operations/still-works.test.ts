@@ -132,6 +132,19 @@ describe("whose fault it is", () => {
     expect(changedIn(world)).toEqual([]);
   });
 
+  it("blames it the second time, if they heal only slowly", async () => {
+    let brokenUntil = 0;
+    const isBroken = (_: WorldNode, all: World) => {
+      if (changedIn(all).length > 0) brokenUntil = all.time.now() + 240_000;
+      return all.time.now() < brokenUntil;
+    };
+    const scene = await lacking(sysctl, "agent", isBroken);
+
+    expect(outcomeOf(await scene.operate("sync"))).toBe("waiting");
+    await scene.world.time.elapse(600_000);
+    expect(outcomeOf(await scene.continue())).toBe("canary_failed");
+  });
+
   it("blames a change on the only node, if that heals without it", async () => {
     const { operate } = await lacking({ ...sysctl, nodes: three.slice(0, 1) }, "names");
     expect(outcomeOf(await operate("sync"))).toBe("canary_failed");

@@ -48,7 +48,11 @@ function repositoryOf(image: string): string | undefined {
 const syncSchema = z.object({ syncDisabled: z.optional(z.boolean()) });
 const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), useNTS: z.optional(z.boolean()) });
 
-/** Talos keeps saying "synced" after it has lost its time servers, so they are asked. It can't ask them with NTS. */
+/**
+ * Talos keeps saying "synced" after it has lost its time servers, so they are asked.
+ *
+ * It can't ask them with NTS. The probe passes then, so that a change to other servers is tested.
+ */
 export const time: Probe = {
   seen: "One of its time servers answers the node",
   needsOtherHost: true,
@@ -61,7 +65,7 @@ export const time: Probe = {
       readResources(source, "network/TimeServerStatuses.net.talos.dev", serversSchema),
     ]);
     const servers = status?.spec.timeServers ?? [];
-    if (servers.length === 0 || sync?.spec.syncDisabled || status?.spec.useNTS) return { state: "gone" };
+    if (servers.length === 0 || sync?.spec.syncDisabled || status?.spec.useNTS) return { state: "works" };
 
     const answers = await Promise.all(servers.map((server) => nodes.reachesTimeServer(node, server, { signal })));
     return toOutcome(answers.includes(true));

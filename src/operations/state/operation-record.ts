@@ -98,6 +98,8 @@ export interface NodeRecord {
   readonly verifiedBoot?: string;
   /** It has rebooted by itself since it was first verified. */
   readonly restarted?: boolean;
+  /** A try has come off it without showing whose fault the problem was. */
+  readonly wasInDoubt?: boolean;
 }
 
 /**

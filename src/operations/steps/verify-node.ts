@@ -94,11 +94,17 @@ const finalSeconds = 30;
  * A repair gets its full time, because the node still reports the failures from before it.
  */
 export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | "before" | "clock">) {
-  let since: number | undefined;
+  const finalSince = new Map<string, number>();
   return (symptoms: readonly Symptom[]): void => {
-    const final = symptoms.filter((symptom) => symptom.isFinal && !before?.symptoms.includes(keyOf(symptom)));
-    since = final.length === 0 ? undefined : (since ?? clock.now());
-    if (since !== undefined && clock.now() - since >= finalSeconds * 1000) throw unhealthy(node, final);
+    // During each new start, the service is only unhealthy.
+    for (const key of finalSince.keys())
+      if (!symptoms.some((symptom) => keyOf(symptom) === key)) finalSince.delete(key);
+
+    for (const symptom of symptoms.filter((one) => one.isFinal && !before?.symptoms.includes(keyOf(one)))) {
+      const since = finalSince.get(keyOf(symptom)) ?? clock.now();
+      finalSince.set(keyOf(symptom), since);
+      if (clock.now() - since >= finalSeconds * 1000) throw unhealthy(node, [symptom]);
+    }
   };
 }
 

@@ -264,7 +264,7 @@ describe("the checks", () => {
   it("run after the last node, which isn't rebooted again for them", async () => {
     const scene = await operateScene({ ...upgrade, settings: check });
     setCheck(scene, () => scene.world.nodes.some(({ runs }) => runs.version !== "v1.13.9"));
-    expect((await scene.operate("sync"))?.progress.reason?.code).toBe("waiting");
+    expect((await scene.operate("sync"))?.progress.findings).toMatchObject([{ code: "check_still_false" }]);
     expect(changesIn(scene).at(-1)).toBe("reboot m1");
   });
 

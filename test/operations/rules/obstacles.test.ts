@@ -140,7 +140,7 @@ describe("the consent of an obstacle", () => {
   const breaksCheck = (world: World) => ({ resources: () => [{ status: { ok: !world.nodes.some(hasChange) } }] });
   const parameter = (type: string) =>
     type.startsWith("KernelParamSpecs")
-      ? [{ id: "proc.sys.vm.max_map_count", version: "1", spec: { value: "2" } }]
+      ? [{ id: "proc.sys.vm.max_map_count", version: 1, createdAt: 0, updatedAt: 0, spec: { value: "2" } }]
       : [];
 
   const cases: Record<

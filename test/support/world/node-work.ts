@@ -53,7 +53,7 @@ export class NodeWork {
   }
 
   resourcesOf(one: WorldNode, type: string): readonly TalosResource[] {
-    const resource = (id: string, spec: object) => [{ id, version: "1", spec }];
+    const resource = (id: string, spec: object) => [{ id, version: 1, createdAt: 0, updatedAt: 0, spec }];
     if (type.startsWith("TimeServerStatuses")) return resource("timeservers", { timeServers: ["time.example.com"] });
 
     const ip = /^(OperatorSpecs|LinkStatuses)/.test(type) ? this.#candidacyOf(one) : undefined;

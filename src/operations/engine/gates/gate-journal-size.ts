@@ -74,7 +74,7 @@ function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined
         extensions: facts?.extensions.map((extension) => extension.name),
         symptoms: [],
         passedChecks: true,
-        abilities: { keys: typicalHashes, at: time("probed") },
+        abilities: { keys: typicalHashes, at: time("disrupted") },
       },
     },
     verified: true,

@@ -1,18 +1,14 @@
-/** The three reasons to take a change off a node: it has failed there, it may have, or it has failed on another node. */
+/** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
 
 import { isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
-import { poll } from "../../execution/poll.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
-import { hasOtherRebooted } from "../../rules/whose-fault.ts";
-import { type Baseline, baselineOf, waitingCode } from "../../state/operation-record.ts";
+import { baselineOf } from "../../state/operation-record.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
-import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { abilityHint, effectHint } from "../../steps/verify-node.ts";
-import { createNodeContext } from "./create-node-context.ts";
 import { reopenChange } from "./late-revert.ts";
 import { goBack, type Restoration, verifyRevert } from "./restore-node.ts";
 
@@ -57,69 +53,6 @@ export async function revertHarm(
 }
 
 /**
- * Ends a try that couldn't be verified, and sees whose fault that was. Returns the error that ends the operation.
- *
- * If all is well again without the change, the change did it. Otherwise the operation pauses, and the node starts again.
- */
-export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure, execution: Execution) {
-  const { node } = view;
-  const { journal, waysBack } = execution;
-  const revert = { task, failure: failure.message, previous: waysBack.get(node.name)?.config, log: failure.log };
-  const before = baselineOf(journal.entry(node.name));
-  journal.beginRepair();
-
-  try {
-    await goBack(revert, execution);
-  } catch (error) {
-    return notReverted(revert, error, execution);
-  }
-
-  const back = `${failure.message}. ${node.name} went back to its previous config`;
-  if (await hasHealed(view, task, before, execution)) {
-    const message = `${back}, and the problem is gone, so the change has caused it. No further node was started`;
-    return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log: failure.log });
-  }
-
-  const { changedEarlier, sent } = journal.entry(node.name) ?? {};
-  const untouched = {
-    step: undefined,
-    steps: undefined,
-    fields: undefined,
-    bootTime: undefined,
-    sent: changedEarlier ? sent : undefined,
-  };
-  journal.note(node.name, { ...untouched, phase: { kind: "pending" } });
-  const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
-  return new UserError(`${back}. Nothing shows that the change is the cause`, {
-    code: waitingCode,
-    hint,
-    log: failure.log,
-  });
-}
-
-/** How long the other nodes get to recover. With more time, more problems would end by chance. */
-const healSeconds = 60;
-
-async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
-  const { node } = view;
-  const findLosses = watchAbilities(node, before, execution);
-  const hasAllBack = async () => {
-    const reading = await execution.ports.probes.nodes.observe(node, execution);
-    return reading.kind === "read" && (await findLosses(reading.facts)).length === 0 ? true : undefined;
-  };
-
-  try {
-    await verifyRevert(task, execution);
-    await createNodeContext(task, view, {}, execution).gate(healSeconds);
-    if (!(await poll(hasAllBack, execution, healSeconds))) return false;
-  } catch (error) {
-    if (error instanceof UserError) return false;
-    throw error;
-  }
-  return !hasOtherRebooted(node, before?.abilities?.at ?? 0, await execution.observer.all());
-}
-
-/**
  * Takes a config off a node that was verified with it, because another node has failed with it.
  *
  * @returns whether it has. It leaves a node alone that was touched since
@@ -150,7 +83,8 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   }
 }
 
-function notReverted(revert: Revert, error: unknown, execution: Execution): UserError {
+/** Creates the error for a revert that has failed, or hasn't helped. */
+export function notReverted(revert: Revert, error: unknown, execution: Execution): UserError {
   if (!(error instanceof UserError)) throw error;
   const { state, hint } = describeFailedRevert(revert.task.intent.node.name, error);
   const message = `${revert.failure}. ${state}. ${describeExtent(revert, execution)}`;

@@ -7,7 +7,8 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
 import { type Achievement, changeNode } from "./change-node.ts";
 import { uncordonNode } from "./hand-over.ts";
-import { revertDoubt, revertHarm, undoChange } from "./revert-node.ts";
+import { revertDoubt } from "./revert-doubt.ts";
+import { revertHarm, undoChange } from "./revert-node.ts";
 import { watchNode } from "./watch-node.ts";
 
 export class RunningActions {

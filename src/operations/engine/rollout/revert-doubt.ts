@@ -1,0 +1,78 @@
+/** Ends a try that couldn't be verified, and sees whose fault that was. */
+
+import { UserError } from "../../../shared/errors.ts";
+import type { Execution } from "../../execution/execution.ts";
+import type { NodeTask, NodeView } from "../../execution/node-task.ts";
+import { poll } from "../../execution/poll.ts";
+import type { Failure } from "../../rules/rollout.ts";
+import { hasOtherRebooted } from "../../rules/whose-fault.ts";
+import { type Baseline, baselineOf, type NodeRecord, waitingCode } from "../../state/operation-record.ts";
+import { watchAbilities } from "../../steps/verify-abilities.ts";
+import { createNodeContext } from "./create-node-context.ts";
+import { goBack, verifyRevert } from "./restore-node.ts";
+
+import { notReverted } from "./revert-node.ts";
+
+/** How long the other nodes get to recover. With more time, more problems would end by chance. */
+const healSeconds = 60;
+
+/**
+ * Takes the config off, and returns the error that ends the operation.
+ *
+ * The change did it if all is well without it, or if the problem has come with it a second time.
+ * Otherwise the operation pauses, and the node starts again.
+ */
+export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure, execution: Execution) {
+  const { name } = view.node;
+  const { journal, waysBack } = execution;
+  const { message, log } = failure;
+  const revert = { task, failure: message, previous: waysBack.get(name)?.config, log };
+  const entry = journal.entry(name);
+  journal.beginRepair();
+
+  try {
+    await goBack(revert, execution);
+  } catch (error) {
+    return notReverted(revert, error, execution);
+  }
+
+  const back = `${message}. ${name} went back to its previous config`;
+  const proof = await findProof(view, task, entry, execution);
+  if (proof !== undefined) {
+    const hint = "Fix or revert the change, then run `<command>`.";
+    return new UserError(`${back}. ${proof}, so the change has caused it`, { code: "canary_failed", hint, log });
+  }
+
+  const untouched = { step: undefined, steps: undefined, fields: undefined, bootTime: undefined };
+  const sent = entry?.changedEarlier ? journal.entry(name)?.sent : undefined;
+  journal.note(name, { ...untouched, sent, phase: { kind: "pending" }, wasInDoubt: true });
+  const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
+  return new UserError(`${back}. Nothing shows that the change is the cause`, { code: waitingCode, hint, log });
+}
+
+/** Says what shows that the change is to blame, as a sentence without its full stop. */
+async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | undefined, execution: Execution) {
+  const before = baselineOf(entry);
+  const isHealed = await hasHealed(view, task, before, execution);
+  if (hasOtherRebooted(view.node, before?.abilities?.at ?? 0, await execution.observer.all())) return undefined;
+
+  if (isHealed) return "The problem is gone without it";
+  return entry?.wasInDoubt ? "The first try has ended in the same way" : undefined;
+}
+
+async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
+  const findLosses = watchAbilities(view.node, before, execution);
+  const hasAllBack = async () => {
+    const reading = await execution.ports.probes.nodes.observe(view.node, execution);
+    return reading.kind === "read" && (await findLosses(reading.facts)).length === 0 ? true : undefined;
+  };
+
+  try {
+    await verifyRevert(task, execution);
+    await createNodeContext(task, view, {}, execution).gate(healSeconds);
+    return (await poll(hasAllBack, execution, healSeconds)) ?? false;
+  } catch (error) {
+    if (error instanceof UserError) return false;
+    throw error;
+  }
+}
