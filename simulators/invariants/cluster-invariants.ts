@@ -116,10 +116,17 @@ function createControlPlaneCheck(view: ClusterView): () => string | undefined {
     const { etcd, machines } = view;
     for (const machine of machines) if (machine.role === "controlplane" && machine.isUp) seenUp.add(machine);
     const down = [...seenUp].filter(
-      (machine) => etcd.member(machine.name) !== undefined && !(machine.isUp && etcd.isActive(machine.name)),
+      (machine) => etcd.member(machine.name) !== undefined && !(isInService(machine) && etcd.isActive(machine.name)),
     );
     return down.length > 1 ? `down at once: ${down.map(({ name }) => name).join(", ")}` : undefined;
   });
+}
+
+/** A leader that an election has ended restarts as a standby. Its node works meanwhile. */
+function isInService({ isUp, power, stage, unmet, podStatuses = [] }: Machine): boolean {
+  const unready = podStatuses.filter(({ ready }) => !ready);
+  const awaitsOnlyPods = power === "on" && stage === "running" && unmet.every(({ name }) => name === "staticPods");
+  return isUp || (awaitsOnlyPods && unready.length > 0 && unready.every(({ hasSteppedDown }) => hasSteppedDown));
 }
 
 const wasWiped = ({ disk, medium }: Machine): boolean => !disk.installed && medium === undefined;

@@ -29,6 +29,7 @@ export class LeaseHolder {
   readonly #options: LeaseHolderOptions;
   #startId = randomUUID();
   #hasLed = false;
+  #wasReplaced = false;
   /** Talos starts no static pods before etcd is up, so an outage counts only after that. */
   #hasHadApi = false;
   #backOffMs = firstBackOffMs;
@@ -47,6 +48,11 @@ export class LeaseHolder {
     return `${this.#options.hostname}_${this.#startId}`;
   }
 
+  /** It has exited only because another name was written into its lease, and hasn't started again yet. */
+  get hasSteppedDown(): boolean {
+    return this.isBackingOff && this.#wasReplaced;
+  }
+
   /** Call this when the API may have come or gone. */
   follow(): void {
     if (this.isBackingOff) return;
@@ -62,7 +68,9 @@ export class LeaseHolder {
   see(holder: string): void {
     const leads = holder === this.identity;
     this.#hasLed ||= leads;
-    if (leads ? !this.#options.failsAsLeader : !this.#hasLed) return;
+    this.#wasReplaced = this.#hasLed && !leads;
+    const isDoomed = leads ? this.#options.failsAsLeader : this.#wasReplaced;
+    if (!isDoomed) return;
     this.#cancelEnd ??= this.#options.clock.after(leads ? leaderStartMs : renewDeadlineMs, () => this.#exit());
   }
 
@@ -92,6 +100,7 @@ export class LeaseHolder {
     this.restarts += 1;
     this.#startId = randomUUID();
     this.#hasLed = false;
+    this.#wasReplaced = false;
     this.waitsSinceMs = this.#options.clock.now().getTime();
     this.#options.onChange();
   }

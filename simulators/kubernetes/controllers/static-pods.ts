@@ -30,6 +30,8 @@ export interface PodStatus {
   readonly name: StaticComponent;
   readonly ready: boolean;
   readonly restarts: number;
+  /** It isn't ready because an election has ended its lead. */
+  readonly hasSteppedDown?: boolean;
 }
 
 interface PodReport {
@@ -165,6 +167,7 @@ export class StaticPods {
       name,
       ready: this.isRunning(name),
       restarts: restartsOf(pod),
+      ...(pod.lease?.hasSteppedDown && { hasSteppedDown: true }),
     }));
     return { areReady: this.areReady, pods };
   }

@@ -78,6 +78,17 @@ describe("an election", () => {
     expect(await podOf(component, "m1")).toMatchObject({ ready: true, restarts: 1, recoveredAt: expect.any(Number) });
   });
 
+  it("gives each instance its turn, and takes no node out of service", async () => {
+    const { probe, control, pass } = await start();
+    const leaders = new Set<string | undefined>();
+    for (let count = 0; count < 6; count += 1) {
+      await control.startElection(component, abortable);
+      await pass(17);
+      leaders.add((await probe.leaderLease(component, abortable))?.holder.slice(0, 2));
+    }
+    expect([...leaders].toSorted()).toEqual(names);
+  });
+
   it("starts although the leader writes at the same time", async () => {
     const { kubernetes, probe, control } = await start();
     kubernetes.addFault({ kind: "error", code: 409, times: 2, verbs: ["patch"] });
