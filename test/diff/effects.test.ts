@@ -31,13 +31,14 @@ const parse = (text: string) => parseMachineConfig(`version: v1alpha1\n${text}\n
 test.each([
   {
     change: "machine: { kubelet: { extraConfig: { maxPods: 200 } } }",
-    names: ["kubelet", "kubelet-route"],
+    names: ["kubelet"],
     unverified: [],
   },
-  { change: "machine: { time: { servers: [a] } }", names: [], unverified: ["machine.time"] },
+  { change: "machine: { time: { servers: [a] } }", names: ["probes"], unverified: [] },
+  { change: "machine: { udev: { rules: [a] } }", names: [], unverified: ["machine.udev"] },
   {
     change: "machine: { network: { interfaces: [{ interface: eth0, mtu: 9000, dhcp: true }] } }",
-    names: ["kubelet-route", "network"],
+    names: ["network"],
     unverified: ["machine.network.interfaces.*.dhcp"],
   },
   { change: "cluster: { proxy: { mode: ipvs } }", names: [], unverified: [] },
