@@ -71,6 +71,11 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["virtual IP", kind("Layer2VIPConfig", "name: 192.0.2.9"), ""],
   ["KubePrism", ...edit("machine.features.kubePrism.enabled", "true", "false")],
   ["API server gets another port", "", kind("KubeAPIServerConfig", "apiPort: 443")],
+  [
+    "authorizer",
+    "",
+    `${kind("KubeAPIServerConfig", "")}\n---\n${kind("KubeAuthorizerConfig", "name: rbac, type: RBAC")}`,
+  ],
   ["scheduler", "", kind("KubeSchedulerConfig", "enabled: false")],
   ["looks for its data", "", root("cluster.apiServer.extraArgs.etcd-prefix", "/new")],
   ["storage of etcd", "", root("cluster.etcd.extraArgs.force-new-cluster", "true")],

@@ -72,6 +72,11 @@ describe("a change that takes something away", () => {
     expect(writesIn(world, "reboot")).toHaveLength(1);
   });
 
+  it("is found also with the consent to close the API server's port", async () => {
+    const { operate } = await lacking(sysctl, "api-clients");
+    expect(outcomeOf(await operate("sync --allow control-plane"))).toBe("canary_failed");
+  });
+
   it("goes through with --allow no-effect", async () => {
     const { operate } = await lacking(sysctl, "names");
     expect(outcomeOf(await operate("sync --allow no-effect"))).toBe("succeeded");
@@ -227,6 +232,17 @@ describe("a config that fails only on the last node", () => {
 
     expect([outcomeOf(result), changedIn(world)]).toEqual(["canary_failed", []]);
     expect(statesOf(result)).toEqual(["failed", "reverted", "reverted"]);
+  });
+
+  it("comes off the broken nodes, although the last one doesn't recover before that", async () => {
+    const { world, operate } = await operateScene({ ...sysctl, nodes: three });
+    const setReady = (kubeletReady: boolean) => world.nodes.map((one) => Object.assign(one, { kubeletReady }));
+    const afterWrite = () => {
+      if (changedIn(world).length % 3 === 0) setReady(changedIn(world).length === 0);
+    };
+    await operate("sync", { process: { ...world.process("job"), afterWrite } });
+
+    expect(changedIn(world)).toEqual([]);
   });
 
   it("stays where that needs a reboot, and those nodes are named", async () => {

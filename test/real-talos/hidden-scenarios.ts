@@ -33,6 +33,7 @@ export const hiddenScenarios: readonly Scenario[] = [
     removals: [{ from: { kind: "KubeAuthorizerConfig", type: "Node" } }],
     patch: () => [],
     cause: /authorizer/i,
+    flag: "--allow=control-plane",
   }),
   hidden("leader-flag", {
     role: "controlplane",

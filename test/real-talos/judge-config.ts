@@ -21,6 +21,8 @@ type BadChange = Change & ({ readonly refused: RegExp } | { readonly reverted: R
 interface HiddenChange extends Change {
   /** A refusal counts only if its reason matches. */
   readonly cause: RegExp;
+  /** The consent that gets it past the plan. */
+  readonly flag?: string;
 }
 
 /** A good config is in effect on one node of each role when `apply` ends. Its removal succeeds too. */
@@ -71,7 +73,7 @@ async function failWith(change: Change, command: string, { cluster, repository, 
 }
 
 async function syncHidden(change: HiddenChange, scene: Scene): Promise<void> {
-  const { result, reached } = await failWith(change, "sync --yes", scene);
+  const { result, reached } = await failWith(change, `sync --yes ${change.flag ?? ""}`.trim(), scene);
   if (reached.length > 0) assert(result.state === "failed", `the command ended as ${result.state}`);
   else assert(change.cause.test(reasonOf(result)), `the reason for the refusal lacks ${change.cause}`);
 }

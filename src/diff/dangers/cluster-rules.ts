@@ -147,6 +147,13 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "control-plane",
+    change: "The API server loses its Node or RBAC authorizer",
+    reason: "It then refuses kubelets or controllers. They use another API server until the last node has changed.",
+    isControlPlaneOnly: true,
+    find: lost(builtInAuthorizers),
+  },
+  {
+    consent: "control-plane",
     change: "The scheduler or the controller manager is turned off",
     reason: "The nodes stay healthy, but after the last one no new pod starts.",
     isControlPlaneOnly: true,
@@ -237,6 +244,14 @@ function flannel(config: MachineConfig): readonly WatchedValue[] {
   if (document !== undefined) return [{ ...document, text: "flannel" }];
   if (valuesAt(config, "KubeNetworkConfig:").length > 0) return [];
   return withDefault("flannel", "cluster.network.cni.name")(config).filter(({ text }) => text === "flannel");
+}
+
+/** Talos adds both by itself, unless the API server has its own document. Without any authorizer, that doesn't start. */
+function builtInAuthorizers(config: MachineConfig): readonly WatchedValue[] {
+  const listed = valuesAt(config, "KubeAuthorizerConfig:type");
+  const isExplicit = listed.length > 0 && valuesAt(config, "KubeAPIServerConfig:").length > 0;
+  const kept = ["Node", "RBAC"].filter((type) => !isExplicit || listed.some(({ text }) => text === type));
+  return kept.map((text) => ({ text, place: `the ${text} authorizer` }));
 }
 
 function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {

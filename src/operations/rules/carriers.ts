@@ -5,6 +5,7 @@ import type { Reason } from "../state/operation.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import type { Board, Member } from "./board.ts";
+import { findBroken } from "./changed-nodes.ts";
 import type { Failure } from "./rollout.ts";
 
 type Failures = ReadonlyMap<string, Failure>;
@@ -28,11 +29,16 @@ function findCarriers(failures: Failures, { members }: Board): readonly Member[]
   );
 }
 
-/** Names the next node to take the config off: the last one that needs no reboot for it. */
-export function nextToUndo(failures: Failures, board: Board): string | undefined {
+/**
+ * Names the next node to take the config off: the last one that needs no reboot for it.
+ *
+ * @param isProven a revert has helped. It may not, as long as other nodes have the config. So those that are broken go anyway.
+ */
+export function nextToUndo(failures: Failures, board: Board, isProven: boolean): string | undefined {
   const { plan, seen } = board;
   const carriers = plan.settings.autoRevert ? findCarriers(failures, board) : [];
-  return carriers.findLast(({ name }) => seen.undoable?.has(name))?.name;
+  const broken = findBroken(board);
+  return carriers.findLast(({ name }) => seen.undoable?.has(name) && (isProven || broken.has(name)))?.name;
 }
 
 /** Gives a reason for each node that keeps the config. */

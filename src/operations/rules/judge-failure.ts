@@ -80,7 +80,7 @@ function othersTookQuorum(name: string, { nodes }: ClusterObservation): boolean 
 export function canRevert(member: Member, failure: Failure, board: Board): boolean {
   const { name, entry } = member;
   const { plan, seen } = board;
-  if (failure.symptoms === undefined || failure.action === "revert") return false;
+  if (failure.symptoms === undefined || failure.action === "revert" || failure.action === "undo") return false;
 
   const mayRevert = plan.settings.autoRevert && !isExcused(name, failure, board);
   if (failure.action === "watch") return mayRevert && seen.reversible.has(name);

@@ -56,14 +56,14 @@ function startReverts(members: readonly Member[], board: Board): Decision {
 
 /** As long as reverts help, the change is the cause. So it comes off the earlier nodes too, one by one. */
 function followUp(failures: ReadonlyMap<string, Failure>, board: Board): Decision | undefined {
-  if (![...failures.values()].every(({ code }) => code === "canary_failed")) return undefined;
+  const haveHelped = [...failures.values()].every(({ code }) => code === "canary_failed");
+  const isProven = haveHelped && (![...failures.values()].some(isForCheck) || findBrokenChecks(board).length === 0);
 
-  const isProven = ![...failures.values()].some(isForCheck) || findBrokenChecks(board).length === 0;
-  const carrier = isProven ? nextToUndo(failures, board) : undefined;
+  const carrier = nextToUndo(failures, board, isProven);
   if (carrier !== undefined) return { kind: "start", actions: [{ kind: "undo", node: carrier }] };
 
   // A node that needs a reboot goes back only if it is broken itself.
-  return watchBroken(board);
+  return haveHelped ? watchBroken(board) : undefined;
 }
 
 function watchBroken(board: Board): Decision | undefined {

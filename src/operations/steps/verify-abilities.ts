@@ -16,6 +16,8 @@ export function watchAbilities(node: Node, before: Baseline | undefined, executi
   const { keys = [], at: changedAt = 0 } = before?.abilities ?? {};
   const settings = execution.cluster.operations;
   let missing = parseAbilities(keys).filter((ability) => hasToKeep(ability, execution.intent.consents));
+  const mayBeSilent = ({ probe }: Ability) => probe.needsRoute && !before?.servedApi;
+  const isLost = (one: TestedAbility) => one.state === "fails" || (one.state === "unknown" && !mayBeSilent(one));
 
   return async (facts) => {
     if (missing.length === 0) return [];
@@ -29,8 +31,6 @@ export function watchAbilities(node: Node, before: Baseline | undefined, executi
     });
   };
 }
-
-const isLost = ({ state }: TestedAbility) => state === "fails" || state === "unknown";
 
 async function testOn(node: Node, facts: NodeFacts, abilities: readonly Ability[], execution: Execution) {
   const steadySince = execution.clock.now() - execution.cluster.operations.stabilizationSeconds * 1000;

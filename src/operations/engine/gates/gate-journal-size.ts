@@ -17,7 +17,7 @@ const reserveBytes = 16 * 1024;
 /** Stand for a node's abilities and changed fields, which are much the same on all nodes. */
 const typicalHashes = Array.from({ length: 16 }, (_, index) => sha256(`ability ${index}`).slice(0, 40));
 
-/** Reports a plan whose journal wouldn't fit if it held everything about every node at once. */
+/** Reports a plan whose journal wouldn't fit at its fullest. */
 export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
   const json = JSON.stringify(fullestRecord(plan));
   if (json.length <= maxPlainBytes) return [];
@@ -37,9 +37,11 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
 
 function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
-  const nodes = intent.nodes.map((planned) => {
+  const nodes = intent.nodes.map((planned, index): NodeRecord => {
     const reading = readings.get(planned.node.name);
-    return fullestEntry(planned, reading?.kind === "read" ? reading.facts : undefined, rounds.length);
+    const entry = fullestEntry(planned, reading?.kind === "read" ? reading.facts : undefined, rounds.length);
+    // One more node may be under way than are done, so only half of them have a baseline at once.
+    return index % 2 === 0 ? entry : { ...entry, phase: { kind: "done" } };
   });
   return { command: prepared.safe.command, digestParts: shortParts(prepared.digest.parts), rounds, nodes };
 }

@@ -43,7 +43,7 @@ export async function readBaseline(
   const earlier = baselineOf(execution.journal.entry(node.name));
   const symptoms = findSymptoms({ node, reading: view.reading }, view.observation.kubernetes).map(keyOf);
   const wasDrained = hasOurCordon(view, view.observation);
-  const servesApi = await hasToServeApi(task, view, execution);
+  const servesApi = await isServingApi(view, execution);
   const [abilities, endpoints, effects] = await Promise.all([
     readAbilities(view, servesApi, execution),
     readEndpoints(node, facts.hostname, execution),
@@ -64,7 +64,8 @@ export async function readBaseline(
     extensions: keepsExtensions ? facts.extensions.map(({ name }) => name) : undefined,
     symptoms,
     passedChecks,
-    servedApi: servesApi,
+    // With this consent, a change may close the route to it.
+    servedApi: servesApi && !execution.intent.consents.allow?.includes("control-plane"),
     abilities: { ...abilities, keys: [...new Set([...(earlier?.abilities?.keys ?? []), ...abilities.keys])] },
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
@@ -135,14 +136,9 @@ async function readEndpoints(node: Node, hostname: string, execution: Execution)
   return [...new Set(readings.flatMap(({ own }) => own))];
 }
 
-/**
- * Checks whether the node's API server answers now, and so has to answer after the change.
- *
- * The runner may have no direct route to the API server. With consent, a change may also close that route.
- */
-async function hasToServeApi({ intent: { node } }: NodeTask, { observation }: NodeView, execution: Execution) {
+/** Checks whether the node's own API server answers. The runner may have no direct route to it. */
+async function isServingApi({ node, observation }: NodeView, execution: Execution) {
   if (node.role !== "controlplane" || observation.kubernetes.kind !== "read") return false;
-  if (execution.intent.consents.allow?.includes("control-plane")) return false;
 
   const read = () => execution.ports.probes.kubernetes.isServing(node, execution);
   return (await readUntilSure(read, (isServing) => !isServing, execution)).includes(true);
