@@ -22,9 +22,16 @@ export interface ClusterReport {
 /**
  * - `invalid`: the repository doesn't give the node's role and address.
  * - `config-refused`: Talos refuses the config of the kubelet or the control plane, whose old processes still run.
+ * - `fails-probe`: it runs, but fails a probe. Only `health` runs those.
  * - `keeps-bad-change`: it works with a change that has failed on another node.
  */
-export type ReportedState = LiveState | "config-refused" | "invalid" | "keeps-bad-change" | "version-skew";
+export type ReportedState =
+  | LiveState
+  | "config-refused"
+  | "fails-probe"
+  | "invalid"
+  | "keeps-bad-change"
+  | "version-skew";
 
 export interface NodeReport {
   readonly name: string;

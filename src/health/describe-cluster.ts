@@ -11,6 +11,7 @@ import {
 } from "./etcd-members.ts";
 import { findEtcdOutage } from "./etcd-outage.ts";
 import type { GateFinding } from "./gate.ts";
+import { errorsOf } from "./gate.ts";
 import type { NodeTarget } from "./intent.ts";
 import { findKubernetesNode } from "./kubernetes-objects.ts";
 import { type LiveState, nodeState, unhealthyServices } from "./node-state.ts";
@@ -45,7 +46,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
       .filter(({ node }) => isChosen(node.name))
       .map((observed) => describeNode(observed, observation, members, options.targets?.get(observed.node.name)))
       .map((node) => withMismatches(withSkew(node, findings), mismatches))
-      .map((node) => withBadChange(node, findings)),
+      .map((node) => withFailedProbe(withBadChange(node, findings), findings)),
     ...invalid.filter(({ name }) => isChosen(name)).map(describeInvalid),
   ];
 
@@ -74,6 +75,11 @@ function withBadChange(node: NodeReport, findings: readonly GateFinding[]): Node
   if (kept === undefined) return node;
 
   return withState({ ...node, notes: [...node.notes, `${kept.message}. ${kept.hint}`] }, "keeps-bad-change");
+}
+
+function withFailedProbe(node: NodeReport, findings: readonly GateFinding[]): NodeReport {
+  const fails = errorsOf(findings).some((finding) => finding.code === "probe_failed" && finding.node === node.name);
+  return fails ? withState(node, "fails-probe") : node;
 }
 
 /** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */

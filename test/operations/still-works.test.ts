@@ -254,6 +254,16 @@ describe("a config that fails only on the last node", () => {
     expect(result?.progress.reason?.message).toContain("The change is still on m2, m3");
   });
 
+  it("is named by the run that finishes an interrupted revert", async () => {
+    const scene = await lacking(sysctl, "agent", isBad);
+    const process = scene.world.process("killed");
+    process.afterWrite = (what) => Object.assign(process, { dead: what === "apply-no-reboot m1" });
+    await scene.operate("sync", { process });
+    await scene.world.time.elapse(120_000);
+
+    expect(statesOf(await scene.continue())).toEqual(["failed", "keeps-bad-change", "keeps-bad-change"]);
+  });
+
   it("stays on a node that someone has changed since", async () => {
     const isBadAndNoticed = (one: WorldNode, world: World) => {
       if (!isBad(one)) return false;

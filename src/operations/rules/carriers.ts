@@ -20,7 +20,9 @@ export function hashFields({ effects, changes }: PlannedTask): readonly string[]
 
 /** Finds the nodes that were verified with a config that has harmed another node, in the order of the plan. */
 function findCarriers(failures: Failures, { members }: Board): readonly Member[] {
-  const harmed = [...failures].flatMap(([name, { symptoms }]) => (symptoms && members.get(name)) ?? []);
+  // A revert that an earlier process has begun no longer has its symptoms.
+  const isHarm = ({ symptoms, action }: Failure) => symptoms !== undefined || action === "revert";
+  const harmed = [...failures].flatMap(([name, failure]) => (isHarm(failure) ? (members.get(name) ?? []) : []));
   // A new Talos may fail on one machine only, which says nothing about the config that came with it.
   const badFields = new Set(harmed.flatMap(({ entry, work }) => (work?.intent.target ? [] : (entry.fields ?? []))));
 

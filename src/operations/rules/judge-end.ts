@@ -4,7 +4,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import { plural } from "../../shared/plain-text.ts";
 import type { Board } from "./board.ts";
 import { findWorseChecks, toWait } from "./judge-checks.ts";
-import { obstacleOf } from "./obstacles.ts";
+import { obstacleOf, obstacles } from "./obstacles.ts";
 import type { Decision, FailedCheck } from "./rollout.ts";
 import { findOverdue } from "./wait-or-pause.ts";
 
@@ -22,7 +22,8 @@ export function finishDespiteChecks(board: Board, now: number): Decision | undef
 }
 
 function isOnlyFalse({ check, finding }: FailedCheck): boolean {
-  return obstacleOf(finding) === "check_false" && check.onFailure !== "revert";
+  const isHarm = check.onFailure === "revert" || obstacles.check_false.meaning === "harm";
+  return obstacleOf(finding) === "check_false" && !isHarm;
 }
 
 function toWarning(failed: readonly FailedCheck[]): GateFinding {

@@ -71,6 +71,7 @@ const stateWords: Readonly<Record<NodeReport["state"], { readonly words: string;
   "running-target-wrong-schematic": { words: "different schematic", tone: "notice" },
   unreachable: { words: "unreachable", tone: "bad" },
   "config-refused": { words: "config refused", tone: "bad" },
+  "fails-probe": { words: "fails a probe", tone: "bad" },
   "keeps-bad-change": { words: "keeps bad change", tone: "bad" },
   "version-skew": { words: "version skew", tone: "bad" },
 };
