@@ -153,6 +153,8 @@ export interface LeaderLease {
   readonly holder: string;
   /** It changes every two seconds while the leader runs. */
   readonly renewedAt: string;
+  /** How long after its last change another instance may take it. */
+  readonly seconds: number;
 }
 
 /** Reads single Kubernetes objects. Both methods throw UserError `kubernetes_failed` or `kubernetes_unreachable`. */

@@ -79,7 +79,11 @@ test("startElection() replaces the holder of a leader's Lease, and keeps its dur
     spec,
   };
   await apply(lease);
-  expect(await probe.leaderLease(name, abortable)).toEqual({ holder: "m1_7f3a", renewedAt: spec.renewTime });
+  expect(await probe.leaderLease(name, abortable)).toEqual({
+    holder: "m1_7f3a",
+    renewedAt: spec.renewTime,
+    seconds: spec.leaseDurationSeconds,
+  });
 
   await control.startElection(name, abortable);
   const after = (await read(lease)).spec;

@@ -33,6 +33,8 @@ interface Term extends LeaderLease {
   /** When we first saw it, and when we last saw it renewed, in Unix milliseconds. */
   readonly seenAt: number;
   readonly aliveAt?: number;
+  /** How many looks in a row have found it unchanged. The node was healthy at each of them. */
+  readonly idleLooks: number;
   /** It was there at the first look. The holder may be the process from before the change. */
   readonly isInherited: boolean;
 }
@@ -46,12 +48,14 @@ export const newTrial = (component: ElectedComponent): Trial => ({ component, en
 export function noteLease(trial: Trial, lease: LeaderLease, hostname: string, now: number): Trial {
   const { term, endedTerms } = trial;
   if (term?.holder === lease.holder) {
-    return lease.renewedAt === term.renewedAt ? trial : { ...trial, term: { ...term, ...lease, aliveAt: now } };
+    const news =
+      lease.renewedAt === term.renewedAt ? { idleLooks: term.idleLooks + 1 } : { idleLooks: 0, aliveAt: now };
+    return { ...trial, term: { ...term, ...lease, ...news } };
   }
 
   const hasEnded = term?.isOwn === true && (!term.isInherited || term.aliveAt !== undefined);
   const isOwn = firstLabel(lease.holder) === firstLabel(hostname);
-  const next = { ...lease, isOwn, seenAt: now, isInherited: term === undefined };
+  const next = { ...lease, isOwn, seenAt: now, idleLooks: 0, isInherited: term === undefined };
   return { ...trial, term: next, endedTerms: endedTerms + Number(hasEnded) };
 }
 
@@ -59,6 +63,8 @@ const firstLabel = (name: string) => name.toLowerCase().replace(/[._].*/, "");
 
 /** A leader starts all its controllers within seconds. */
 const leadSeconds = 15;
+/** The time between two looks. */
+const lookSeconds = 3;
 /** A slow etcd can end one term. */
 const maxEndedTerms = 2;
 /** The winner is random. With this many elections for each candidate, one in 500 good changes or fewer never wins. */
@@ -81,6 +87,9 @@ export function judgeTrial(trial: Trial, limits: TrialLimits): { loss?: Loss; ne
   });
 
   if (endedTerms >= maxEndedTerms) return { loss: lossOf("stops each time that it leads", 0) };
+  // Further elections would only put the working instances into back-off.
+  const isLeftFree = term !== undefined && term.idleLooks * lookSeconds >= 3 * term.seconds;
+  if (isLeftFree) return { loss: lossOf("doesn't lead although no other instance does", 0) };
   if (term?.isOwn && (term.aliveAt ?? 0) - term.seenAt >= leadSeconds * 1000) return {};
 
   const needsElection = term?.isOwn === false && term.aliveAt !== undefined && limits.candidates > 1;

@@ -72,7 +72,13 @@ export class NodeWork {
     let term = this.#terms.get(component);
     if (term !== undefined) term.endedAt ??= this.#endOf(term, component);
     if (term === undefined || now >= (term.endedAt ?? now) + leaseMs) term = this.#elect(component, term) ?? term;
-    return term && { holder: term.holder, renewedAt: String(Math.floor((term.endedAt ?? now) / 2000)) };
+    return (
+      term && {
+        holder: term.holder,
+        renewedAt: String(Math.floor((term.endedAt ?? now) / 2000)),
+        seconds: leaseMs / 1000,
+      }
+    );
   }
 
   startElection(component: ElectedComponent): void {

@@ -14,5 +14,8 @@ export async function readLeaderLease(
   abortable: Abortable,
 ): Promise<LeaderLease | undefined> {
   const lease = await requestJson<V1Lease>(call, { path: leaderLeasePath(component) }, abortable).catch(ignoreNotFound);
-  return lease && { holder: lease.spec?.holderIdentity ?? "", renewedAt: String(lease.spec?.renewTime ?? "") };
+  if (lease === undefined) return undefined;
+
+  const { holderIdentity: holder = "", renewTime = "", leaseDurationSeconds: seconds = 15 } = lease.spec ?? {};
+  return { holder, renewedAt: String(renewTime), seconds };
 }

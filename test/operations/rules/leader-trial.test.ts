@@ -1,0 +1,43 @@
+import { expect, it } from "vitest";
+import { toOperations } from "../../../src/desired/cluster/operation-settings.ts";
+import { judgeTrial, newTrial, noteLease } from "../../../src/operations/rules/leader-trial.ts";
+
+/** Each term is a holder, and for how many looks it stays. With `!`, it isn't renewed. The changed node is m1. */
+function verdictAfter(terms: string, candidates = 3): string {
+  let trial = newTrial("kube-scheduler");
+  let looks = 0;
+  for (const [index, term] of terms.split(", ").entries()) {
+    const [holder = "", count] = term.split(" ");
+    for (let look = 0; look < Number(count); look++) {
+      const lease = {
+        holder: `${holder.replace("!", "")}_${index}`,
+        renewedAt: holder.endsWith("!") ? "" : `${look}`,
+        seconds: 15,
+      };
+      trial = noteLease(trial, lease, "m1.example.com", 3000 * looks++);
+    }
+  }
+
+  const { loss, needsElection } = judgeTrial(trial, { settings: toOperations(undefined), candidates });
+  if (loss === undefined) return "passed";
+  return loss.seconds === 0 ? "harm" : needsElection ? "election" : "wait";
+}
+
+it.each([
+  ["m2 1", "wait"],
+  ["m2 2", "election"],
+  ["m10 2", "election"],
+  ["m2 2, us! 6", "wait"],
+  ["m2 2, us! 6, m1 5", "wait"],
+  ["m2 2, us! 6, m1 6", "passed"],
+  ["m2 2, us! 6, m1 9, m3 2", "election"],
+  ["m1! 5, m2 2, us! 6, m1! 6, m3 2", "election"],
+  ["m2 2, us! 6, m1! 6, m3 2, us! 6, m1! 6, m2 1", "harm"],
+  ["m2 2, us! 16", "harm"],
+])("after the terms %s, the verdict is: %s", (terms, verdict) => {
+  expect(verdictAfter(terms)).toBe(verdict);
+});
+
+it("the only instance needs no election", () => {
+  expect(verdictAfter("other 2", 1)).toBe("wait");
+});
