@@ -76,6 +76,8 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
     "",
     `${kind("KubeAPIServerConfig", "")}\n---\n${kind("KubeAuthorizerConfig", "name: rbac, type: RBAC")}`,
   ],
+  ["default profile", "", kind("KubeSchedulerConfig", "config: {profiles: [{schedulerName: packing}]}")],
+  ["a controller is turned off", "", root("cluster.controllerManager.extraArgs.controllers", "'*,-deployment'")],
   ["scheduler", "", kind("KubeSchedulerConfig", "enabled: false")],
   ["looks for its data", "", root("cluster.apiServer.extraArgs.etcd-prefix", "/new")],
   ["storage of etcd", "", root("cluster.etcd.extraArgs.force-new-cluster", "true")],
@@ -104,6 +106,12 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
 ];
 
 const harmless: readonly (readonly [live: string, desired: string])[] = [
+  [
+    "",
+    kind("KubeSchedulerConfig", "config: {profiles: [{schedulerName: default-scheduler}, {schedulerName: packing}]}"),
+  ],
+  ["", kind("KubeSchedulerConfig", "config: {profiles: [{plugins: {}}]}")],
+  ["", root("cluster.controllerManager.extraArgs.controllers", "'*,tokencleaner,-node-ipam-controller'")],
   edit("machine.sysctls.a"),
   [root("cluster.controlPlane.endpoint", "https://a"), issuedBy("https://a")],
   [root("machine.install.disk", "/dev/sda"), installOn("disk.serial == 'a'")],

@@ -15,7 +15,7 @@ import {
   readMatching,
   withDefault,
 } from "./config-rule.ts";
-import { type FoundValue, hasValue, valuesAt, type WatchedValue } from "./watched-value.ts";
+import { type FoundValue, hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 const endpoint = ["cluster.controlPlane.endpoint", "KubeClusterConfig:endpoint"];
 const etcdFlags = ["force-new-cluster", "name", "initial-advertise-peer-urls", "wal-dir", "unsafe-no-fsync"];
@@ -164,6 +164,13 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "control-plane",
+    change: "The scheduler loses its default profile, or a controller is turned off",
+    reason: "The component still leads, but after the last node nothing does that work.",
+    isControlPlaneOnly: true,
+    find: (pair) => [...lost(defaultProfile)(pair), ...added(disabledControllers)(pair)],
+  },
+  {
+    consent: "control-plane",
     change: "The API server looks for its data in another place",
     reason: "It can start with an empty cluster. Kubelets then stop their pods.",
     isControlPlaneOnly: true,
@@ -252,6 +259,27 @@ function builtInAuthorizers(config: MachineConfig): readonly WatchedValue[] {
   const isExplicit = listed.length > 0 && valuesAt(config, "KubeAPIServerConfig:").length > 0;
   const kept = ["Node", "RBAC"].filter((type) => !isExplicit || listed.some(({ text }) => text === type));
   return kept.map((text) => ({ text, place: `the ${text} authorizer` }));
+}
+
+/** Returns a value if the scheduler takes the pods that name no scheduler. A profile without a name does. */
+function defaultProfile(config: MachineConfig): readonly WatchedValue[] {
+  const profiles = valuesAt(config, "cluster.scheduler.config.profiles.*", "KubeSchedulerConfig:config.profiles.*");
+  const text = "default-scheduler";
+  const hasDefault =
+    profiles.length === 0 || profiles.some((one) => (textBelow(one, "schedulerName") ?? text) === text);
+  return hasDefault ? [{ text, place: `the profile ${text}` }] : [];
+}
+
+/** A cloud controller manager or the network plugin often takes these over. */
+const replaceableControllers = /^-(cloud-node-lifecycle|node-?ipam|(node-)?route|service|service-lb)(-controller)?$/;
+
+function disabledControllers(config: MachineConfig): readonly WatchedValue[] {
+  const places = controllerFlag("controllers").flatMap((place) => [place, `${place}.*`]);
+  return valuesAt(config, ...places).flatMap((flag) => {
+    const names = flag.text.split(",").map((name) => name.trim());
+    const disabled = names.filter((name) => name.startsWith("-") && !replaceableControllers.test(name));
+    return disabled.map((text) => ({ ...flag, text }));
+  });
 }
 
 function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {
