@@ -78,6 +78,7 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ],
   ["default profile", "", kind("KubeSchedulerConfig", "config: {profiles: [{schedulerName: packing}]}")],
   ["a controller is turned off", "", root("cluster.controllerManager.extraArgs.controllers", "'*,-deployment'")],
+  ["default audience", "", root("cluster.apiServer.extraArgs.api-audiences", "sts.example.com")],
   ["scheduler", "", kind("KubeSchedulerConfig", "enabled: false")],
   ["looks for its data", "", root("cluster.apiServer.extraArgs.etcd-prefix", "/new")],
   ["storage of etcd", "", root("cluster.etcd.extraArgs.force-new-cluster", "true")],
@@ -106,6 +107,10 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
 ];
 
 const harmless: readonly (readonly [live: string, desired: string])[] = [
+  [
+    root("cluster.controlPlane.endpoint", "'https://a:6443'"),
+    "{version: v1alpha1, cluster: {controlPlane: {endpoint: 'https://a:6443'}, apiServer: {extraArgs: {api-audiences: 'sts.example.com,https://a:6443'}}}}",
+  ],
   [
     "",
     kind("KubeSchedulerConfig", "config: {profiles: [{schedulerName: default-scheduler}, {schedulerName: packing}]}"),

@@ -44,6 +44,13 @@ export const clusterRules: readonly ConfigRule[] = [
   },
   {
     consent: "identity",
+    change: "The API server drops the default audience of service account tokens",
+    reason: "It rejects the tokens of running pods. They use another API server until the last node has changed.",
+    isControlPlaneOnly: true,
+    find: lost(defaultAudience),
+  },
+  {
+    consent: "identity",
     change: "The node's role changes",
     reason: "A node can join or leave the control plane only through a reset.",
     find: lost(role),
@@ -208,6 +215,16 @@ function otherIssuers(config: MachineConfig): readonly WatchedValue[] {
   );
   const endpoints = valuesAt(config, ...endpoint);
   return issuers.filter((issuer) => !endpoints.some((other) => isKnownEqual(issuer, other)));
+}
+
+/** Returns a value if the API server accepts tokens for its endpoint, which is the default audience. */
+function defaultAudience(config: MachineConfig): readonly WatchedValue[] {
+  const flags = valuesAt(config, ...apiServerFlag("api-audiences").flatMap((place) => [place, `${place}.*`]));
+  const listed = flags.flatMap((flag) => flag.text.split(",").map((text) => ({ ...flag, text: text.trim() })));
+  const endpoints = valuesAt(config, ...endpoint);
+  const acceptsDefault =
+    flags.length === 0 || listed.some((one) => endpoints.some((other) => isKnownEqual(one, other)));
+  return acceptsDefault ? [{ text: "default", place: "the default audience" }] : [];
 }
 
 /** Compares two values of one config. If a pull request wrote either, it may be a guess, so no secret is read. */
