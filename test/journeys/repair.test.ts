@@ -46,7 +46,7 @@ describe.concurrent("while the Kubernetes API is down", { timeout: 600_000 }, ()
     expect(pull.issue.comments.at(-1)?.body).toMatch(/^\/talos sync$/m);
     expect(pull.issue.comments.at(-1)?.body).not.toContain("⏳");
     await pull.merge("squash");
-    expect(statesIn(pull.issue.comments.at(-1)?.body)).toEqual(["done 3/3"]);
+    expect(statesIn(pull.issue.comments.at(-1)?.body), pull.issue.comments.at(-1)?.body).toEqual(["done 3/3"]);
     expect(scene.cluster.kubernetes.canWrite).toBe(true);
   });
 });

@@ -23,7 +23,7 @@ export const endpoint: Probe = {
 export const virtualIpLink: Probe = {
   seen: "The link of each virtual IP exists and is up, so that the node could hold it",
   subjects: onControlPlane,
-  describeLoss: () => "it can't hold the virtual IP, because that link doesn't exist or is down",
+  describeLoss: () => "it can't hold the virtual IP, because the link that its config names for it is missing or down",
   test: async (source) => {
     const wanted = await readVirtualIps(source);
     if (wanted.length === 0) return { state: "works" };

@@ -21,7 +21,7 @@ export const registries: Probe = {
   isOptional: true,
   subjects: listRepositories,
   // The host can be a private domain, which no config has taught the redactor.
-  describeLoss: (repository) => `it can't pull images from the registry that has ${repository.split("/").at(-1)}`,
+  describeLoss: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
   test: async ({ node, nodes, signal }, repository) =>
     toOutcome(await nodes.reachesRegistry(node, repository, { signal })),
 };

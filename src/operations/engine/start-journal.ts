@@ -45,13 +45,12 @@ export function inheritNodes(plan: ExecutablePlan, found: OperationRecord | unde
 
 /** Checks whether a node gets another state in several steps. The last one may be the fix, so the first can't be probed. */
 function isReplacedInSteps(name: string, { passes = [], prepared }: ExecutablePlan, found: OperationRecord): boolean {
-  const part = `desired/${name}`;
-  if (isSameHash(found.digestParts[part], prepared.digest.parts[part])) return false;
-
   const own = passes.filter(({ tasks }) =>
     tasks.some(({ intent, unchanged }) => intent.node.name === name && !unchanged),
   );
-  return own.length > 1 || own[0]?.isKubernetes === true;
+  const part = `desired/${name}`;
+  const takesSteps = own.length > 1 || own[0]?.isKubernetes === true;
+  return takesSteps && !isSameHash(found.digestParts[part], prepared.digest.parts[part]);
 }
 
 /** Names the nodes that a rollout can verify without a task for them. The gates deal with those that are unhealthy. */

@@ -120,7 +120,8 @@ export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: Unhe
 
 function introduce(name: string, symptom: Symptom | undefined) {
   if (isMismatch(symptom)) return { lead: `The config of ${name} isn't in effect`, hint: effectHint };
-  if (symptom?.kind === "ability") return { lead: `${name} has lost something with its change`, hint: abilityHint };
+  if (symptom?.kind === "ability")
+    return { lead: `${name} no longer does what it did before its change`, hint: abilityHint };
   if (symptom?.kind === "elsewhere") return { lead: `Cannot verify ${name}`, hint: elsewhereHint };
   return { lead: `${name} is unhealthy`, hint: unhealthyHint };
 }
@@ -152,7 +153,7 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
 
   const seconds = watchSeconds(node, limits);
   const stableAt = clock.now() + seconds * 1000;
-  const findPending = watchLosses(context, stableAt, options);
+  const findPending = watchLosses(context, stableAt, options, detail);
   if (seconds > 0) detail(`has to stay healthy for ${seconds} s`);
 
   for (let { facts } = first; ; ) {
@@ -161,7 +162,6 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
     if (pending === undefined && remainingMs <= 0) {
       return facts === first.facts ? [] : (await sampleEffects(context, facts, mismatches)).symptoms;
     }
-    if (pending !== undefined && remainingMs <= 0) detail(pending.text);
 
     await clock.sleep(remainingMs > 0 ? Math.min(sampleMs, remainingMs) : sampleMs, signal);
     // One lost answer is asked for again. A restart in between would still show.
@@ -179,7 +179,12 @@ async function findFirstSymptoms(context: NodeWatch, detail: Detail, options: Wa
  *
  * The probes start just before the end of the stabilization time: as late as they can without adding to it.
  */
-function watchLosses({ node, limits, clock }: NodeWatch, stableAt: number, options: WatchOptions): FindLosses {
+function watchLosses(
+  { node, limits, clock }: NodeWatch,
+  stableAt: number,
+  options: WatchOptions,
+  detail: Detail,
+): FindLosses {
   const endsAt = (options.endsAt ?? Number.POSITIVE_INFINITY) + watchSeconds(node, limits) * 1000;
   const firstSeen = new Map<string, number>();
 
@@ -191,6 +196,8 @@ function watchLosses({ node, limits, clock }: NodeWatch, stableAt: number, optio
     if (!firstSeen.has(stateOf(losses))) firstSeen.set(stateOf(losses), now);
     const idleMs = now - Math.max(...firstSeen.values());
     const overdue = losses.filter(({ seconds }) => idleMs >= seconds * 1000 || now >= Math.max(endsAt, stableAt));
+    const [shown] = now >= stableAt ? [...overdue, ...losses] : overdue;
+    if (shown !== undefined) detail(shown.text);
     if (overdue.length === 0) return losses;
     throw unhealthy(node, overdue, overdue[0]?.seconds === limits.restartSeconds ? "restartTimeout" : undefined);
   };

@@ -31,9 +31,13 @@ export async function awaitWorkloads(context: NodeContext, execution: Execution)
 
   if ((await findUnready()) === undefined) return;
 
-  const names = await context.step("wait", (detail) =>
-    waitWhile(findUnready, context, 2 * limits.stabilizationSeconds, (unready) => detail(`for ${unready}`)),
-  );
+  const names = await context.step("wait", async (detail) => {
+    const left = await waitWhile(findUnready, context, 2 * limits.stabilizationSeconds, (some) =>
+      detail(`for ${some}`),
+    );
+    detail(left === undefined ? "its workloads are ready" : `still not ready: ${left}`);
+    return left;
+  });
   if (names !== undefined) execution.progress.warn(describeUnready(node.name, names));
 }
 
