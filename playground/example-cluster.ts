@@ -56,7 +56,9 @@ export interface ExampleCluster {
 export async function startExampleCluster(options: ExampleOptions): Promise<ExampleCluster> {
   const { speed = 1, clock = systemClock } = options;
   const { cluster, files, stores, nodes } = await describeExample(options);
-  const simulated = await startSimulatedCluster({ name: cluster.name, nodes, speed, clock });
+  // No API server listens on the addresses in an example, so the endpoint stands in for a runner's route to each node.
+  const kubernetes = { balancesLoad: true };
+  const simulated = await startSimulatedCluster({ name: cluster.name, nodes, speed, clock, kubernetes });
   return { cluster: { ...cluster, maintenanceAddresses: simulated.maintenanceAddresses }, files, stores, simulated };
 }
 

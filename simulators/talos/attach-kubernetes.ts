@@ -17,6 +17,7 @@ export interface AttachOptions extends Pick<KubernetesOptions, "port" | "timing"
   /** The machines' clock. */
   readonly clock: Clock;
   readonly networkClock: Clock;
+  readonly balancesLoad?: boolean;
 }
 
 /** Starts an API server on the address of each control plane node. */
@@ -31,7 +32,8 @@ export async function attachKubernetes(
     machines: nodes.map(({ machine, host }) => ({ machine, host })),
     authority: () => view.kubernetesAuthority,
     etcdAnswers: (name) => view.machines.some(({ etcd }) => etcdAnswers(etcd, name)),
-    isBehindEndpoint: (name) => view.machines.some((one) => one.name === name && isBehindEndpoint(view, one)),
+    isBehindEndpoint: (name) =>
+      options.balancesLoad === true || view.machines.some((one) => one.name === name && isBehindEndpoint(view, one)),
     isEtcdFull: () => view.etcd.isOutOfSpace,
     onEtcdChange: (listener) => view.etcd.onChange(listener),
     onNode: (name, state) => {

@@ -83,6 +83,8 @@ export interface ClusterOptions {
     readonly port?: number;
     /** Durations in the machines' time. */
     readonly timing?: Partial<KubernetesTiming>;
+    /** The endpoint leads to any API server that runs, even if the configs make it a virtual IP. */
+    readonly balancesLoad?: boolean;
   };
 }
 
