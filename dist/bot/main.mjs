@@ -3893,7 +3893,7 @@ var init_consents = __esm({
       extensions: "The new image lacks extensions that the node runs. Storage, network or GPU drivers can stop working.",
       "kubernetes-version": "Kubernetes changes its version without the order and the checks of `upgrade-k8s`.",
       "unhealthy-nodes": "Healthy nodes get a config while another node is unhealthy. If the config is the cause, they fail too.",
-      "no-effect": "Talos may refuse or ignore a part of the config, and the node can fail at its next boot.",
+      "no-effect": "Talos may refuse or ignore a part of the config, the node may lose something that it could do, and it can fail at its next boot.",
       "failing-checks": "The operation doesn't wait for your checks. If a check is failing, a reboot can make the problem worse.",
       "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
       "lose-fallback": "The install deletes the last Talos that worked on the node. If the new one fails, you need its console.",
@@ -11437,7 +11437,7 @@ function optional2(schema11, description) {
 function defaultSecretOf(type) {
   return `TALOS_${type.toUpperCase()}_URL`;
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration3, selector, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration3, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/desired/cluster/settings-schema.ts"() {
     "use strict";
@@ -11600,6 +11600,10 @@ var init_settings_schema = __esm({
         "Conditions that its labels must meet."
       )
     });
+    guards = optional2(
+      _enum(["all", "reboots"]),
+      "What the check holds back: every change, or only work that takes a node down and Kubernetes upgrades (default: all)."
+    );
     checkSchema = strictObject({
       apiVersion: nonEmpty.check(described("API version of the objects, such as ceph.rook.io/v1.")),
       kind: nonEmpty.check(described("Kind of the objects, such as CephCluster.")),
@@ -11616,12 +11620,14 @@ var init_settings_schema = __esm({
         _enum(["wait", "revert"]),
         "What happens if the check passed before a change, and keeps failing afterwards: the operation waits, or reverts the change (default: wait)."
       ),
+      guards,
       description: optional2(string2(), "The check's name in reports (default: kind and name).")
     });
     job = strictObject({
       file: path.check(described("Manifest of a batch/v1 Job. It is read from the default branch.")),
       when: _enum(["check", "before", "after"]).check(described("Run it as a check, or before or after an operation that takes a node down.")),
-      timeout: optional2(duration3, "How long the Job may take, and how long an operation waits for a check (default: 10m).")
+      timeout: optional2(duration3, "How long the Job may take, and how long an operation waits for a check (default: 10m)."),
+      guards
     });
     approvals = strictObject({
       change: optional2(_enum(["environment", "comment", "none"]), "For changes, such as upgrade (default: environment)."),
@@ -44502,6 +44508,9 @@ init_errors();
 
 // src/desired/cluster/cluster.ts
 var defaultSettingsPath = ".github/talos-chatops.yaml";
+function clustersAfter({ name: name3 }, clusters) {
+  return clusters.filter(({ after }) => after?.includes(name3));
+}
 
 // src/desired/cluster/node-sources.ts
 var collator;
@@ -44515,9 +44524,11 @@ function listPatches({ config: config5, nodes: nodes3 }) {
 
 // src/desired/cluster/neighbors.ts
 function withNeighbors(clusters) {
-  return clusters.map(({ neighborPaths: _, ...cluster3 }, index) => {
+  return clusters.map(({ neighborPaths: _, isAwaited: __, ...cluster3 }, index) => {
     const others = clusters.toSpliced(index, 1);
-    return others.length === 0 ? cluster3 : { ...cluster3, neighborPaths: others.flatMap(configPaths) };
+    if (others.length === 0) return cluster3;
+    const isAwaited = clustersAfter(cluster3, others).length > 0 || void 0;
+    return { ...cluster3, neighborPaths: others.flatMap(configPaths), isAwaited };
   });
 }
 function configPaths({ config: config5, nodes: nodes3 }) {
@@ -45191,7 +45202,7 @@ async function completeCluster(source, name3, raw, files, options2) {
     factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name3, raw.checks),
-    jobs: raw.jobs && await Promise.all(raw.jobs.map((job2) => readJob(job2, files, options2))),
+    jobs: raw.jobs && await Promise.all(requireValidJobs(source, name3, raw.jobs).map((job2) => readJob(job2, files, options2))),
     notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
@@ -45315,6 +45326,13 @@ async function toChecks(source, cluster3, raw = []) {
       const message = "can't be used together with name";
       throw settingsError(source, { path: [...path5, "labelSelector"], message, atKey: true });
     }
+    if (check3.guards === "reboots" && check3.onFailure === "revert") {
+      throw settingsError(source, {
+        path: [...path5, "guards"],
+        message: "can't be reboots together with onFailure: revert, because such a check doesn't judge a change",
+        hint: "Remove one of the two settings."
+      });
+    }
     const parsed = parseExpression2(check3.expr);
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
@@ -45329,8 +45347,15 @@ async function toChecks(source, cluster3, raw = []) {
     return check3;
   });
 }
-async function readJob({ file, when, timeout = "" }, files, { signal }) {
-  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, text: await files.read(file, { signal }) };
+function requireValidJobs(source, cluster3, jobs) {
+  const index = jobs.findIndex(({ when, guards: guards2 }) => guards2 !== void 0 && when !== "check");
+  if (index < 0) return jobs;
+  const path5 = ["clusters", cluster3, "jobs", index, "guards"];
+  throw settingsError(source, { path: path5, message: "can only be used with when: check", atKey: true });
+}
+async function readJob({ file, when, timeout = "", guards: guards2 }, files, { signal }) {
+  const text3 = await files.read(file, { signal });
+  return { file, when, timeoutSeconds: durationSeconds(timeout) ?? 600, guards: guards2, text: text3 };
 }
 function describePosition(line, column) {
   if (column === void 0) return "";
@@ -52642,6 +52667,7 @@ var gateTexts = {
   check_false: "a health check failed",
   check_matches_nothing: "a health check matches no objects",
   check_not_run: "a check Job hasn't run",
+  check_still_false: "a check was false after the last node",
   job_invalid: "the manifest of a Job can't be used",
   job_skipped: "the operation doesn't run a Job",
   config_owner: "another tool owns the configs",
@@ -52697,6 +52723,7 @@ var gateTexts = {
   manifest_kept: "kube-proxy can't be updated",
   node_identity: "a different node answers at a configured address",
   node_role: "a live node doesn't have the role that the repository gives it",
+  node_keeps_bad_change: "a node has a change that has failed on another one",
   node_left_out: "a worker is left out",
   node_off: "a worker is off",
   node_not_ready: "a node is not ready",
@@ -52737,6 +52764,10 @@ var gateTexts = {
   version_path: "unsupported Talos upgrade path",
   topology_key_unknown: "no Node has the topology label",
   workers_unavailable: "too many workers are down",
+  workloads_not_ready: "workloads aren't ready after the change",
+  node_pressure: "a node is short of memory, disk space or process ids",
+  probe_failed: "a node fails a probe",
+  leader_election: "the operation starts leader elections",
   virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes"
 };
 var byCode = new Map([
