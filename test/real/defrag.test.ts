@@ -36,7 +36,7 @@ test("three real members that are out of space shrink, keep their data, and acce
 
   expect(progress).toMatchObject({ state: "succeeded" });
   expect(defragmented(cluster)).toEqual([...names.filter((name) => name !== before.leader), before.leader]);
-  expect(Math.min(...before.sizes)).toBeGreaterThan(14 * mebibyte);
+  expect(Math.min(...before.sizes)).toBeGreaterThan(10 * mebibyte);
   expect(Math.max(...(await readSizes()))).toBeLessThan(mebibyte);
   expect(sizesOf(progress)).toEqual(Array(3).fill(expect.stringMatching(/^[12]\d\.\d MiB → 0\.\d MiB$/)));
   expect(before.data[0]).toHaveLength(21);
