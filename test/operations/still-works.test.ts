@@ -91,6 +91,31 @@ describe("a change that takes something away", () => {
   });
 });
 
+describe("what can't be verified", () => {
+  it("isn't done in try mode, also with the consent for unhealthy nodes", async () => {
+    const { world, operate } = await operateScene(sysctl);
+    world.at("w1").kubeletReady = false;
+    const result = await operate("apply w1 --mode try --allow unhealthy-nodes");
+
+    expect([result?.progress.state, changedIn(world)]).toEqual(["paused", []]);
+  });
+
+  it("is a warning if Kubernetes doesn't say whether the apps are ready", async () => {
+    const { operate } = await operateScene({ ...sysctl, nodes: three });
+    const silent = { kind: "problem", problem: { kind: "unreachable", message: "no answer" } } as const;
+    const result = await operate("apply m2", {
+      probes: ({ kubernetes }) => ({
+        kubernetes: {
+          ...kubernetes,
+          observe: async (scope) => (scope.node && !scope.podsOn ? silent : kubernetes.observe(scope)),
+        },
+      }),
+    });
+
+    expect(result?.progress).toMatchObject({ state: "succeeded", findings: [{ code: "workloads_not_ready" }] });
+  });
+});
+
 describe("whose fault it is", () => {
   it.each(["agent", "app", "registry"] as const)("doesn't count what was broken before: %s", async (skill) => {
     const { operate } = await lacking(sysctl, skill, () => true);

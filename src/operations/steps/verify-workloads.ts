@@ -1,6 +1,8 @@
 /** An app has many reasons of its own not to be ready. So it gets some time, and is then named, but stops nothing. */
+
 import { isSteady, workloadOf } from "../../health/abilities/pods.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import { kubernetesSilent } from "../../health/node-symptoms.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeContext } from "../execution/node-task.ts";
@@ -22,6 +24,8 @@ export async function awaitWorkloads(context: NodeContext, execution: Execution)
 
   const findUnready = async () => {
     const pods = await readPods(kubernetesName, execution);
+    if (pods === undefined) return kubernetesSilent.text;
+
     const isNewlyDown = (pod: KubernetesPod) =>
       !isSteady(pod, context.clock.now() - limits.stabilizationSeconds * 1000) &&
       (pod.readyChangedAt ?? changedAt) >= changedAt - clockSlackMs;
@@ -33,9 +37,9 @@ export async function awaitWorkloads(context: NodeContext, execution: Execution)
 
   const names = await context.step("wait", async (detail) => {
     const left = await waitWhile(findUnready, context, 2 * limits.stabilizationSeconds, (some) =>
-      detail(`for ${some}`),
+      detail(`for its workloads: ${some}`),
     );
-    detail(left === undefined ? "its workloads are ready" : `still not ready: ${left}`);
+    detail(left === undefined ? "its workloads are ready" : `not seen ready: ${left}`);
     return left;
   });
   if (names !== undefined) execution.progress.warn(describeUnready(node.name, names));
@@ -49,10 +53,10 @@ function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean 
   return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
 }
 
-async function readPods(nodeName: string, { nodes, ports, signal }: Execution): Promise<readonly KubernetesPod[]> {
+async function readPods(nodeName: string, { nodes, ports, signal }: Execution) {
   const podsOn = nodes.length > maxNodes ? [nodeName] : undefined;
   const reading = await ports.probes.kubernetes.observe({ signal, node: nodeName, podsOn });
-  return reading.kind === "read" ? reading.facts.pods : [];
+  return reading.kind === "read" ? reading.facts.pods : undefined;
 }
 
 function listNames(names: readonly string[]): string | undefined {
@@ -65,7 +69,7 @@ function describeUnready(node: string, names: string): GateFinding {
     severity: "warning",
     code: "workloads_not_ready",
     node,
-    message: `Some workloads were ready on ${node} before its change, but not after it`,
+    message: `Some workloads were ready on ${node} before its change, but weren't seen ready after it`,
     evidence: [names],
     hint: "They may still be starting. Check them with `kubectl get pods -A`.",
   };

@@ -129,8 +129,9 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
     await context.verify();
     return true;
   } catch (error) {
-    // Only an error of the verification comes after all writes.
-    const symptoms = context.isVerifying() ? findUnhealthy(error)?.symptoms : undefined;
+    // Only an error of the verification comes after all writes, and not in a try, which has yet to be confirmed.
+    const isWritten = context.isVerifying() && openChangeOf(journal.entry(node.name))?.revertsAt === undefined;
+    const symptoms = isWritten ? findUnhealthy(error)?.symptoms : undefined;
     if (symptoms && meaningOf(obstacleOfSymptoms(symptoms, journal.entry(node.name)), intent.consents) === "accepted")
       return false;
     throw error;
