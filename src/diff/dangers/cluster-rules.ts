@@ -18,6 +18,13 @@ import {
 import { type FoundValue, hasValue, textBelow, valuesAt, type WatchedValue } from "./watched-value.ts";
 
 const endpoint = ["cluster.controlPlane.endpoint", "KubeClusterConfig:endpoint"];
+/** Where a config can name a virtual IP. */
+export const virtualIpPlaces = [
+  "machine.network.interfaces.*.vip.ip",
+  "machine.network.interfaces.*.vlans.*.vip.ip",
+  "Layer2VIPConfig:name",
+  "HCloudVIPConfig:name",
+];
 const etcdFlags = ["force-new-cluster", "name", "initial-advertise-peer-urls", "wal-dir", "unsafe-no-fsync"];
 
 export const clusterRules: readonly ConfigRule[] = [
@@ -122,14 +129,7 @@ export const clusterRules: readonly ConfigRule[] = [
     change: "A virtual IP is removed or replaced",
     strandsWorkers: true,
     reason: "The old address works until the last node drops it, so clients fail only at the end of the operation.",
-    find: lost(
-      at(
-        "machine.network.interfaces.*.vip.ip",
-        "machine.network.interfaces.*.vlans.*.vip.ip",
-        "Layer2VIPConfig:name",
-        "HCloudVIPConfig:name",
-      ),
-    ),
+    find: lost(at(...virtualIpPlaces)),
   },
   {
     consent: "network",
@@ -219,11 +219,10 @@ function otherIssuers(config: MachineConfig): readonly WatchedValue[] {
 
 /** Returns a value if the API server accepts tokens for its endpoint, which is the default audience. */
 function defaultAudience(config: MachineConfig): readonly WatchedValue[] {
-  const flags = valuesAt(config, ...apiServerFlag("api-audiences").flatMap((place) => [place, `${place}.*`]));
-  const listed = flags.flatMap((flag) => flag.text.split(",").map((text) => ({ ...flag, text: text.trim() })));
+  const listed = listItems(config, apiServerFlag("api-audiences"));
   const endpoints = valuesAt(config, ...endpoint);
   const acceptsDefault =
-    flags.length === 0 || listed.some((one) => endpoints.some((other) => isKnownEqual(one, other)));
+    listed.length === 0 || listed.some((one) => endpoints.some((other) => isKnownEqual(one, other)));
   return acceptsDefault ? [{ text: "default", place: "the default audience" }] : [];
 }
 
@@ -291,12 +290,14 @@ function defaultProfile(config: MachineConfig): readonly WatchedValue[] {
 const replaceableControllers = /^-(cloud-node-lifecycle|node-?ipam|(node-)?route|service|service-lb)(-controller)?$/;
 
 function disabledControllers(config: MachineConfig): readonly WatchedValue[] {
-  const places = controllerFlag("controllers").flatMap((place) => [place, `${place}.*`]);
-  return valuesAt(config, ...places).flatMap((flag) => {
-    const names = flag.text.split(",").map((name) => name.trim());
-    const disabled = names.filter((name) => name.startsWith("-") && !replaceableControllers.test(name));
-    return disabled.map((text) => ({ ...flag, text }));
-  });
+  const names = listItems(config, controllerFlag("controllers"));
+  return names.filter(({ text }) => text.startsWith("-") && !replaceableControllers.test(text));
+}
+
+/** Reads the items of a flag, which has them in a list or with commas. */
+function listItems(config: MachineConfig, places: readonly string[]): readonly FoundValue[] {
+  const values = valuesAt(config, ...places.flatMap((place) => [place, `${place}.*`]));
+  return values.flatMap((value) => value.text.split(",").map((text) => ({ ...value, text: text.trim() })));
 }
 
 function kubePrismPort(config: MachineConfig): readonly WatchedValue[] {

@@ -8,16 +8,22 @@ import { openSource, type ProbeAccess } from "./open-source.ts";
 import { type Ability, listAbilities, type TestedAbility, testAbilities } from "./probe-node.ts";
 import { registries } from "./way-out.ts";
 
-/** Gives one finding for each healthy node that fails a probe. Other gates report the nodes that are unhealthy. */
+/**
+ * Gives one finding for each healthy node that fails a probe. Other gates report the nodes that are unhealthy.
+ * @param kubernetes a reading with all pods
+ */
 export async function describeLosses(
   nodes: readonly ObservedNode[],
   kubernetes: KubernetesReading,
   access: ProbeAccess,
 ): Promise<readonly GateFinding[]> {
+  const podsByNode = Map.groupBy(kubernetes.kind === "read" ? kubernetes.facts.pods : [], ({ node }) => node);
   const describe = async ({ node, reading }: ObservedNode) => {
     if (reading.kind !== "read" || findSymptoms({ node, reading }, kubernetes).length > 0) return [];
 
-    const source = await openSource({ node, facts: reading.facts, steadySince: Number.POSITIVE_INFINITY }, access);
+    const { facts } = reading;
+    const pods = podsByNode.get(facts.kubernetesName ?? "") ?? [];
+    const source = await openSource({ node, facts, pods, steadySince: Number.POSITIVE_INFINITY }, access);
     return toFindings(node.name, await testAbilities(source, listPublic(source)));
   };
   return (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();

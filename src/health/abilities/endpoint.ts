@@ -1,5 +1,7 @@
 /** We fall back to the addresses of the nodes, so only these probes notice that `kubectl` has lost the cluster. */
+
 import * as z from "zod/mini";
+import { virtualIpPlaces } from "../../diff/dangers/cluster-rules.ts";
 import { valuesAt } from "../../diff/dangers/watched-value.ts";
 import { readResources } from "../effects/mismatch.ts";
 import { readLiveConfig } from "../effects/network-mismatches.ts";
@@ -52,8 +54,7 @@ async function readVirtualIps(source: AbilitySource): Promise<readonly string[]>
   const config = await readLiveConfig(source);
   if (config === undefined) return [];
 
-  const paths = ["machine.network.interfaces.*.vip.ip", "machine.network.interfaces.*.vlans.*.vip.ip"];
-  return valuesAt(config, ...paths, "Layer2VIPConfig:name", "HCloudVIPConfig:name").map(({ text }) => text);
+  return valuesAt(config, ...virtualIpPlaces).map(({ text }) => text);
 }
 
 const operatorSchema = z.object({ linkName: z.string(), vip: z.optional(z.object({ ip: z.string() })) });

@@ -16,9 +16,9 @@ export interface ProbeAccess extends Abortable {
   readonly nodes: readonly Node[];
 }
 
-type Subject = Pick<AbilitySource, "node" | "facts" | "steadySince">;
+type Subject = Pick<AbilitySource, "node" | "facts" | "steadySince"> & Partial<Pick<AbilitySource, "pods">>;
 
-/** Reads the node's pods, and returns all that its probes need. Rejects only if the signal aborts. */
+/** Returns all that a node's probes need. It reads its pods, unless they are given. Rejects only if the signal aborts. */
 export async function openSource(subject: Subject, access: ProbeAccess): Promise<AbilitySource> {
   const { probes, components, liveNodes } = access.ports;
   return {
@@ -26,7 +26,7 @@ export async function openSource(subject: Subject, access: ProbeAccess): Promise
     nodes: components,
     liveNodes,
     kubernetes: probes.kubernetes,
-    pods: await readPods(subject.facts, access),
+    pods: subject.pods ?? (await readPods(subject.facts, access)),
     readControlPlane: () => readControlPlane(access),
     signal: access.signal,
   };

@@ -1,6 +1,7 @@
 /** The other nodes can hide a bad config until the last one has it. So it comes off every node that got it. */
 
 import { sha256 } from "../../diff/digest-plan.ts";
+import { describeCarrier } from "../state/bad-changes.ts";
 import type { Reason } from "../state/operation.ts";
 import { hasStarted } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
@@ -46,11 +47,7 @@ export function nextToUndo(failures: Failures, board: Board, isProven: boolean):
 /** Gives a reason for each node that keeps the config. */
 export function describeCarriers(failures: Failures, board: Board): ReadonlyMap<string, Reason> {
   const [failed] = failures.keys();
-  const reasonFor = (name: string): Reason => ({
-    code: "node_failed",
-    message: `${name} still has the change that has failed on ${failed}`,
-    hint: "Revert the commit, then run `sync`.",
-  });
+  const reasonFor = (name: string): Reason => ({ code: "node_failed", ...describeCarrier(name, failed) });
   return new Map(findCarriers(failures, board).map(({ name }) => [name, reasonFor(name)]));
 }
 

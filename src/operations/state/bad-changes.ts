@@ -3,6 +3,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { Problem } from "../../shared/errors.ts";
 import { shortHash } from "./operation-record.ts";
 
 export interface BadChange {
@@ -56,10 +57,17 @@ export function describeBadChanges(
         code: "node_keeps_bad_change",
         severity: "error",
         node: name,
-        message: `${name} still has the change that has failed on ${failedOn}`,
         evidence: [`operation ${operation}`],
-        hint: "Revert the commit, then run `sync`.",
+        ...describeCarrier(name, failedOn),
       }),
     ),
   );
+}
+
+/** Says that a node keeps a bad change, and how to get it off. */
+export function describeCarrier(name: string, failedOn: string | undefined): Problem {
+  return {
+    message: `${name} still has the change that has failed on ${failedOn}`,
+    hint: "Revert the commit, then run `sync`.",
+  };
 }

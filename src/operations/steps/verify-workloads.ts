@@ -4,6 +4,7 @@ import { isSteady, workloadOf } from "../../health/abilities/pods.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { kubernetesSilent } from "../../health/node-symptoms.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeContext } from "../execution/node-task.ts";
 import { waitWhile } from "../execution/poll.ts";
@@ -30,7 +31,8 @@ export async function awaitWorkloads(context: NodeContext, execution: Execution)
       !isSteady(pod, context.clock.now() - limits.stabilizationSeconds * 1000) &&
       (pod.readyChangedAt ?? changedAt) >= changedAt - clockSlackMs;
     const names = new Set(pods.filter((pod) => isApp(pod) && isNewlyDown(pod)).map(workloadOf));
-    return listNames([...names].filter((name) => wereReady.has(name)));
+    const unready = [...names].filter((name) => wereReady.has(name)).sort();
+    return unready.length === 0 ? undefined : shortList(unready, maxNames);
   };
 
   if ((await findUnready()) === undefined) return;
@@ -57,11 +59,6 @@ async function readPods(nodeName: string, { nodes, ports, signal }: Execution) {
   const podsOn = nodes.length > maxNodes ? [nodeName] : undefined;
   const reading = await ports.probes.kubernetes.observe({ signal, node: nodeName, podsOn });
   return reading.kind === "read" ? reading.facts.pods : undefined;
-}
-
-function listNames(names: readonly string[]): string | undefined {
-  const more = names.length > maxNames ? ` and ${names.length - maxNames} more` : "";
-  return names.length === 0 ? undefined : `${names.toSorted().slice(0, maxNames).join(", ")}${more}`;
 }
 
 function describeUnready(node: string, names: string): GateFinding {

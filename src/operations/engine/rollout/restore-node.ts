@@ -63,10 +63,11 @@ async function restore({ task, failure, previous }: Restoration, execution: Exec
   const found = candidates.find((bytes) => bytes && sha256(bytes) === before?.config);
   const config = found ?? live.config;
 
+  const hasRebooted = context.task.intent.disrupts;
   const way = chooseWayBack({
-    hasRebooted: context.task.intent.disrupts,
+    hasRebooted,
     runsOldSystem: runsSystem(facts, parseBootedSystem(before?.system)),
-    needsReboot: needsReboot(node, live, config),
+    needsReboot: hasRebooted && needsReboot(node, live, config),
   });
   const rollsBack = way === "rollback";
   const hasRolledBack = hasStarted(execution.journal.entry(node.name), "rollback");
