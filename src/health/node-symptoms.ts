@@ -33,6 +33,8 @@ export interface Symptom {
   readonly detail?: string;
   /** It doesn't go away by itself, so waiting is of no use. */
   readonly isFinal?: boolean;
+  /** How often the static pod has restarted. */
+  readonly restarts?: number;
 }
 
 export const kubernetesSilent: Symptom = { kind: "kubernetes-silent", text: "the Kubernetes API does not answer" };
@@ -118,7 +120,12 @@ function whyNotMember({ etcd }: NodeFacts): string | undefined {
 
 /** Lists the static pods that are absent or not ready. Talos' ready flag covers only pods that exist. */
 export function staticPodSymptoms(facts: NodeFacts): readonly Symptom[] {
-  return failedPods(facts).map(({ name, state }) => ({ kind: "static-pod", name, text: `${name} is ${state}` }));
+  return failedPods(facts).map(({ name, state, restarts }) => ({
+    kind: "static-pod",
+    name,
+    text: `${name} is ${state}`,
+    restarts,
+  }));
 }
 
 function kubernetesSymptoms(

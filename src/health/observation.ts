@@ -231,6 +231,7 @@ export interface KubernetesPod {
   /** The grace period of a terminating pod. `endsAt` is in Unix milliseconds, by the API server's clock. */
   readonly grace?: { readonly seconds: number; readonly endsAt: number };
   readonly hasEmptyDir?: boolean;
+  readonly hostNetwork?: boolean;
   /** Its PersistentVolumeClaims, as `namespace/name`. */
   readonly claims?: readonly string[];
   /** By container name. */

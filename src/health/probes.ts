@@ -1,7 +1,7 @@
 /** The read-only ports for observing a cluster. */
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
-import type { KubernetesReading, NodeReading, TalosAccess } from "./observation.ts";
+import type { KubernetesPod, KubernetesReading, NodeReading, TalosAccess } from "./observation.ts";
 
 export interface Abortable {
   readonly signal: AbortSignal;
@@ -52,6 +52,8 @@ export interface OutboundProbe {
    * @param repository `ghcr.io/siderolabs/kubelet`
    */
   reachesRegistry(node: Node, repository: string, abortable: Abortable): Promise<boolean>;
+  /** Checks that a mirror answers 404 at a URL. The runner asks, without credentials. Rejects only if the signal aborts. */
+  isNotFound(url: string, abortable: Abortable): Promise<boolean>;
 }
 
 export interface NodeEndpoints {
@@ -111,6 +113,12 @@ export interface KubernetesProbe {
    */
   admits(node: Node, client: ApiClient, abortable: Abortable): Promise<boolean | undefined>;
   /**
+   * Checks that a pod on the node answers the API server of another node, if there is one. Its program isn't called.
+   * Rejects only if the signal aborts.
+   * @returns undefined if no API server answers
+   */
+  reachesPod(node: Node, pod: PodName, abortable: Abortable): Promise<boolean | undefined>;
+  /**
    * Reads the Lease by which the instances of a component elect their leader.
    * @returns undefined if there is none
    * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
@@ -136,6 +144,8 @@ export interface KubernetesProbe {
     abortable: Abortable,
   ): Promise<readonly unknown[]>;
 }
+
+export type PodName = Pick<KubernetesPod, "namespace" | "name">;
 
 /** A part of Kubernetes, as the API server knows it, and a request that it can't work without. */
 export interface ApiClient {

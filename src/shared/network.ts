@@ -46,6 +46,14 @@ export async function untilAborted<Value>(start: () => Promise<Value>, signal: A
   }
 }
 
+/** What a client of an image registry accepts as a manifest. */
+export const manifestTypes = [
+  "application/vnd.oci.image.index.v1+json",
+  "application/vnd.oci.image.manifest.v1+json",
+  "application/vnd.docker.distribution.manifest.list.v2+json",
+  "application/vnd.docker.distribution.manifest.v2+json",
+].join(", ");
+
 export type Fetch = typeof globalThis.fetch;
 
 export interface RetryOptions {

@@ -41,7 +41,7 @@ const cutsOff = (part: Part) => part === "network" || part === "new-connections"
 const breaking = (kind: keyof typeof changes, some: readonly Part[]) => some.map((part) => ({ kind, part }));
 
 /** With these, a node looks healthy, and the other nodes cover for it. */
-const skills = ["agent", "api-clients", "names", "registry", "time", "virtual-ip"] as const;
+const skills = ["agent", "api-clients", "names", "pod-network", "registry", "time", "virtual-ip"] as const;
 const leaders = ["kube-controller-manager", "kube-scheduler"] as const;
 const losing = (kind: keyof typeof changes, some: readonly Skill[]) => some.map((skill) => ({ kind, skill }));
 const virtualIp = "---\napiVersion: v1alpha1\nkind: Layer2VIPConfig\nname: 10.0.0.100\nlink: eth0\n";

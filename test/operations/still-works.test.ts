@@ -1,5 +1,7 @@
 /** What worked before a change still works after it. In these tests, every node looks healthy all the time. */
+
 import { describe, expect, it } from "vitest";
+import { stringify } from "yaml";
 import type { OperationResult } from "../../src/operations/operate.ts";
 import type { Skill } from "../support/world/node-work.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
@@ -36,7 +38,7 @@ async function lacking(
 const hasBegun = (_: WorldNode, world: World) => writesIn(world, "apply-").length > 0 || changedIn(world).length > 0;
 
 describe("a change that takes something away", () => {
-  it.each(["agent", "api-clients", "names", "registry", "time", "virtual-ip"] as const)(
+  it.each(["agent", "api-clients", "names", "pod-network", "registry", "time", "virtual-ip"] as const)(
     "is reverted on the first node: %s",
     async (skill) => {
       const { world, operate } = await lacking(syncing({ documents: virtualIp }, { machine: needsNoReboot }), skill);
@@ -76,6 +78,24 @@ describe("a change that takes something away", () => {
     const { operate } = await lacking(sysctl, "api-clients");
     expect(outcomeOf(await operate("sync --allow control-plane"))).toBe("canary_failed");
   });
+
+  it.each([
+    { url: "https://no-such.example.com", skipFallback: true, outcome: "canary_failed" },
+    { url: "https://no-such.example.com", skipFallback: false, outcome: "succeeded" },
+    { url: "https://mirror.example.com", skipFallback: true, outcome: "succeeded" },
+  ])(
+    "ends as $outcome with the mirror $url and skipFallback: $skipFallback",
+    async ({ url, skipFallback, outcome }) => {
+      const mirror = { kind: "RegistryMirrorConfig", name: "*", endpoints: [{ url }], skipFallback };
+      const documents = `---\n${stringify({ apiVersion: "v1alpha1", ...mirror })}`;
+      const { world, operate } = await operateScene({ ...syncing({}, { documents }), nodes: three });
+
+      expect(outcomeOf(await operate("sync --allow access"))).toBe(outcome);
+      expect(world.nodes.filter(({ config }) => String(config).includes(url))).toHaveLength(
+        outcome === "succeeded" ? 3 : 0,
+      );
+    },
+  );
 
   it("goes through with --allow no-effect", async () => {
     const { operate } = await lacking(sysctl, "names");
@@ -117,11 +137,14 @@ describe("what can't be verified", () => {
 });
 
 describe("whose fault it is", () => {
-  it.each(["agent", "app", "registry"] as const)("doesn't count what was broken before: %s", async (skill) => {
-    const { operate } = await lacking(sysctl, skill, () => true);
-    const result = await operate("sync");
-    expect([outcomeOf(result), result?.progress.findings]).toEqual(["succeeded", []]);
-  });
+  it.each(["agent", "app", "pod-network", "registry"] as const)(
+    "doesn't count what was broken before: %s",
+    async (skill) => {
+      const { operate } = await lacking(sysctl, skill, () => true);
+      const result = await operate("sync");
+      expect([outcomeOf(result), result?.progress.findings]).toEqual(["succeeded", []]);
+    },
+  );
 
   it("waits while a registry is down for every node", async () => {
     let endsAt = Number.POSITIVE_INFINITY;
@@ -153,6 +176,18 @@ describe("whose fault it is", () => {
     expect((await scene.continue())?.progress.state).toBe("paused");
     expect(changedIn(scene.world)).toHaveLength(1);
     expect(outcomeOf(await scene.operate("sync --allow no-effect"))).toBe("succeeded");
+  });
+
+  it.each([
+    { cause: "registry", effect: "agent" },
+    { cause: "agent", effect: "pod-network" },
+  ] as const)("doesn't blame an upgrade for $effect while $cause fails on all nodes", async ({ cause, effect }) => {
+    const { world, operate } = await operateScene({ ...upgrade, nodes: three });
+    world.work.lacks = (one, skill) =>
+      (skill === cause && hasBegun(one, world)) || (skill === effect && hasChange(one));
+
+    expect((await operate("sync"))?.progress.state).toBe("paused");
+    expect([writesIn(world, "rollback"), changedIn(world).length]).toEqual([[], 1]);
   });
 
   it("blames a change that breaks all nodes, if they heal without it", async () => {
@@ -313,6 +348,18 @@ describe("the time that a change takes", () => {
 
   it("is only the watch for a good config", async () => {
     expect(await secondsFor(sysctl, "sync")).toEqual({ outcome: "succeeded", seconds: 3 * 45 });
+  });
+
+  it.each([
+    { parts: ["kube-scheduler"], endsSoon: true },
+    { parts: ["kube-apiserver", "kube-scheduler"], endsSoon: false },
+  ] as const)("ends soon if $parts keeps crashing: $endsSoon", async ({ parts, endsSoon }) => {
+    const { outcome, seconds } = await secondsFor(sysctl, "apply m2", (world) => {
+      const one = world.at("m2");
+      world.defects = (any) => (hasChange(any) ? parts.map((part) => ({ part })) : []);
+      one.crashes = (name) => (one.broken.has(name) ? Math.floor(world.time.now() / 20_000) : 0);
+    });
+    expect([outcome, seconds < 180]).toEqual(["canary_failed", endsSoon]);
   });
 
   it("ends soon if the kubelet exits at each start", async () => {

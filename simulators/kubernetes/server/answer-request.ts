@@ -3,7 +3,6 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
 import { getObject } from "../api/api-state.ts";
-import type { MachineView } from "../controllers/machine-view.ts";
 import { asObject, asText } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import {
@@ -26,7 +25,6 @@ import { isWrite, type RecordedRequest, type RequestLog } from "./request-log.ts
 import { sendError, sendHealth, sendJson, sendText } from "./send-answer.ts";
 
 export interface ServingOptions extends ProxiedPods {
-  readonly machines: readonly MachineView[];
   readonly logOf: (pod: KubeObject) => readonly string[];
   /** The clock for connections. The cluster's clock may run faster. */
   readonly networkClock: Clock;
@@ -36,8 +34,6 @@ export interface ServingOptions extends ProxiedPods {
   readonly readers: ReadonlySet<string>;
   /** The types of its authorizers, such as `RBAC`. */
   readonly authorizers: () => readonly string[];
-  /** Name of the control plane node. */
-  readonly server: string;
   readonly address: string;
   /** Version of the server, `v1.34.1`. */
   readonly version: () => string;

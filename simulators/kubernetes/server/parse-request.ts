@@ -66,7 +66,7 @@ export const isKubeletProxy = (subresource: string): boolean => ["proxy/healthz"
 
 /** Whether the API server passes the request on to a pod. */
 export const isPodProxy = ({ plural }: Pick<ResourceKind, "plural">, subresource: string): boolean =>
-  plural === "pods" && subresource.startsWith("proxy/");
+  plural === "pods" && /^proxy(\/|$)/.test(subresource);
 
 export function subresources(kind: ResourceKind): readonly string[] {
   return [

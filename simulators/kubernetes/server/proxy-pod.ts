@@ -1,7 +1,10 @@
 /** Passes `pods/<name>:<port>/proxy/…` on to the server that stands for the pod. */
+
 import { once } from "node:events";
 import { type IncomingMessage, request, type ServerResponse } from "node:http";
+import { textMapIn, viewConfig } from "../../config-view.ts";
 import { type ApiState, getObject } from "../api/api-state.ts";
+import type { MachineView } from "../controllers/machine-view.ts";
 import { podKind } from "../objects/built-in-kinds.ts";
 import { isReady, podSchema, viewAs } from "../objects/shapes.ts";
 import { serviceUnavailable } from "../objects/status-error.ts";
@@ -12,6 +15,9 @@ export interface ProxiedPods {
   readonly api: ApiState;
   /** The URL of the server behind each `namespace/pod:port`. */
   readonly podUrls: ReadonlyMap<string, string>;
+  readonly machines: readonly MachineView[];
+  /** Name of the machine whose API server is asked. */
+  readonly server: string;
 }
 
 /**
@@ -20,12 +26,15 @@ export interface ProxiedPods {
  * @throws StatusError 404 for an unknown pod, 503 if nothing listens on the port
  */
 export async function proxyPod(
-  { api, podUrls }: ProxiedPods,
+  { api, podUrls, machines, server }: ProxiedPods,
   { namespace, name, subresource }: ResourceRequest,
   { method, type, body }: Content & { readonly method?: string },
 ) {
   const [podName = ""] = name.split(":");
   const pod = viewAs(podSchema, getObject(api, podKind, { namespace, name: podName }));
+  const host = machines.find(({ nodeName }) => nodeName === pod.spec.nodeName);
+  if (host !== undefined && host.name !== server && !pod.spec.hostNetwork && !forwardsPackets(host)) return silence;
+
   const url = podUrls.get(`${namespace}/${name}`);
   const refused = serviceUnavailable("error trying to reach service: connect: connection refused");
   if (url === undefined || !isReady(pod)) throw refused;
@@ -39,4 +48,10 @@ export async function proxyPod(
   const { statusCode: code = 0, headers: { "content-type": contentType = "text/plain" } = {} } = answer;
   const bytes = Buffer.concat(await answer.toArray());
   return { code, send: (to: ServerResponse) => void to.writeHead(code, { "content-type": contentType }).end(bytes) };
+}
+
+const silence = { code: 0, send: () => undefined };
+
+function forwardsPackets({ activeConfig }: MachineView): boolean {
+  return textMapIn(viewConfig(activeConfig).at("machine.sysctls"))["net.ipv4.ip_forward"] !== "0";
 }

@@ -2,7 +2,14 @@ import { createHash } from "node:crypto";
 import { isIP } from "node:net";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
-import { describeFailure, type Fetch, fetchRetrying, type RetryOptions, readText } from "../../shared/network.ts";
+import {
+  describeFailure,
+  type Fetch,
+  fetchRetrying,
+  manifestTypes,
+  type RetryOptions,
+  readText,
+} from "../../shared/network.ts";
 import { parseJson, textField } from "../../shared/untrusted-json.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 
@@ -94,13 +101,6 @@ async function get(base: URL, id: string, request: RetryOptions) {
   return { status: response.status, text: await readText(response, maxBytes) };
 }
 
-const accept = [
-  "application/vnd.oci.image.index.v1+json",
-  "application/vnd.oci.image.manifest.v1+json",
-  "application/vnd.docker.distribution.manifest.list.v2+json",
-  "application/vnd.docker.distribution.manifest.v2+json",
-].join(", ");
-
 const pattern =
   /^(?<host>[^/\s]+)\/(?<name>[a-z0-9][a-z0-9._/-]*?)(?::(?<tag>\w[\w.-]{0,127}))?(?:@(?<digest>[a-z0-9]+:[0-9a-f]{32,128}))?$/;
 
@@ -181,7 +181,7 @@ async function callRegistry(method: ImageLookup["method"], query: ImageQuery, pa
 async function follow(url: URL, lookup: ImageLookup, token?: string): Promise<Response> {
   let target = url;
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
-    const headers: Record<string, string> = { accept };
+    const headers: Record<string, string> = { accept: manifestTypes };
     if (token !== undefined && target.host === url.host) headers["authorization"] = `Bearer ${token}`;
     const response = await send(target, { method: lookup.method, redirect: "manual", headers }, lookup);
 

@@ -128,6 +128,7 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       reachesNameserver: async (...args) => (await nodes()).reachesNameserver(...args),
       reachesTimeServer: async (...args) => (await nodes()).reachesTimeServer(...args),
       reachesRegistry: async (...args) => (await nodes()).reachesRegistry(...args),
+      isNotFound: async (...args) => (await nodes()).isNotFound(...args),
     },
     machines: {
       hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),

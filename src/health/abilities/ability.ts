@@ -1,5 +1,7 @@
 /** An ability is something that a node can do, whatever its config says. A probe finds out whether it can. */
+
 import type { ConsentName } from "../../shared/consents.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { MismatchSource } from "../effects/mismatch.ts";
 import type { KubernetesPod, NodeFacts } from "../observation.ts";
 import type { EffectProbe, KubernetesProbe, OutboundProbe } from "../probes.ts";
@@ -21,6 +23,8 @@ export interface Probe {
   readonly isOptional?: true;
   /** The runner calls the node's own API server for it. Not every runner has a route there. */
   readonly needsRoute?: true;
+  /** While that probe fails too, it explains this one's failure. */
+  readonly dependsOn?: Probe;
   /** With one of these consents, a change may take the ability away. */
   readonly consents?: readonly ConsentName[];
 }
@@ -40,6 +44,8 @@ export interface AbilitySource extends MismatchSource {
   readonly kubernetes: KubernetesProbe;
   /** The pods on the node. Undefined if Kubernetes can't tell. */
   readonly pods: readonly KubernetesPod[] | undefined;
+  /** Reads the node's active config, once. Undefined if our role may not. */
+  readonly readConfig: () => Promise<MachineConfig | undefined>;
   /** Reads the control plane nodes that answer. */
   readonly readControlPlane: () => Promise<readonly NodeFacts[]>;
   /** A pod that has crashed after this time doesn't work yet. Unix milliseconds. */

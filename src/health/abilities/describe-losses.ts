@@ -6,7 +6,6 @@ import type { KubernetesReading, ObservedNode } from "../observation.ts";
 import type { AbilitySource } from "./ability.ts";
 import { openSource, type ProbeAccess } from "./open-source.ts";
 import { type Ability, listAbilities, type TestedAbility, testAbilities } from "./probe-node.ts";
-import { registries } from "./way-out.ts";
 
 /**
  * Gives one finding for each healthy node that fails a probe. Other gates report the nodes that are unhealthy.
@@ -29,11 +28,11 @@ export async function describeLosses(
   return (await pMap(nodes, describe, { concurrency: 8, signal: access.signal })).flat();
 }
 
-/** Leaves out the registries of apps, because those may need a pod's own pull secret. */
+/** Of what is optional, it leaves out the apps, because those may have a pull secret or a network policy. */
 function listPublic(source: AbilitySource): readonly Ability[] {
   const pods = source.pods?.filter(({ namespace }) => namespace === "kube-system");
-  const ofSystem = registries.subjects?.({ ...source, pods }) ?? [];
-  return listAbilities(source).filter(({ probe, subject }) => probe !== registries || ofSystem.includes(subject));
+  const ofSystem = listAbilities({ ...source, pods }).filter(({ probe }) => probe.isOptional);
+  return [...listAbilities(source).filter(({ probe }) => !probe.isOptional), ...ofSystem];
 }
 
 function toFindings(name: string, abilities: readonly TestedAbility[]): readonly GateFinding[] {

@@ -4,7 +4,6 @@ import * as z from "zod/mini";
 import { virtualIpPlaces } from "../../diff/dangers/cluster-rules.ts";
 import { valuesAt } from "../../diff/dangers/watched-value.ts";
 import { readResources } from "../effects/mismatch.ts";
-import { readLiveConfig } from "../effects/network-mismatches.ts";
 import { hasAddress } from "../kubernetes-objects.ts";
 import type { NodeFacts } from "../observation.ts";
 import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
@@ -51,7 +50,7 @@ export const virtualIpHolder: Probe = {
 
 /** Starts from the config, because Talos makes no resource for an interface whose selector matches no link. */
 async function readVirtualIps(source: AbilitySource): Promise<readonly string[]> {
-  const config = await readLiveConfig(source);
+  const config = await source.readConfig();
   if (config === undefined) return [];
 
   return valuesAt(config, ...virtualIpPlaces).map(({ text }) => text);

@@ -1,5 +1,6 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
+import { readLiveConfig } from "../effects/network-mismatches.ts";
 import type { KubernetesPod, NodeFacts } from "../observation.ts";
 import type { ClusterProbes } from "../observe-cluster.ts";
 import type { Abortable } from "../probes.ts";
@@ -21,14 +22,16 @@ type Subject = Pick<AbilitySource, "node" | "facts" | "steadySince"> & Partial<P
 /** Returns all that a node's probes need. It reads its pods, unless they are given. Rejects only if the signal aborts. */
 export async function openSource(subject: Subject, access: ProbeAccess): Promise<AbilitySource> {
   const { probes, components, liveNodes } = access.ports;
+  const source = { ...subject, nodes: components, liveNodes, kubernetes: probes.kubernetes, signal: access.signal };
+  let config: ReturnType<typeof readLiveConfig> | undefined;
   return {
-    ...subject,
-    nodes: components,
-    liveNodes,
-    kubernetes: probes.kubernetes,
+    ...source,
     pods: subject.pods ?? (await readPods(subject.facts, access)),
+    readConfig: () => {
+      config ??= readLiveConfig(source);
+      return config;
+    },
     readControlPlane: () => readControlPlane(access),
-    signal: access.signal,
   };
 }
 

@@ -1,12 +1,15 @@
 /** A Node stays Ready while the agent of its pod network or of its storage crashes. */
+
 import * as z from "zod/mini";
 import type { KubernetesPod } from "../observation.ts";
 import type { AbilitySource, Outcome, Probe } from "./ability.ts";
+import { registries } from "./way-out.ts";
 
 /** Its subject is a DaemonSet with the revision of its pod: `kube-system/cilium@5f7d9c`. */
 export const daemonSets: Probe = {
   seen: "The pod of each DaemonSet is ready, and hasn't just crashed",
   isSlow: true,
+  dependsOn: registries,
   subjects: ({ pods = [] }) => pods.filter(isDaemon).map(subjectOf),
   describeLoss: (subject) => `its pod of the DaemonSet ${nameIn(subject)} is not ready`,
   test: async (source, subject) => {
@@ -21,7 +24,8 @@ export const daemonSets: Probe = {
   },
 };
 
-const isDaemon = ({ owner, ownerName, deleting }: KubernetesPod) =>
+/** A pod that is being deleted doesn't count. */
+export const isDaemon = ({ owner, ownerName, deleting }: KubernetesPod) =>
   owner === "DaemonSet" && ownerName !== undefined && !deleting;
 const subjectOf = (pod: KubernetesPod) => `${workloadOf(pod)}@${pod.labels["controller-revision-hash"] ?? ""}`;
 const nameIn = (subject: string) => subject.replace(/@.*/, "");

@@ -1,8 +1,10 @@
 /** The probes that every change and `health` use. After a change to the list, run `npm run generate:docs`. */
+
 import { UserError } from "../../shared/errors.ts";
 import type { AbilitySource, Outcome, Probe } from "./ability.ts";
 import { apiClients, kubeletRoute } from "./api-server.ts";
 import { endpoint, virtualIpHolder, virtualIpLink } from "./endpoint.ts";
+import { podNetwork } from "./pod-network.ts";
 import { daemonSets } from "./pods.ts";
 import { names, registries, time } from "./way-out.ts";
 
@@ -17,6 +19,7 @@ export const probes: ReadonlyMap<string, Probe> = new Map([
   ["endpoint", endpoint],
   ["kubelet-route", kubeletRoute],
   ["daemon-set", daemonSets],
+  ["pod-network", podNetwork],
 ]);
 
 export interface Ability {

@@ -1,8 +1,11 @@
 /** A node that can't call out looks healthy until it needs an image, or boots and waits for the time. */
+
 import * as z from "zod/mini";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
 import { readResources } from "../effects/mismatch.ts";
+import type { KubernetesPod } from "../observation.ts";
 import { type AbilitySource, type Probe, toOutcome } from "./ability.ts";
+import { listMirrorUrls } from "./mirrors.ts";
 
 export const names: Probe = {
   seen: "A nameserver answers the node",
@@ -22,10 +25,33 @@ export const registries: Probe = {
   subjects: listRepositories,
   // The host can be a private domain, which no config has taught the redactor.
   describeLoss: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
-  test: async ({ node, nodes, signal }, repository) =>
-    toOutcome(await nodes.reachesRegistry(node, repository, { signal })),
+  test: async (source, repository) => {
+    const { node, nodes, signal } = source;
+    const isAnswered = await nodes.reachesRegistry(node, repository, { signal });
+    return toOutcome(isAnswered && !(await areMirrorsEmpty(source, hostOf(repository))));
+  },
 };
 
+/** A registry may have deleted an image that still runs, so one image shows nothing. */
+const maxSamples = 3;
+
+/**
+ * Checks whether the node has to use mirrors that have none of its images, such as with a wrong path.
+ *
+ * Talos doesn't pull an image that it has, and such a mirror answers a missing tag like any other. So the runner asks.
+ */
+async function areMirrorsEmpty({ pods = [], nodes, readConfig, signal }: AbilitySource, registry: string) {
+  const config = await readConfig();
+  if (config === undefined) return false;
+
+  const images = [...new Set(imagesOf(pods))].flatMap((image) => parseImageReference(image) ?? []);
+  const samples = images.filter((image) => image.registry === registry).slice(0, maxSamples);
+  const urls = samples.flatMap((image) => listMirrorUrls(config, image));
+  const answers = await Promise.all(urls.map((url) => nodes.isNotFound(url, { signal })));
+  return answers.length > 0 && !answers.includes(false);
+}
+
+const imagesOf = (pods: readonly KubernetesPod[]) => pods.flatMap(({ images }) => Object.values(images));
 const hostOf = (repository: string) => repository.replace(/\/.*/, "");
 
 /** Takes one repository for each registry. Those of the system go first: others may need a pod's own pull secret. */
@@ -33,9 +59,7 @@ function listRepositories({ pods = [] }: AbilitySource): readonly string[] {
   const { system = [], other = [] } = Object.groupBy(pods, (pod) =>
     pod.namespace === "kube-system" ? "system" : "other",
   );
-  const repositories = [...system, ...other]
-    .flatMap(({ images }) => Object.values(images))
-    .flatMap((image) => repositoryOf(image) ?? []);
+  const repositories = imagesOf([...system, ...other]).flatMap((image) => repositoryOf(image) ?? []);
   const byHost = Map.groupBy(repositories, hostOf);
   return [...byHost.values()].flatMap((ofHost) => ofHost.slice(0, 1)).slice(0, maxRegistries);
 }

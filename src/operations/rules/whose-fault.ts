@@ -13,6 +13,12 @@ export function hasToKeep({ probe }: Ability, { allow = [] }: Pick<Consents, "al
   return !acceptsAll(["ability_lost"], { allow }) && !probe.consents?.some((name) => allow.includes(name));
 }
 
+/** Leaves out the losses that another one explains, so that the blame follows the cause. */
+export function withoutEffects(lost: readonly TestedAbility[]): readonly TestedAbility[] {
+  const failing = new Set(lost.flatMap(({ probe, state }) => (state === "fails" ? [probe] : [])));
+  return lost.filter(({ probe: { dependsOn } }) => dependsOn === undefined || !failing.has(dependsOn));
+}
+
 const maxWitnesses = 2;
 
 /** Chooses the nodes to compare with: those without the change as long as there are any, and the same role first. */

@@ -5,7 +5,7 @@ import { type Ability, parseAbilities, type TestedAbility, testAbilities } from 
 import { findSymptoms } from "../../health/node-symptoms.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { Execution } from "../execution/execution.ts";
-import { chooseWitnesses, hasToKeep, judgeLoss, type Loss } from "../rules/whose-fault.ts";
+import { chooseWitnesses, hasToKeep, judgeLoss, type Loss, withoutEffects } from "../rules/whose-fault.ts";
 import type { Baseline } from "../state/operation-record.ts";
 
 /** Lists what the node has yet to get back. Rejects only if the signal aborts. */
@@ -21,9 +21,10 @@ export function watchAbilities(node: Node, before: Baseline | undefined, executi
 
   return async (facts) => {
     if (missing.length === 0) return [];
-    const lost = (await testOn(node, facts, missing, execution)).filter(isLost);
-    missing = lost;
+    const tested = (await testOn(node, facts, missing, execution)).filter(isLost);
+    missing = tested;
 
+    const lost = withoutEffects(tested);
     const onWitnesses = lost.length === 0 ? [] : await testOnWitnesses(node, lost, execution);
     return lost.map((ability) => {
       const elsewhere = onWitnesses.filter(({ key }) => key === ability.key);

@@ -95,7 +95,11 @@ const finalSeconds = 30;
  */
 export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | "before" | "clock">) {
   const finalSince = new Map<string, number>();
+  const findCrashLoop = watchForCrashLoop();
   return (symptoms: readonly Symptom[]): void => {
+    const crashing = findCrashLoop(symptoms);
+    if (crashing && !before?.symptoms.includes(keyOf(crashing))) throw unhealthy(node, [crashing]);
+
     // During each new start, the service is only unhealthy.
     for (const key of finalSince.keys())
       if (!symptoms.some((symptom) => keyOf(symptom) === key)) finalSince.delete(key);
@@ -105,6 +109,25 @@ export function watchForFinal({ node, before, clock }: Pick<NodeWatch, "node" | 
       finalSince.set(keyOf(symptom), since);
       if (clock.now() - since >= finalSeconds * 1000) throw unhealthy(node, [symptom]);
     }
+  };
+}
+
+/** With the kubelet's back-off, so many restarts take at least 30 seconds. */
+const maxCrashes = 3;
+
+/** Returns a function that finds a static pod that has kept crashing while nothing else was wrong, which could explain it. */
+function watchForCrashLoop(): (symptoms: readonly Symptom[]) => Symptom | undefined {
+  let first: Symptom | undefined;
+  return (symptoms) => {
+    // Talos also counts the pod among the conditions of the machine.
+    const [only, ...others] = symptoms.filter(({ kind }) => kind !== "machine");
+    if (others.length > 0) first = undefined;
+    if (others.length > 0 || only?.restarts === undefined) return undefined;
+
+    // A pod with a new manifest counts from zero.
+    if (first?.name !== only.name || only.restarts < (first?.restarts ?? 0)) first = only;
+    const crashes = only.restarts - (first?.restarts ?? 0);
+    return crashes >= maxCrashes ? { ...only, text: `${only.name} exits at each start` } : undefined;
   };
 }
 

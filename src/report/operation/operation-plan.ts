@@ -196,7 +196,7 @@ function describeRevert(
   const outcome = verification.autoRevert
     ? "it is reverted, and the operation stops"
     : "the operation stops without a revert";
-  return `If ${subject} doesn't stay healthy for ${verification.stabilizationSeconds} s, ${outcome}.`;
+  return `If ${subject} doesn't stay healthy for at least ${verification.stabilizationSeconds} s, ${outcome}.`;
 }
 
 /** Each kind of change has its own canary, so there can be many. */

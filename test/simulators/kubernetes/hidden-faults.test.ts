@@ -134,6 +134,19 @@ it("API servers without the Node authorizer refuse kubelets, which fail when the
   expect(await countReady()).toBe(0);
 });
 
+it("a node that forwards no packets keeps its pods ready, but other nodes don't reach them", async () => {
+  const { cluster, kubernetes, probe, pass, podOf } = await start();
+  const spec = { nodeName: "m1", containers: [{ name: "web", image: "nginx:1" }] };
+  kubernetes.apply({ apiVersion: "v1", kind: "Pod", metadata: { namespace: "default", name: "web" }, spec });
+  await pass(10);
+  const reaches = (name: string) => probe.reachesPod(nodeOf(cluster, "m1"), { namespace: "default", name }, abortable);
+  expect([await reaches("web"), await reaches("deleted")]).toEqual([true, undefined]);
+
+  cluster.node("m1").setConfig(configWith([]).replace("machine:\n", '$&  sysctls: { net.ipv4.ip_forward: "0" }\n'));
+  await pass(10);
+  expect([(await podOf("web", "m1"))?.ready, await reaches("web")]).toEqual([true, false]);
+});
+
 describe("a virtual IP", () => {
   const onLink = (link: string) => [
     { kind: "KubeClusterConfig", endpoint: "https://192.0.2.10:6443" },

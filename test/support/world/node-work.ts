@@ -4,7 +4,16 @@ import type { ElectedComponent, LeaderLease, TalosResource } from "../../../src/
 import { isRunning, type World, type WorldNode } from "./world.ts";
 
 /** `agent` and `app` are its pods. A node that lacks a component crashes it as soon as that leads. */
-export type Skill = "agent" | "api-clients" | "app" | "names" | "registry" | "time" | "virtual-ip" | ElectedComponent;
+export type Skill =
+  | "agent"
+  | "api-clients"
+  | "app"
+  | "names"
+  | "pod-network"
+  | "registry"
+  | "time"
+  | "virtual-ip"
+  | ElectedComponent;
 
 /** The time in which one instance holds a Lease. */
 interface Term {

@@ -132,6 +132,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
       reachesNameserver: can("names"),
       reachesTimeServer: can("time"),
       reachesRegistry: can("registry"),
+      isNotFound: (url) => read(() => url.includes("no-such")),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
     },
     machines: {
@@ -154,6 +155,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
       reachesEndpoint: () => read(() => world.hasApi),
       admits: can("api-clients"),
+      reachesPod: can("pod-network"),
       leaderLease: (component) =>
         read(() => {
           if (world.hasApi) return world.work.leaseOf(component);
@@ -350,6 +352,7 @@ function componentPods(
     ready: ready && !broken.has(component),
     labels: { "k8s-app": component },
     mirror: true,
+    hostNetwork: true,
     deleting: false,
     owner: "DaemonSet",
     images: { [component]: image },

@@ -73,6 +73,8 @@ export interface System {
 }
 
 export interface WorldNode {
+  /** How often a static pod has restarted. */
+  crashes?: (name: string) => number;
   readonly node: Node;
   /** The value of its label `topology.kubernetes.io/zone`. */
   zone?: string;
@@ -678,7 +680,7 @@ export function podStatusOf(one: WorldNode): readonly StaticPodFacts[] {
     .filter((name) => one.components.has(name))
     .map((name) => {
       const state = isRunning(one, name) ? "ready" : "not ready";
-      return { name, state: one.broken.isAbsent(name) ? "absent" : state, restarts: 0 };
+      return { name, state: one.broken.isAbsent(name) ? "absent" : state, restarts: one.crashes?.(name) ?? 0 };
     });
 }
 

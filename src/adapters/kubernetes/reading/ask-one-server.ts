@@ -1,19 +1,20 @@
 /** Asks one API server. No other server stands in for it. */
-import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
+import type { Abortable, KubernetesProbe, PodName } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
-import { createCallApi } from "../connection/call-api.ts";
+import { type CallApi, createCallApi } from "../connection/call-api.ts";
 import { type Credentials, type Server, serverUrl } from "../connection/credentials.ts";
 import type { ApiRequest, ApiResponse, RequestLimits } from "../connection/send-request.ts";
 
 /** Unlike `/version`, this needs a valid certificate and etcd. */
 export const probeRequest = { path: "/api/v1/nodes", query: { limit: "1" } };
 
-export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" | "admits">;
+export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" | "admits" | "reachesPod">;
 
 /** Creates the checks of a node's own API server, and of the cluster's endpoint. */
 export function createServerProbe(credentials: Credentials, limits: RequestLimits): ServerProbe {
+  const open = (choose: Choice) => createCallApi(withNewConnections(credentials, choose), limits);
   const ask = (choose: Choice, request: ApiRequest, abortable: Abortable) =>
-    askAnew(choose, request, { credentials, limits, ...abortable });
+    orSilence(open(choose)(request, abortable));
 
   return {
     isServing: async ({ address }, abortable) => (await ask(at(address), probeRequest, abortable))?.status === 200,
@@ -23,6 +24,7 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
       const response = await ask(at(address), { path, query: { limit: "1" }, headers }, abortable);
       return response && isAdmitted(response);
     },
+    reachesPod: ({ address }, pod, abortable) => reachesPod(open(farFrom(address)), pod, abortable),
   };
 }
 
@@ -35,6 +37,31 @@ function at(address: string): Choice {
   return (servers) => servers.filter(({ url }) => url.hostname === hostname);
 }
 
+/** Puts the node's own server last, and before it the endpoint, which may lead to that one. */
+function farFrom(address: string): Choice {
+  return (servers) => {
+    const own = at(address)(servers);
+    return [...[...servers.slice(1), ...endpoint(servers)].filter((server) => !own.includes(server)), ...own];
+  };
+}
+
+/** Nothing listens at the discard port. So the refusal comes from the kernel, which shows that packets pass both ways. */
+const closedPort = 9;
+const podMs = 3_000;
+
+async function reachesPod(call: CallApi, { namespace, name }: PodName, { signal }: Abortable) {
+  // The next call goes to the server that has answered this one. So its silence is that of the pod.
+  if ((await orSilence(call(probeRequest, { signal })))?.status !== 200) return undefined;
+
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}:${closedPort}/proxy/`;
+  const response = await orSilence(call({ path }, { signal, isFinal: () => true, withinMs: podMs }));
+  if (response === undefined) return false;
+  if (response.text.includes("error trying to reach service"))
+    return !/no route|unreachable|timeout/.test(response.text);
+  // The API server may refuse the request. Any other answer is from a proxy in the pod, such as that of a service mesh.
+  return /"kind":\s*"Status"/.test(response.text) ? undefined : true;
+}
+
 function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
   // A refusal to impersonate is about us, not about the client.
   if (status === 403) return text.includes("cannot impersonate") ? undefined : false;
@@ -42,22 +69,21 @@ function isAdmitted({ status, text }: ApiResponse): boolean | undefined {
   return status === 200 || status === 404 ? true : undefined;
 }
 
-async function askAnew(
-  choose: Choice,
-  request: ApiRequest,
-  { credentials, limits, signal }: Abortable & { readonly credentials: Credentials; readonly limits: RequestLimits },
-): Promise<ApiResponse | undefined> {
+/** Talos' firewall lets open connections go on, so only a new one shows that the port is still open. */
+function withNewConnections(credentials: Credentials, choose: Choice): Credentials {
   const access = async () => {
     const { kubeconfig, servers } = await credentials.access();
-    // Talos' firewall lets open connections go on, so only a new one shows that the port is still open.
-    const withNewAgent = choose(servers).map((server) => ({ ...server, agent: server.createUnpooledAgent() }));
-    return { kubeconfig, servers: withNewAgent };
+    return {
+      kubeconfig,
+      servers: choose(servers).map((server) => ({ ...server, agent: server.createUnpooledAgent() })),
+    };
   };
+  return { ...credentials, access };
+}
 
-  try {
-    return await createCallApi({ ...credentials, access }, limits)(request, { signal });
-  } catch (error) {
+function orSilence(response: Promise<ApiResponse>): Promise<ApiResponse | undefined> {
+  return response.catch((error: unknown) => {
     if (error instanceof ApiFailure) return undefined;
     throw error;
-  }
+  });
 }

@@ -190,6 +190,7 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     grace: readGrace(metadata),
     images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),
     hasEmptyDir: spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined),
+    hostNetwork: spec?.hostNetwork || undefined,
     claims: spec?.volumes?.flatMap(({ name, ephemeral, persistentVolumeClaim }) => {
       const claim = ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName;
       return claim === undefined ? [] : [`${metadata.namespace}/${claim}`];

@@ -1,8 +1,10 @@
 /** Lets a node call other hosts, to see whether they answer it. Nothing is stored on the node. */
+
 import { randomUUID } from "node:crypto";
 import { type CallOptions, Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable, OutboundProbe } from "../../../health/probes.ts";
+import { fetchRetrying, manifestTypes, type RetryOptions } from "../../../shared/network.ts";
 import type { CallLimits } from "../connection/call-limits.ts";
 import type { CallNode } from "../connection/call-node.ts";
 import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.ts";
@@ -33,7 +35,15 @@ export function createOutboundProbe(call: CallNode, { callMs, outboundMs }: Call
     reachesNameserver: (node, abortable) => ask(node, nameQuestion(), abortable),
     reachesTimeServer: (node, server, abortable) => ask(node, timeQuestion(server), abortable),
     reachesRegistry: (node, repository, abortable) => ask(node, registryQuestion(repository), abortable),
+    isNotFound: (url, abortable) => isNotFound(url, { ...abortable, timeoutMs: outboundMs / 2, attempts: 1 }),
   };
+}
+
+/** A registry answers 404 also if it has the manifest only in a format that the client doesn't accept. */
+async function isNotFound(url: string, options: RetryOptions): Promise<boolean> {
+  const request = { method: "HEAD", redirect: "manual", headers: { accept: manifestTypes } } as const;
+  const response = await fetchRetrying(url, request, options).catch(() => options.signal.throwIfAborted());
+  return response?.status === 404;
 }
 
 /** With these codes, Talos passes on how its own call has ended. The others are about our call to the node. */

@@ -1,8 +1,10 @@
 /** The probes of a node's way out, against simulated nodes. */
+
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { minimalConfig } from "../../../../simulators/talos/state/minimal-config.ts";
 import { connectNodes, nodeOf } from "../../../support/connect-nodes.ts";
+import { interceptHttp } from "../../../support/intercept-http.ts";
 import { startCluster } from "../../../support/start-cluster.ts";
 
 const abortable = { signal: new AbortController().signal };
@@ -60,6 +62,13 @@ describe("OutboundProbe", () => {
     const { cluster, findFailing } = await start({ document });
     cluster.deadHosts.add(dead);
     expect(await findFailing()).toEqual(failing);
+  });
+
+  test.each([200, 302, 401, 404, 503])("takes only 404 from a mirror for a missing image: %i", async (status) => {
+    const { nodes } = await start();
+    interceptHttp("https://mirror.test").head("/v2/app/manifests/1").reply(status, "", { location: "/gone" });
+    expect(await nodes.isNotFound("https://mirror.test/v2/app/manifests/1", abortable)).toBe(status === 404);
+    expect(await nodes.isNotFound("not a URL", abortable)).toBe(false);
   });
 
   test("fails for the registry if pulls fail", async () => {
