@@ -13,7 +13,6 @@ import { resolveSecrets } from "../secrets/resolve-secrets.ts";
 import type { SecretStore } from "../secrets/secret-store.ts";
 import type { IdentifiedNode } from "./identify-nodes.ts";
 import { renderNode } from "./render-node.ts";
-import { layoutOf } from "./table.ts";
 
 export type Desired<State extends DesiredState = DesiredNode> =
   | { readonly kind: "built"; readonly name: string; readonly desired: State }
@@ -101,7 +100,7 @@ export function templateNotes(
   { config, nodes, detected }: Cluster,
   { templates }: RenderContext,
 ): RenderContext["templates"]["notes"] {
-  const patches = listPatches({ config, nodes });
-  const usesJinja = layoutOf(config).setting === "base" || patches.some(({ path }) => /\.(j2|jinja2?)$/.test(path));
+  const paths = [config.base, ...listPatches({ config, nodes }).map(({ path }) => path)];
+  const usesJinja = paths.some((path) => /\.(j2|jinja2?)$/.test(path));
   return usesJinja && !detected ? templates.notes : [];
 }
