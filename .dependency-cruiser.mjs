@@ -109,7 +109,7 @@ const guards = [
   forbid(
     "the action's phases are independent",
     { path: "^src/action/([^/]+)/" },
-    { path: inside("action"), pathNot: "^src/action/($1|command|job)/" },
+    { path: inside("action"), pathNot: "^src/action/($1|command|dashboard|job)/" },
   ),
   forbid("the product imports no simulator or test", { path: "^src/" }, { path: "^(simulators|playground|test)/" }),
 ];

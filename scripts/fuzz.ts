@@ -3,14 +3,14 @@
 import { randomInt } from "node:crypto";
 import { runBadBatchChange, runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { runFleetSchedule } from "../test/fuzz/run-fleet-schedule.ts";
-import { runMergeSchedule, runVersionsMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
+import { runMergeSchedule, runSoloSchedule, runVersionsMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
 import { runBatchSchedule, runSchedule, runVersionsSchedule } from "../test/fuzz/run-schedule.ts";
 import { runUntidySchedule } from "../test/fuzz/run-untidy-schedule.ts";
 
 const faults = { runs: [runSchedule, runRecoverySchedule], seeds: 1000 };
 const chosen = new Map([
-  ["--merges", { runs: [runMergeSchedule], seeds: 2000 }],
+  ["--merges", { runs: [runMergeSchedule, runSoloSchedule], seeds: 2000 }],
   ["--fleets", { runs: [runFleetSchedule], seeds: 300 }],
   ["--batches", { runs: [runBatchSchedule, runBadBatchChange], seeds: 1000 }],
   ["--bad-changes", { runs: [runBadChange], seeds: 3000 }],

@@ -19,6 +19,7 @@ import { isNamedSecret } from "./diff/redaction/looks-secret.ts";
 import type { ImageRegistry } from "./health/probes.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
+import type { ClusterLock } from "./operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
 import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
@@ -118,7 +119,7 @@ export async function openInspectAccess(
   cluster: Cluster,
   nodes: readonly Node[],
   options: ClusterOptions,
-): Promise<HistoryAccess> {
+): Promise<HistoryAccess & { readonly lock: ClusterLock }> {
   const { talos, kubernetes, close } = await connect(cluster, nodes, options);
   const { probe, lock, audit } = kubernetes;
   return { nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: probe, lock, audit, close };

@@ -1,4 +1,4 @@
-# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows merges.
+# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows the default branch.
 # Store its secrets in the environments, not in the repository: only the default branch can use the environments.
 name: Talos
 # The bot finds its runs by this title.
@@ -30,7 +30,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 2
+  TALOS_CHATOPS_WORKFLOW_VERSION: 3
 
 permissions: {}
 
@@ -102,6 +102,7 @@ jobs:
     permissions:
       actions: read
       pull-requests: write
+      issues: write
     steps:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
         with:

@@ -1,4 +1,4 @@
-# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows merges.
+# Posts live diffs, runs commands such as `/talos upgrade talos-m02`, and follows the default branch.
 # Store its secrets in the environments, not in the repository: only the default branch can use the environments.
 name: Talos
 run-name: ${{ inputs.command && format('/talos {0}', inputs.command) || 'Talos' }}
@@ -29,7 +29,7 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 2
+  TALOS_CHATOPS_WORKFLOW_VERSION: 3
 
 permissions: {}
 
@@ -37,7 +37,8 @@ jobs:
   # Keeps strangers off your runner. `author_association` can't, because it hides private members of an organization.
   admit:
     if: |-
-      (github.event.issue.pull_request && contains(github.event.comment.body, '/talos')) ||
+      (contains(github.event.comment.body, '/talos') &&
+      (github.event.issue.pull_request || contains(github.event.issue.labels.*.name, 'talos-chatops'))) ||
       (github.event.workflow_run.event == 'pull_request' &&
       github.event.workflow_run.head_repository.id == github.event.repository.id)
     runs-on: ubuntu-24.04
@@ -102,6 +103,7 @@ jobs:
     permissions:
       actions: read
       pull-requests: write
+      issues: write
     steps:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
         with:

@@ -18,12 +18,12 @@ on:
 env:
   # talos-chatops setup keeps this file up to date. It keeps your runners, paths, secrets, steps and jobs.
   # To maintain the file yourself, remove this variable.
-  TALOS_CHATOPS_WORKFLOW_VERSION: 2
+  TALOS_CHATOPS_WORKFLOW_VERSION: 3
 
 permissions: {}
 
 jobs:
-  # Tracks differences between Git and the nodes in an issue.
+  # Compares the nodes with Git, for the dashboard.
   drift:
     if: startsWith(github.event.schedule, '17 ') || inputs.mode == 'drift'
     environment:
@@ -33,6 +33,7 @@ jobs:
     timeout-minutes: 30
     permissions:
       contents: read
+      pull-requests: read # to see whether a merge waits for its sync
       issues: write
       id-token: write # to log in to the secret store
     steps:
@@ -62,7 +63,8 @@ jobs:
     timeout-minutes: 60
     permissions:
       contents: read
-      issues: write # to report a failure
+      pull-requests: read
+      issues: write # for the dashboard
       actions: write # to delete old artifacts
     steps:
       - uses: OWNER/talos-chatops@0000000000000000000000000000000000000000 # main
@@ -73,7 +75,7 @@ jobs:
           S3_ACCESS_KEY_ID: ${{ secrets.S3_ACCESS_KEY_ID }}
           S3_SECRET_ACCESS_KEY: ${{ secrets.S3_SECRET_ACCESS_KEY }}
 
-  # Plans the sync of merges that had to wait. It changes no node.
+  # Plans the syncs that had to wait. It changes no node.
   plan:
     if: |-
       !startsWith(github.event.schedule, '17 ') && !startsWith(github.event.schedule, '43 ') &&
@@ -176,7 +178,7 @@ jobs:
           phase: close
           operation: ${{ toJSON(matrix.operation) }}
 
-  # Opens an issue if a task's job got no runner, or lost its runner.
+  # Tells people if a task's job got no runner, or lost its runner.
   report:
     needs: [drift, snapshot, plan]
     if: always() && (contains(needs.*.result, 'failure') || contains(needs.*.result, 'cancelled'))

@@ -3,6 +3,7 @@
  * It reports what that job couldn't: that it was rejected, that no runner took it, or that its runner was lost.
  */
 
+import { findDashboard } from "../adapters/github/dashboard-issue.ts";
 import { awaitDeploymentReviews } from "../adapters/github/environment.ts";
 import { findOwnKeys } from "../adapters/github/own-comments.ts";
 import { openLiveComment } from "../adapters/github/sticky-comment.ts";
@@ -135,18 +136,23 @@ async function endComments(number: number, ending: Ending, { publisher }: Job): 
 /** Ends the plan's comment of an operation that a person has rejected or cancelled. The bot does that for its own requests. */
 async function showUnstarted(operation: PlannedOperation, rejectedBy: string | undefined, task: Task, job: Job) {
   const { publisher } = job;
-  const { command, cluster, pullRequest } = operation;
+  const { command, cluster, push } = operation;
   const safe = publisher.redactor.data({ command, cluster, rejectedBy });
-  const next = pullRequest ? " Until the change is reverted or approved, later merges ask for approval too." : "";
+  const next = push ? " Until the change is reverted or approved, later syncs ask for approval too." : "";
   const status = [
     `## ${commandTitle(safe)}: 🛑 ${safe.rejectedBy ? `rejected by ${bold(safe.rejectedBy)}` : "cancelled"}`,
     `Nothing was changed.${next}`,
     footerLine([], publisher.links),
   ];
-  await writeStatus(placeOf(operation, task, job), status.join("\n\n"), publisher);
+  await writeStatus(await placeOf(operation, task, job), status.join("\n\n"), publisher);
 }
 
-function placeOf({ cluster, number, pullRequest }: PlannedOperation, task: Task, { repository }: Job) {
-  if (pullRequest !== undefined) return mergeNoticePlace(pullRequest, { name: cluster });
-  return task.kind === "command" ? commandPlace({ event: task.event, repository }, number) : undefined;
+async function placeOf({ cluster, number, push, audience }: PlannedOperation, task: Task, job: Job) {
+  const { publisher, repository } = job;
+  if (push === undefined)
+    return task.kind === "command" ? commandPlace({ event: task.event, repository }, number) : undefined;
+
+  const thread =
+    audience?.pullRequest ?? (await publisher.post((github, abortable) => findDashboard(github, cluster, abortable)));
+  return thread === undefined ? undefined : mergeNoticePlace(thread, { name: cluster });
 }

@@ -62,12 +62,26 @@ async function runJob(task: ActiveTask, runner: Runner, job: Job, cancel: Cancel
   } catch (error) {
     if (!cancel.signal.aborted) await tellOfError(error, task, job).catch(ignoreUserError);
     throw error;
+  } finally {
+    if (job.connector.opened.size > 0 && !cancel.signal.aborted) await showClusters(job);
   }
 
   if (inputs.phase === "plan" && task.kind === "commit") {
     const { reportTask } = await import("./report-task.ts");
     await reportTask(task, publisher.failures, job);
   }
+}
+
+/** Updates the dashboards. After an operation, an earlier comparison with Git is out of date. */
+async function showClusters(job: Job): Promise<void> {
+  const { phase, mode } = job.inputs;
+  if (phase === "operate" && mode !== "snapshot") {
+    const { compareAgain } = await import("./plan-phase/report-drift.ts");
+    await compareAgain(job).catch(ignoreUserError);
+  }
+
+  const { updateDashboards } = await import("./dashboard/update-dashboards.ts");
+  await updateDashboards(job);
 }
 
 async function tellOfError(error: unknown, task: ActiveTask, job: Job): Promise<void> {

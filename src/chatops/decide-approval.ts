@@ -25,9 +25,9 @@ export interface ApprovalAttempt {
   readonly command: ApprovalCommand & Pick<CommandScope, "cluster">;
   readonly person: Identity;
   readonly comment: { readonly id: number; readonly number: number; readonly createdAt: string };
-  /** The pull request's current head. */
-  readonly headSha: string;
-  readonly lastPushAt: string | undefined;
+  /** The pull request's current head. An issue has none. */
+  readonly headSha?: string;
+  readonly lastPushAt?: string;
   readonly now: string;
 }
 
@@ -149,7 +149,7 @@ function refuseApproval(
 
   // GitHub's times are whole seconds, so a push in the same second may be later than the comment.
   const isPushedSince = lastPushAt !== undefined && Date.parse(lastPushAt) >= Date.parse(comment.createdAt);
-  if (isPushedSince || headSha !== record.headSha) {
+  if (isPushedSince || (headSha ?? record.headSha) !== record.headSha) {
     return refusal("head_moved", "The branch has changed since the plan was made", retryHint);
   }
 

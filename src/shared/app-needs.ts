@@ -28,7 +28,7 @@ export const permissionNeeds: readonly PermissionNeed[] = [
   {
     name: "issues",
     access: "write",
-    why: "receives comments, adds reactions, and reads who added a label",
+    why: "receives comments, replies on the dashboard, and reads who added a label",
   },
   { name: "members", access: "read", why: "checks team membership for permission rules" },
   { name: "metadata", access: "read", why: "reads a person's repository role; every App needs it" },

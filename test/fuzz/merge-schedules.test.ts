@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { basicEvents, runMergeSchedule, runVersionsMergeSchedule } from "./run-merge-schedule.ts";
+import { basicEvents, runMergeSchedule, runSoloSchedule, runVersionsMergeSchedule } from "./run-merge-schedule.ts";
 
 // Fixed seeds, so that a commit always gets the same result. `npm run fuzz -- --merges` draws 2,000 new ones.
 const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
@@ -19,4 +19,8 @@ it.each([...pastFailures, ...rareCases])("the basic merge schedule with seed %i 
 
 it.each(seeds.slice(0, 10))("the merge schedule with seed %i breaks no invariant without configs", async (seed) => {
   expect((await runVersionsMergeSchedule(seed)).failure).toBeUndefined();
+});
+
+it.each(seeds)("the pushes of one owner with seed %i break no invariant", async (seed) => {
+  expect((await runSoloSchedule(seed)).failure).toBeUndefined();
 });

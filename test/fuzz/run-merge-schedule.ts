@@ -1,8 +1,8 @@
-/** Random merges, pushes, kills and window edges, against the real on-merge journey and engine. */
+/** Random merges, pushes, force pushes, kills and window edges, against the real on-merge journey and engine. */
 import fc from "fast-check";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
 import { cancelOpenMerge } from "../../src/operations/on-merge/on-merge.ts";
-import { type MergeScene, mergeScene, type Pull, type Values } from "../support/world/merge-scene.ts";
+import { type MergeScene, mergeScene, type Shown, type Values } from "../support/world/merge-scene.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import { firstVersions } from "../support/world/sync-configs.ts";
 import type { Process, WorldNode } from "../support/world/world.ts";
@@ -22,8 +22,24 @@ export const basicEvents = {
   flaws: [...Array.from({ length: 7 }, () => "none"), "no permission", "no plan", "edited"],
 };
 const allEvents = {
-  kinds: [...basicEvents.kinds, "merge", "merge", "merge", "abort", "abort on GitHub", "checks expire", "weeks pass"],
+  kinds: [
+    ...basicEvents.kinds,
+    "merge",
+    "merge",
+    "merge",
+    "force push",
+    "abort",
+    "abort on GitHub",
+    "checks expire",
+    "weeks pass",
+  ],
   flaws: [...basicEvents.flaws, "none", "none", "none", "no reviewer", "settings"],
+};
+
+/** Without a reviewer, it takes only a permitted person. */
+const soloEvents = {
+  kinds: [...allEvents.kinds, "push", "push", "push", "push", "force push", "force push"],
+  flaws: [...basicEvents.flaws.filter((flaw) => flaw === "none"), "no permission"],
 };
 
 function schedules({ kinds, flaws }: typeof allEvents) {
@@ -60,8 +76,8 @@ interface Model {
   hasLostChecks?: boolean;
   /** By an abort or an expiry. What a killed run has left then waits for a person. */
   wasStopped?: boolean;
-  /** Only ordinary merges have happened since the cluster matched the default branch. This is the latest. */
-  mustSucceed?: Pull;
+  /** Only approved pushes and merges have happened since the cluster matched the default branch. This is the latest. */
+  mustSucceed?: Shown;
 }
 
 const hourMs = 3_600_000;
@@ -70,11 +86,15 @@ const hourMs = 3_600_000;
 export const runVersionsMergeSchedule = (seed: number) =>
   runMergeSchedule(seed, allEvents, { versions: firstVersions });
 
+/** Runs the events of an owner who needs no reviewer. */
+export const runSoloSchedule = (seed: number) =>
+  runMergeSchedule(seed, soloEvents, { settings: "    approvals: { change: none }\n" });
+
 export async function runMergeSchedule(seed: number, events = allEvents, options: SceneOptions = {}) {
   const [sampled] = fc.sample(schedules(events), { seed, numRuns: 1, unbiased: true });
   if (sampled === undefined) throw new Error("fast-check returned no sample");
   const model = await createModel(sampled, options);
-  const { world, pulls } = model.scene;
+  const { world, pulls, pushes } = model.scene;
   for (const event of sampled.events) {
     const next = options.versions && event.change.sysctl ? { ...event, change: {} } : event;
     await world.time.elapse(next.afterSeconds * 1000);
@@ -86,7 +106,7 @@ export async function runMergeSchedule(seed: number, events = allEvents, options
   const [problem] = [...model.failures, ...world.violations.map(({ rule }) => rule), ...checkEnd(model)];
   const log = [
     ...world.log,
-    ...pulls.map(({ number, outcome, notice }) => `#${number} ${outcome} ${JSON.stringify(notice)}`),
+    ...[...pulls, ...pushes].map(({ merge, outcome, notice }) => `${merge?.id} ${outcome} ${JSON.stringify(notice)}`),
   ];
   return { failure: problem && `Seed ${seed}: ${problem}`, log };
 }
@@ -116,10 +136,10 @@ async function applyEvent(next: Schedule["events"][number], model: Model): Promi
   const { scene } = model;
   if (kind === "merge") return mergeNext(next, model);
   if (kind === "open") return void (await scene.open(change));
-  if (kind === "schedule" || (kind !== "push" && !isIdle(model))) return;
+  if (kind === "push" || kind === "force push") return pushNext(next, model);
+  if (kind === "schedule" || !isIdle(model)) return;
 
   model.mustSucceed = undefined;
-  if (kind === "push") return scene.push(change);
   if (kind === "checks expire") {
     model.hasLostChecks = true;
     return scene.expireChecks();
@@ -137,11 +157,39 @@ async function applyEvent(next: Schedule["events"][number], model: Model): Promi
   await scene.world.time.elapse(kind === "weeks pass" ? 15 * 24 * hourMs : 1000);
 }
 
+function pushNext({ kind, change, flaw }: Schedule["events"][number], model: Model): void {
+  const { scene } = model;
+  if (kind === "push" && Object.keys(change).length === 0) return void scene.push({});
+
+  const before = scene.configAt(scene.head);
+  const isOrdinary = isInOrder(model);
+  const login = flaw === "no permission" ? "mallory" : "alice";
+  const push = kind === "push" ? scene.push(change, login) : scene.forcePush(change, login);
+
+  model.mustSucceed = undefined;
+  if (!isSolo(scene) || login === "mallory") return;
+  approve(before, scene.configAt(scene.head), model);
+  if (isOrdinary) model.mustSucceed = push;
+}
+
+const isSolo = ({ cluster }: MergeScene) => cluster.approvals.change === "none";
+
+/** Checks that the nodes match the default branch, or have only approved changes to come. */
+function isInOrder(model: Model): boolean {
+  const { scene, mustSucceed } = model;
+  const isSynced = scene.world.record === undefined && findBehind(scene.configAt(scene.head), scene).length === 0;
+  return (isIdle(model) && isSynced) || mustSucceed !== undefined;
+}
+
+function approve(before: string, after: string, { approvedConfigs, approvedValues }: Model): void {
+  approvedConfigs.add(after);
+  for (const value of valuesOf(after)) if (!valuesOf(before).includes(value)) approvedValues.add(value);
+}
+
 async function mergeNext({ change, flaw }: Schedule["events"][number], model: Model): Promise<void> {
   const { scene } = model;
   const before = scene.configAt(scene.head);
-  const isSynced = isIdle(model) && scene.world.record === undefined && findBehind(before, scene).length === 0;
-  const isOrdinary = isSynced || model.mustSucceed !== undefined;
+  const isOrdinary = isInOrder(model);
   const earlier = scene.pulls.find(({ merge }) => merge === undefined);
   const pull = earlier ?? (await scene.open(change));
   const isComplete = pull.plans.length > 0;
@@ -152,10 +200,9 @@ async function mergeNext({ change, flaw }: Schedule["events"][number], model: Mo
 
   model.mustSucceed = undefined;
   if (flaw !== "none") return;
-  model.approvedConfigs.add(pull.config);
-  for (const value of valuesOf(pull.config)) if (!valuesOf(before).includes(value)) model.approvedValues.add(value);
+  approve(before, isSolo(scene) ? scene.configAt(scene.head) : pull.config, model);
   // A plan that is made while a node reboots is incomplete.
-  if (isOrdinary && !earlier && isComplete) model.mustSucceed = pull;
+  if (isOrdinary && (isSolo(scene) || (!earlier && isComplete))) model.mustSucceed = pull;
 }
 
 const isIdle = ({ running }: Model) => [...running].every(({ dead }) => dead);
@@ -240,24 +287,24 @@ async function runUntilQuiet(model: Model): Promise<void> {
 }
 
 /** Whether the pull request was rightly told that the default branch would downgrade a node. */
-function awaitsConsent({ notice }: Pull, scene: MergeScene): boolean {
+function awaitsConsent({ notice }: Shown, scene: MergeScene): boolean {
   const patchOf = (text: string) => Number(/v1\.13\.(\d+)/.exec(text)?.[1]);
   const isDowngrade = scene.world.nodes.some(({ runs }) => patchOf(runs.version) > patchOf(scene.configAt(scene.head)));
   return isDowngrade && notice?.kind === "blocked" && notice.needsConsent === true;
 }
 
 function checkEnd({ scene, mustSucceed: approved, hasLostChecks, wasStopped }: Model): readonly string[] {
-  const { pulls, world } = scene;
-  const merged = pulls.filter((pull) => pull.merge && !awaitsConsent(pull, scene));
+  const { pulls, pushes, world } = scene;
+  const merged = [...pulls, ...pushes].filter((pull) => pull.merge && !awaitsConsent(pull, scene));
   const mustSucceed = merged.find((pull) => pull === approved);
   const forgotten = merged.filter(
     ({ outcome }) => (outcome === undefined && !hasLostChecks && !wasStopped) || outcome === "failed",
   );
-  const behind = mustSucceed ? findBehind(mustSucceed.config, scene) : [];
+  const behind = mustSucceed ? findBehind(scene.configAt(scene.head), scene) : [];
   return [
-    ...forgotten.map(({ number, outcome }) => `#${number} ${outcome ?? "was forgotten"}`),
+    ...forgotten.map(({ merge, outcome }) => `push ${merge?.id} ${outcome ?? "was forgotten"}`),
     ...(mustSucceed && mustSucceed.outcome !== "succeeded"
-      ? [`#${mustSucceed.number} was approved, but not synced`]
+      ? [`push ${mustSucceed.merge?.id} was approved, but not synced`]
       : []),
     ...behind.map(({ node }) => `${node.name} doesn't match the approved commit`),
     ...world.nodes.flatMap(({ node, cordon }) => (cordon && !wasStopped ? [`${node.name} is still cordoned`] : [])),

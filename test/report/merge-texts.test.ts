@@ -41,7 +41,7 @@ it("renderMergeNotice() says what became of a merge", () => {
     { kind: "held", reason },
     { kind: "asked", reason },
     { kind: "outdated", reason },
-    { kind: "superseded", by: 8 },
+    { kind: "superseded", by: "#8" },
     { kind: "failed", reason, nodes: [{ name: "talos-m01", state: "not-started" }] },
   ];
   expectGolden("merge-notices.md", notices.map((notice) => renderMergeNotice(notice, context)).join("\n"));

@@ -21,6 +21,14 @@ const fields: readonly Field[] = [
     needs: "contents=read",
     resolve: (repository, [expression = ""]) => findBlob(repository, JSON.parse(expression)),
   },
+  {
+    pattern: /(\w+): object\(expression: ("(?:[^"\\]|\\.)*")\) \{ oid \}/g,
+    needs: "contents=read",
+    resolve: (repository, [expression = ""]) => {
+      const oid = findObject(repository, JSON.parse(expression));
+      return oid === undefined ? null : { oid };
+    },
+  },
   { pattern: /(?<=^| )(id)(?= |$)/g, resolve: ({ id }) => nodeId("Repository", id) },
   {
     pattern: /(defaultBranchRef) \{ target \{ oid \} \}/g,
@@ -69,13 +77,21 @@ function presentComments(all: readonly { readonly body: string }[]) {
   return { comments: { totalCount: all.length, nodes: all.slice(0, 100).map(({ body }) => ({ body })) } };
 }
 
-/** Resolves `<commit>:<path>`, where `HEAD` is the default branch. A folder has none of a blob's fields. */
-function findBlob({ objects, branches, defaultBranch }: Repository, expression: string) {
+/** Resolves `<commit>:<path>`, where `HEAD` is the default branch. */
+function findObject({ objects, branches, defaultBranch }: Repository, expression: string) {
   const [, revision = "", path = ""] = /^([^:]*):(.*)$/s.exec(expression) ?? [];
   const commit = objects.commits.get(branches.get(revision === "HEAD" ? defaultBranch : revision) ?? revision);
 
   let oid = commit?.tree;
-  for (const part of path.split("/")) oid = objects.trees.get(oid ?? "")?.find(({ name }) => name === part)?.sha;
+  for (const part of path.split("/").filter(Boolean))
+    oid = objects.trees.get(oid ?? "")?.find(({ name }) => name === part)?.sha;
+  return oid;
+}
+
+/** A folder has none of a blob's fields. */
+function findBlob(repository: Repository, expression: string) {
+  const { objects } = repository;
+  const oid = findObject(repository, expression);
   if (oid === undefined) return null;
   return objects.blobs.has(oid) ? { oid, ...presentBlob(objects.blobs.get(oid)) } : {};
 }

@@ -1,4 +1,4 @@
-import { nodeId, presentUser } from "../present.ts";
+import { nodeId, presentUser, repositoryUrl } from "../present.ts";
 import { type Answer, type Call, Refusal, type Route, repositoryOf } from "../route.ts";
 import type { User } from "../state.ts";
 
@@ -71,8 +71,15 @@ function listActivity(call: Call): Answer {
   const wanted = call.query.get("ref");
   const ref = wanted === null || wanted.startsWith("refs/") ? wanted : `refs/heads/${wanted}`;
   const found = activity.filter((entry) => ref === null || entry.ref === ref);
+  const start = Number(call.query.get("after") ?? "0");
+  const end = start + Math.min(100, Number(call.query.get("per_page") ?? "30"));
+  const next = new URLSearchParams({ ...Object.fromEntries(call.query), after: String(end) });
+  const url = `${repositoryUrl({ apiUrl: call.apiUrl, repository: repositoryOf(call) })}/activity?${next}`;
   return {
-    list: found.map(({ id, before, after, timestamp, type, actor, ...entry }) => ({
+    status: 200,
+    // This list has cursors, and no page numbers.
+    headers: end < found.length ? { link: `<${url}>; rel="next"` } : {},
+    body: found.slice(start, end).map(({ id, before, after, timestamp, type, actor, ...entry }) => ({
       id,
       node_id: nodeId("Push", id),
       before,

@@ -1,8 +1,9 @@
 /** User actions: create, configure and push to repositories. */
+
 import { findOrAddUser } from "../accounts.ts";
 import { type FileTree, GitObjects } from "../git-objects.ts";
 import { pullsFrom } from "../issues.ts";
-import { type Push, pushCommit } from "../pushes.ts";
+import { moveBranch, type Push, pushCommit } from "../pushes.ts";
 import type { Repository, Role, State } from "../state.ts";
 
 export interface RepositoryActions {
@@ -22,11 +23,15 @@ export interface RepositoryActions {
     files: Push["files"],
     options?: { readonly message?: string; readonly author?: string },
   ): string;
+  /** Moves a branch to any commit. */
+  forcePush(repository: Repository, branch: string, sha: string, author: string): void;
 }
 
 export function repositoryActions(state: State): RepositoryActions {
   const addUser = (login: string) => findOrAddUser(state, login);
   return {
+    forcePush: (repository, branch, sha, author) =>
+      moveBranch(state, repository, { branch, sha, sender: addUser(author), type: "force_push" }),
     addRepository(
       fullName,
       { files = { "README.md": "# Playground\n" }, isPrivate = false, defaultBranch = "main" } = {},

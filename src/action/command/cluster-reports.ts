@@ -3,10 +3,10 @@
  * Only the run's own workflow can set those, and that comes from the default branch.
  */
 import { type Cluster, clustersAfter, type Settings } from "../../desired/cluster/cluster.ts";
+import { findLatestPush } from "../../operations/on-merge/find-push.ts";
 import type { FleetReport, OnMergeContext, ReadReport } from "../../operations/on-merge/merge-ports.ts";
 import { seemsOpen } from "../../operations/on-merge/on-merge.ts";
 import { reportOnCluster } from "../../operations/on-merge/report-on-cluster.ts";
-import { findLatestMerge } from "../../operations/on-merge/verify-merge.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { openMergeHistory, withMergeContext } from "./merge-history.ts";
@@ -72,7 +72,7 @@ export async function reportForOthers(cluster: Cluster, head: BranchHead, readRe
 /** This job can't read the other cluster's state. A forged check run only keeps a report from that cluster. */
 async function mayWait(cluster: Cluster, head: BranchHead, job: Access): Promise<boolean> {
   const history = openMergeHistory(cluster, job.repository, job.publisher);
-  const merge = await findLatestMerge({ cluster, history, sha: head.sha });
+  const merge = await findLatestPush({ cluster, history, sha: head.sha });
   if (merge && (await seemsOpen(merge, history))) return true;
 
   for (const later of clustersAfter(cluster, head.settings.clusters)) if (await mayWait(later, head, job)) return true;

@@ -3,7 +3,7 @@
 import type { DefaultBranch } from "../../adapters/github/commits.ts";
 import { isAncestor, readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
-import { readPullRequest } from "../../adapters/github/pull-request.ts";
+import { readThread } from "../../adapters/github/thread.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
 import { installsMachines, selectorsOf } from "../../chatops/command-table.ts";
@@ -137,14 +137,14 @@ export async function resolveTarget(
   if (pullRequest === undefined) return defaultBranchTarget(plannedSha ?? sha, repository);
 
   const { github, signal } = repository;
-  const pull = await readPullRequest(github, pullRequest, { signal });
-  if (!pull.open && !pull.merged) {
+  const pull = await readThread(github, pullRequest, { signal });
+  if (!pull.open && !pull.defaultSince) {
     throw new UserError(`Cannot plan #${pullRequest}: it is closed`, { code: "input_invalid" });
   }
-  if (sha !== undefined && sha !== pull.headSha) throw headMoved(pullRequest);
-  if (pull.merged) {
+  if (sha !== undefined && sha !== pull.headSha && !(pull.isIssue && request)) throw headMoved(pullRequest);
+  if (pull.defaultSince) {
     // An earlier request was for the pull request's own commit.
-    const predatesMerge = request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.merged.at);
+    const predatesMerge = request && Date.parse(request.stored.record.requestedAt) < Date.parse(pull.defaultSince);
     // A resumed operation takes its commit from the journal.
     if (predatesMerge && handOver === undefined) throw headMoved(pullRequest);
 

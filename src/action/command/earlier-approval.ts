@@ -4,7 +4,7 @@
  * The run that an operation has started goes on as the same job would have. A person may come days later, so
  * everything that the approval relied on is read again.
  */
-import { readPullRequest } from "../../adapters/github/pull-request.ts";
+import { readThread } from "../../adapters/github/thread.ts";
 import { readRun } from "../../adapters/github/workflow-run.ts";
 import { authorizeCommand } from "../../chatops/authorize-command.ts";
 import type { Command } from "../../chatops/command.ts";
@@ -108,8 +108,8 @@ async function verifyNextRun({ approval, pausedAt = 0 }: OperationRecord, { even
 async function verifyCommit({ record, command, cluster }: ResumeSubject, { repository, target }: CommandContext) {
   const { github, signal } = repository;
   const number = record.approval?.pullRequest;
-  const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
-  if (pull && !pull.open && !pull.merged) return `Pull request ${number} was closed`;
+  const pull = number === undefined ? undefined : await readThread(github, number, { signal });
+  if (pull && !pull.open && !pull.defaultSince) return `Pull request ${number} was closed`;
 
   const usesPullRequest = pull?.open && !installsMachines(command);
   if (usesPullRequest && pull.headSha !== record.revision) return `Pull request ${number} has new commits`;

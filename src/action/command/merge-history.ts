@@ -1,29 +1,28 @@
 /** Connects the on-merge journey to GitHub. */
 
-import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
 import { awaitDefaultBranch, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
-import { listMerges } from "../../adapters/github/merges.ts";
+import { listPushes } from "../../adapters/github/merges.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
-import { readPullRequest } from "../../adapters/github/pull-request.ts";
 import { listApprovingReviews } from "../../adapters/github/reviews.ts";
+import { readThread } from "../../adapters/github/thread.ts";
 import { authorizeCommand, resolvePermissions } from "../../chatops/authorize-command.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
-import type {
-  Merge,
-  MergeHistory,
-  MergeOutcome,
-  OnMergeContext,
-  Reviewers,
+import {
+  checkedSha,
+  type MergeHistory,
+  type MergeOutcome,
+  type OnMergeContext,
+  type Reviewers,
 } from "../../operations/on-merge/merge-ports.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import type { Publisher } from "../job/publisher.ts";
-import type { JobRepository } from "../job/repository.ts";
+import type { CurrentRun, JobRepository } from "../job/repository.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
 import { verifyRun } from "./verify-command.ts";
@@ -56,32 +55,35 @@ const checks = {
   "not-active": { conclusion: "neutral", title: "Applied, but not all changes are active yet" },
   partial: { conclusion: "neutral", title: "Some workers were left out" },
   waiting: { conclusion: "neutral", title: "Waiting for workers that are off" },
-  asked: { conclusion: "neutral", title: "The merge didn't approve the sync" },
+  asked: { conclusion: "neutral", title: "The sync needs approval" },
   failed: { conclusion: "failure", title: "The sync failed" },
   cancelled: { conclusion: "cancelled", title: "The sync was stopped" },
-  superseded: { conclusion: "neutral", title: "Part of a later merge" },
+  superseded: { conclusion: "neutral", title: "Part of a later sync" },
   outage: { conclusion: "neutral", title: "The Kubernetes API was down, so later clusters wait the full time again" },
 } as const satisfies Record<MergeOutcome, unknown>;
 
 const isOutcome = (id: string): id is MergeOutcome => Object.hasOwn(checks, id);
 
-/** Gives access to the merges that affect a cluster. The run must be on the default branch. */
+/** Gives access to the pushes and merges that affect a cluster. The run must be on the default branch. */
 export function openMergeHistory(cluster: Cluster, repository: JobRepository, publisher: Publisher): MergeHistory {
   const { github, teams, filesAt, run, signal } = repository;
   const syncCheck = `talos sync / ${cluster.name}`;
-  const listFrom = memoize((sha) => replayable(readMerges(sha, cluster, repository, publisher)));
+  const listFrom = memoize((sha) => replayable(readPushes(sha, cluster, repository, publisher)));
 
   return {
     filesAt,
     list: (sha) => listFrom(sha)(),
-    expectsSync: (merge) => expectsSync(merge, cluster, repository),
-    async showOutcome({ headSha: sha, number }, outcome) {
+    clusterAt: (sha) => readCluster(sha, cluster, repository),
+    async showOutcome(push, outcome) {
       const { conclusion, title } = checks[outcome];
-      const summary = `See the comments on #${number}.`;
+      const summary = push.pull
+        ? `See the comments on #${push.pull.number}.`
+        : `See [the run](${publisher.links.runUrl}).`;
+      const sha = checkedSha(push);
       const check = { name: syncCheck, sha, externalId: outcome, conclusion, title, summary };
       await recordCheckRun(github, check, { signal: publisher.finalSignal() });
     },
-    async listOutcomes({ headSha: sha }) {
+    async listOutcomes(sha) {
       const found = await listCheckRuns(github, { name: syncCheck, sha }, { signal });
       return found.flatMap(({ externalId, at }) => (isOutcome(externalId) ? [{ outcome: externalId, at }] : []));
     },
@@ -101,9 +103,9 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
     readReviewers: () => readReviewers(cluster, repository, publisher),
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {
-      const pull = number === undefined ? undefined : await readPullRequest(github, number, { signal });
-      if (pull && !pull.merged) return pull.open && !pull.fork ? pull.headSha : undefined;
-      return readBranchHead(github, run.ref.replace("refs/heads/", ""), { signal });
+      const pull = number === undefined ? undefined : await readThread(github, number, { signal });
+      if (pull && !pull.defaultSince) return pull.open && !pull.fork ? pull.headSha : undefined;
+      return readBranchHead(github, branchOf(run), { signal });
     },
     async mayRun(person, command) {
       const rights = await resolvePermissions(cluster.permissions, person, connectPeople(github, { teams }), {
@@ -111,19 +113,16 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
       });
       return authorizeCommand(command, cluster, rights).kind === "allowed";
     },
-    notify: (pull, notice, plan) => postMergeNotice({ cluster, pull, notice, plan }, repository, publisher),
+    notify: (to, notice, plan) => postMergeNotice({ cluster, to, notice, plan }, repository, publisher),
   };
 }
 
-async function* readMerges(sha: string, cluster: Cluster, repository: JobRepository, { log }: Publisher) {
-  const { github, filesAt, settingsPath, signal } = repository;
-  const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
+const branchOf = ({ ref }: CurrentRun) => ref.replace("refs/heads/", "");
 
-  for await (const merge of listMerges(github, { sha, paths, warn: log.warn }, { signal })) {
-    const read = () => readPullRequest(github, merge.number, { signal });
-    const { headSha, headRef, merged } = await awaitVisible(github, read, (pull) => !pull.open, { signal });
-    if (merged) yield { ...merge, headSha, headRef, by: merged.by, isAutomatic: merged.isAutomatic };
-  }
+async function* readPushes(sha: string, cluster: Cluster, repository: JobRepository, { log }: Publisher) {
+  const { github, filesAt, settingsPath, run, signal } = repository;
+  const paths = await watchedPaths(cluster, filesAt(sha), settingsPath);
+  yield* listPushes(github, { name: branchOf(run), sha, paths, warn: log.warn }, { signal });
 }
 
 async function readReviewers(
@@ -153,11 +152,11 @@ async function readReviewers(
   return { preventsSelfReview: protection.preventsSelfReview, includes };
 }
 
-async function expectsSync({ sha }: Merge, { name }: Cluster, { settingsAt }: JobRepository): Promise<boolean> {
+async function readCluster(sha: string, { name }: Cluster, { settingsAt }: JobRepository) {
   try {
-    return (await settingsAt(sha)).clusters.some((cluster) => cluster.name === name && cluster.onMerge !== "plan");
+    return (await settingsAt(sha)).clusters.find((cluster) => cluster.name === name);
   } catch (error) {
-    if (isAboutFiles(error)) return false;
+    if (isAboutFiles(error)) return undefined;
     throw error;
   }
 }

@@ -22,8 +22,8 @@ const schema = z.object({
   /** The commit to apply. All zeros for `unlock`. */
   sha: z.string().check(z.regex(/^[0-9a-f]{40,64}$/)),
   digest: z.string().check(z.regex(/^[0-9a-f]{64}$/)),
-  /** The merged pull request whose sync waits for a review. */
-  pullRequest: z.optional(z.int()),
+  /** The id of the push or merge whose sync waits for a review. */
+  push: z.optional(z.int()),
   /** For `continue`: it relies on the approval in the journal, which the operate job verifies again. */
   keepsApproval: z.optional(z.boolean()),
   /** From the clusters under `after`. The operate job may be unable to reach them. */

@@ -1,5 +1,6 @@
-/** Posts a notice on a merged pull request, and keeps the drift issue up to date. */
+/** Posts the notice of a sync: on the merged pull request, or on the dashboard if a push needs a person. */
 
+import { findDashboard, openDashboard } from "../../adapters/github/dashboard-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
@@ -8,37 +9,52 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
-import type { Merge } from "../../operations/on-merge/merge-ports.ts";
+import type { Recipient } from "../../operations/on-merge/merge-ports.ts";
 import { withConsents } from "../../report/complete-hint.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import {
   callPerson,
   describeNotice,
   mergeHeading,
+  needsPerson,
   renderMergeNotice,
 } from "../../report/operation/render-merge-notice.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { writeSummary } from "../job/outputs.ts";
+import { dashboardOf } from "../job/post-problem.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
+import { problemOf } from "../job/tell.ts";
 import { publishPlan, requireWholePlan } from "./operation-plan.ts";
 
 interface Post {
   readonly cluster: Cluster;
-  readonly pull: Pick<Merge, "number" | "by">;
+  readonly to: Recipient;
   readonly notice: MergeNotice;
   readonly plan: OperationPlan | undefined;
 }
 
-/** The ends of a sync that open the drift issue. */
-const driftResults: Partial<Record<MergeNotice["kind"], string>> = { failed: "failed", partial: "left workers out" };
-
 /**
- * Tells a merged pull request about its sync, and updates the drift issue.
+ * Tells people about the sync of a push or a merge.
  *
  * @throws UserError if a call for approval wasn't posted, so that the next run tries again
  */
 export async function postMergeNotice(post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
-  const { cluster, pull, notice, plan } = post;
+  const { cluster, to, notice } = post;
+  const { kind } = notice;
+  // The job that has executed the sync has reported these.
+  if (kind === "succeeded" || kind === "failed") return;
+  if (to.pull !== undefined) return postOn(to.pull.number, post, repository, publisher);
+
+  if (needsPerson(notice)) {
+    const number = await openThread(cluster, repository, publisher);
+    return postOn(number, post, repository, publisher);
+  }
+  if (kind === "unchanged" || kind === "cancelled") await removeMergeNotice(undefined, cluster, publisher);
+}
+
+async function postOn(number: number, post: Post, repository: JobRepository, publisher: Publisher): Promise<void> {
+  const { cluster, to, notice, plan } = post;
   const { kind } = notice;
   const { links, problems } = publisher;
   const redactor = plan?.redactor ?? publisher.redactor;
@@ -48,32 +64,23 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
     ...links,
     cluster: cluster.name,
     hasNeighbors: hasNeighbors(cluster),
-    mention: pull.by.login,
+    mention: to.by.login,
+    pushed: to.pull ? undefined : to.sha,
     command,
     environment,
     redactor,
   };
-  const text = renderMergeNotice(notice, context);
-  const result = driftResults[kind];
-  const hasEnded = result !== undefined || kind === "succeeded" || kind === "not-active" || kind === "unchanged";
-  if (hasEnded) {
-    const details = renderMergeNotice(notice, { ...context, mention: undefined });
-    const body = result && `The sync for #${pull.number} ${result}. Post commands there.\n\n${details}`;
-    const issue = { key: cluster.name, title: `Drift in ${cluster.name}`, body };
-    await publisher.post((github, abortable) => publishStickyIssue(github, issue, abortable));
-  }
 
-  // The job that has executed the sync has reported these.
-  if (kind === "succeeded" || kind === "failed") return;
   const earlierProblems = problems.length;
-  const place = mergeNoticePlace(pull.number, cluster);
-  const call = callPerson(notice, { ...context, pullRequest: pull.number });
+  const text = renderMergeNotice(notice, context);
+  const place = mergeNoticePlace(number, cluster);
+  const call = callPerson(notice, { ...context, pullRequest: number });
   const isNews = call !== undefined && (await makeRoom(place, mergeHeading(notice, context), publisher));
   if (plan === undefined || kind === "unchanged" || kind === "partial") {
     await publisher.comment(place, [text]);
   } else {
     const next = { kind: "notice", ...describeNotice(notice, context) } as const;
-    const view = describePreparation(plan, { commandText: "sync", requester: pull.by.login, risk: "change", next });
+    const view = describePreparation(plan, { commandText: "sync", requester: to.by.login, risk: "change", next });
     if (environment) requireWholePlan(view, redactor, publisher);
     await writeSummary((await publishPlan(view, { place, redactor }, publisher)).summary);
   }
@@ -81,6 +88,21 @@ export async function postMergeNotice(post: Post, repository: JobRepository, pub
 
   // A failed sync must get its outcome in any case, or it would be retried.
   if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);
+}
+
+/** Finds where to tell of a push. Without a dashboard, it opens an issue, which the next success closes. */
+async function openThread(cluster: Cluster, repository: JobRepository, publisher: Publisher): Promise<number> {
+  const { github } = repository;
+  if (cluster.dashboard) return (await openDashboard(github, dashboardOf(cluster, {}, publisher), repository)).number;
+
+  const subject = {
+    topic: "operation",
+    cluster: cluster.name,
+    title: `The sync of ${cluster.name} needs you`,
+  } as const;
+  const issue = { ...problemOf(subject, [cluster]), body: "The comments have the plan, and take your commands." };
+  const { number = 0 } = await publishStickyIssue(github, issue, repository);
+  return number;
 }
 
 /**
@@ -97,12 +119,15 @@ async function makeRoom(place: CommentPlace, heading: string, { post }: Publishe
 }
 
 /**
- * Deletes a cluster's notice from a merged pull request.
+ * Deletes a cluster's notice from a merged pull request, or else from the dashboard.
  *
  * When a sync starts, its progress replaces the notice.
  */
-export async function removeMergeNotice(number: number, cluster: Cluster, { post }: Publisher): Promise<void> {
-  await post((github, abortable) => removeStickyComment(github, mergeNoticePlace(number, cluster), abortable));
+export async function removeMergeNotice(pullRequest: number | undefined, cluster: Cluster, { post }: Publisher) {
+  await post(async (github, abortable) => {
+    const number = pullRequest ?? (await findDashboard(github, cluster.name, abortable).catch(ignoreUserError));
+    if (number !== undefined) await removeStickyComment(github, mergeNoticePlace(number, cluster), abortable);
+  });
 }
 
 /** Returns the environment whose reviewers can approve a sync in this run, if any. */

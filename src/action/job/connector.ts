@@ -21,6 +21,8 @@ export interface Connector {
   readonly hasTalosconfig: boolean;
   /** Anyone can read what the run posts. */
   readonly isPublished: boolean;
+  /** The names of the clusters whose credentials the job has used. */
+  readonly opened: ReadonlySet<string>;
   /** @throws UserError `talosconfig_invalid` */
   optionsFor(cluster: Cluster): ClusterOptions;
   /**
@@ -55,8 +57,10 @@ export function createConnector(
   { log, signal, openArtifacts, workflow, isPublished }: ConnectorOptions,
 ): Connector {
   const talosconfig = locateTalosconfig(inputs.talosconfig, environment);
+  const used = new Set<string>();
   const optionsFor = (cluster: Cluster): ClusterOptions => {
     if (talosconfig === undefined) throw talosconfigMissing(cluster);
+    used.add(cluster.name);
     return {
       talosconfig,
       environment: withoutRunnerVariables(environment),
@@ -107,6 +111,7 @@ export function createConnector(
   return {
     hasTalosconfig: talosconfig !== undefined,
     isPublished,
+    opened: used,
     optionsFor,
     withCluster,
     async notify(notice, clusters, files) {

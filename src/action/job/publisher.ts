@@ -9,6 +9,7 @@ import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeText } from "../../diff/redaction/redacted.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
+import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { UserError } from "../../shared/errors.ts";
 import { visibleText } from "../../shared/plain-text.ts";
 import type { RunLog } from "./run-log.ts";
@@ -23,6 +24,8 @@ export interface Publisher {
   readonly failures: SafeText[];
   /** The operations whose outcome this job has dealt with. */
   readonly concluded: Set<number>;
+  /** By cluster: the sections of its dashboard that this job has found out. */
+  readonly news: Map<string, Sections>;
   /** The login to mention if no person has asked for the work. */
   readonly caretaker: string;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
@@ -41,7 +44,7 @@ export interface Publisher {
 }
 
 export interface CommentPlace {
-  /** The pull request. */
+  /** The pull request or issue. */
   readonly number: number;
   readonly key: string;
 }
@@ -92,6 +95,7 @@ export function createPublisher(
     problems,
     failures,
     concluded: new Set(),
+    news: new Map(),
     caretaker,
     notify,
     post,

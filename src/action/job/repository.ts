@@ -56,7 +56,7 @@ export interface Target {
   readonly pullRequest?: number;
   /** The pull request's base branch, if it isn't the default branch. */
   readonly otherBase?: string;
-  /** Commands on a merged pull request use the default branch. */
+  /** Commands on a merged pull request or on an issue use the default branch. */
   readonly isMerged?: boolean;
   /** False for forks, which never reach secrets or nodes. */
   readonly trusted: boolean;

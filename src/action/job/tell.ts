@@ -4,7 +4,6 @@ import { notice as annotate } from "@actions/core";
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
-import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
@@ -13,12 +12,13 @@ import { needsPerson } from "../../report/notice/describe-ending.ts";
 import { renderNotice } from "../../report/notice/render-notice.ts";
 import { isPerson } from "../../report/text/markdown.ts";
 import { UserError } from "../../shared/errors.ts";
+import { postProblem } from "./post-problem.ts";
 import type { Publisher } from "./publisher.ts";
 import type { JobRepository } from "./repository.ts";
 
 /** Who is told about an operation, and where. */
 export interface Audience {
-  /** Without one, an issue is opened. */
+  /** Or the issue of the command. Without one, the notice goes to the cluster's dashboard. */
   readonly pullRequest?: number;
   /** The logins of the requester and the approvers. */
   readonly people: readonly string[];
@@ -36,7 +36,7 @@ export interface Message {
 
 /**
  * Posts a notice on GitHub if it needs a person, and sends it to the targets in the settings.
- * A success closes the issue of its topic instead.
+ * A success resolves the earlier notice of its topic instead.
  *
  * @returns false if GitHub lacks a notice that it should have
  */
@@ -47,7 +47,7 @@ export async function tell(message: Message, publisher: Publisher): Promise<bool
   const isNew = needsPerson(notice) ? await publisher.post(post, publisher.finalSignal()) : true;
 
   await publisher.notify({ ...notice, isRepeat: isNew === false }, message.clusters);
-  if (notice.event === "succeeded" || notice.event === "resolved") await closeIssue(notice, publisher);
+  if (notice.event === "succeeded" || notice.event === "resolved") await resolve({ ...message, notice }, publisher);
   return isNew !== undefined;
 }
 
@@ -59,7 +59,7 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
 
 /** @returns false if people have got this incident before */
 async function postNotice(
-  { notice, audience, incident, detailsUrl }: Message,
+  { notice, audience, incident, clusters, detailsUrl }: Message,
   github: GitHub,
   { caretaker, links, log }: Publisher,
   abortable: Abortable,
@@ -74,26 +74,30 @@ async function postNotice(
     return created > 0;
   }
 
-  const issue = { key: issueKey(notice), title: notice.title, body, incident };
-  const { action, url } = await publishStickyIssue(github, issue, abortable);
+  const problem = { ...problemOf(notice, clusters), body, incident };
+  const { action, url } = await postProblem(problem, { links })(github, abortable);
   log.info(`Notice: ${url}`);
   return action !== "untouched";
 }
 
-/** A job that has done its work doesn't fail for an issue that stays open. */
-async function closeIssue(notice: Notice, publisher: Publisher): Promise<void> {
+/** A job that has done its work doesn't fail for a notice that stays open. */
+async function resolve({ notice, clusters }: Message, publisher: Publisher): Promise<void> {
   const farewell = renderNotice(notice, { people: [] });
-  const issue = { key: issueKey(notice), title: notice.title, body: undefined, farewell };
+  const post = postProblem({ ...problemOf(notice, clusters), body: undefined, farewell }, publisher);
   const close = (github: GitHub, abortable: Abortable) =>
-    publishStickyIssue(github, issue, abortable).catch((error: unknown) => {
+    post(github, abortable).catch((error: unknown) => {
       if (!(error instanceof UserError)) throw error;
       publisher.log.info(error.message);
     });
   await publisher.post(close, publisher.finalSignal());
 }
 
-function issueKey({ topic, cluster = "" }: Notice): string {
-  return `notice ${topic} ${cluster}`;
+/** Identifies the problem that a notice begins or ends. */
+export function problemOf(
+  { topic, cluster = "", title }: Pick<Notice, "topic" | "cluster" | "title">,
+  clusters: readonly Cluster[],
+) {
+  return { key: `notice ${topic} ${cluster}`, title, cluster: clusters.length === 1 ? clusters[0] : undefined };
 }
 
 /** What a job is there for: the run's task, or the operation with this number. */

@@ -31,6 +31,8 @@ import { type PlannedOperation, parseOperation } from "../command/planned-operat
 import { removeMergeNotice } from "../command/post-merge-notice.ts";
 import { showApproval, showDiscarded, showStatus } from "../command/show-status.ts";
 import { commandIn, planChangedError } from "../command/verify-command.ts";
+import { noteSnapshot } from "../dashboard/note-news.ts";
+import { updateDashboards } from "../dashboard/update-dashboards.ts";
 import type { ClusterPorts } from "../job/connector.ts";
 import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
@@ -51,7 +53,7 @@ import {
   writeOperateOutputs,
 } from "./report-outcome.ts";
 import type { SafeProgress } from "./saved-state.ts";
-import { type ProgressDisplay, showProgress } from "./show-progress.ts";
+import { hasSteps, type ProgressDisplay, showProgress } from "./show-progress.ts";
 import { tellEnding, tellRefusal } from "./tell-ending.ts";
 import {
   appliesHead,
@@ -123,7 +125,7 @@ export async function executeCommand(
   const { cluster, command, context, operation } = verified;
   const { connector, publisher } = job;
   const { settingsSha, isMerged, pullRequest } = await context.target();
-  if (isMerged && pullRequest && (command.name === "sync" || command.name === "continue")) {
+  if ((isMerged || pullRequest === undefined) && (command.name === "sync" || command.name === "continue")) {
     await removeMergeNotice(pullRequest, cluster, publisher);
   }
 
@@ -161,10 +163,14 @@ async function executeOperation(
   const approved = withEarlierApproval(verified, continued);
   const display = showProgress(approved, holder, publisher);
   const place = context.event.pullRequest === undefined ? "" : ` on #${context.event.pullRequest}`;
+  let shown: Promise<void> | undefined;
   const ports: OperatePorts = {
     ...opened,
     holder,
-    onOperation: display.update,
+    onOperation(progress) {
+      display.update(progress);
+      if (hasSteps(progress)) shown ??= updateDashboards(job);
+    },
     onReplace: (record) => showDiscarded(record, `A newer operation${place} has replaced this one.`, publisher),
     ...(await nextRunPorts(approved, {
       timeLimitSeconds: opened.timeLimitSeconds,
@@ -183,6 +189,7 @@ async function executeOperation(
 
   try {
     const result = await announceOperation(ports, announcerOf(approved, continued, opened, publisher), execute);
+    if (result.snapshot) noteSnapshot(cluster.name, result.snapshot, job);
     const outlook = await findOutlook(result.progress, lock, cluster);
     const outcome = await reportResult({ ...result, outlook }, verified, display, publisher);
     await tellProgress(result.progress, { approved, continued, display }, job);
@@ -198,7 +205,7 @@ async function executeOperation(
     return { state: last.state, error };
   } finally {
     ended.abort();
-    await relaying;
+    await Promise.all([relaying, shown]);
   }
 }
 

@@ -10,6 +10,7 @@ import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { UserError } from "../../shared/errors.ts";
+import { noteSnapshot } from "../dashboard/note-news.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs, writeSummary } from "../job/outputs.ts";
 
@@ -62,7 +63,8 @@ function keepingAll({ snapshots: { keep: _, ...snapshots }, ...cluster }: Cluste
   return { ...cluster, snapshots };
 }
 
-async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector, repository }: Job) {
+async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, job: Job) {
+  const { connector, repository } = job;
   const { run, signal } = repository;
   const files = repository.filesAt(branch.sha);
   const holder = { name: `run ${run.id}`, identity: `run-${run.id}-${run.attempt}` };
@@ -73,6 +75,7 @@ async function takeSnapshot(cluster: Cluster, branch: DefaultBranch, { connector
       operate(spec, { ...ports, holder, onOperation: () => undefined }, undefined, { signal, stop: signal }),
     );
     if (snapshot === undefined) return failure(progress.reason ?? { message: progress.state });
+    noteSnapshot(cluster.name, snapshot, job);
     // Nobody reads the warnings of a run that passes.
     return { isSuccess: !snapshot.temporary && !snapshot.warning, text: describeSnapshot(snapshot) };
   } catch (error) {

@@ -161,7 +161,7 @@ export function openProgressComment(
  *
  * An operation that is refused before its first step gets no deployment.
  */
-function hasSteps({ steps, nodes }: SafeProgress): boolean {
+export function hasSteps({ steps, nodes }: SafeProgress): boolean {
   return steps.length > 0 || nodes.some((node) => node.steps.length > 0);
 }
 

@@ -9,13 +9,9 @@ import { clustersAfter } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../../operations/continue-operation.ts";
 import type { ApprovedSync } from "../../operations/on-merge/decide-sync.ts";
 import { isCurrent } from "../../operations/on-merge/find-hold.ts";
-import {
-  type Branch,
-  concludeSync,
-  findApprovedSync,
-  findLatestMerge,
-  syncPorts,
-} from "../../operations/on-merge/on-merge.ts";
+import { findLatestPush } from "../../operations/on-merge/find-push.ts";
+import type { Branch } from "../../operations/on-merge/merge-ports.ts";
+import { concludeSync, findApprovedSync, syncPorts } from "../../operations/on-merge/on-merge.ts";
 import { rulesOf } from "../../operations/on-merge/read-approval.ts";
 import { UserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
@@ -69,7 +65,7 @@ export async function syncMerges(job: Job, cancel: Cancel): Promise<void> {
   if (needsAnotherRun || releasesOthers) await runAgain(repository);
 }
 
-/** Checks that the sync is still for the latest merge, and that a reviewer approved this run. */
+/** Checks that the sync is still for the latest push, and that a reviewer approved this run. */
 async function verifyReview(
   planned: PlannedOperation,
   branch: Branch,
@@ -77,21 +73,21 @@ async function verifyReview(
 ): Promise<ApprovedSync> {
   const { environment, digest, sha } = planned;
   const { cluster } = branch;
-  const merge = await findLatestMerge(branch);
-  if (merge === undefined || merge.number !== planned.pullRequest) {
-    throw planChangedError("this is no longer the latest merge");
+  const push = await findLatestPush(branch);
+  if (push === undefined || push.id !== planned.push) {
+    throw planChangedError("this is no longer the latest push");
   }
   if (environment !== (await findReviewers(cluster, repository))) {
     throw planChangedError("the cluster's settings have changed since the plan");
   }
 
   const subject = { command: recordedCommand({ command: "sync" }), risk: "change", cluster, digest } as const;
-  const context = openCommand({ author: merge.by, lines: [] }, repository);
+  const context = openCommand({ author: push.by, lines: [] }, repository);
   const approvedBy = await requireApproval({ kind: "environment", environment }, subject, context);
 
-  const { number: pullRequest, by: requester } = merge;
+  const people = { pullRequest: push.pull?.number, requester: push.by, approvedBy };
   return {
-    origin: { kind: "review", at: Date.now(), pullRequest, requester, approvedBy, rules: rulesOf(cluster) },
+    origin: { kind: "review", at: Date.now(), push: push.id, ...people, rules: rulesOf(cluster) },
     command: "sync",
     sha,
     validAt: sha,
@@ -111,7 +107,7 @@ function toOperation(
   const event = {
     author,
     lines: [command],
-    pullRequest: pullRequest || undefined,
+    pullRequest,
     plannedSha: resumes ? undefined : sha,
   };
 

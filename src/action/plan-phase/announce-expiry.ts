@@ -1,18 +1,19 @@
-/** Keeps an issue open while a cluster's talosconfig is due for renewal. */
+/** Tells people while a cluster's talosconfig is due for renewal. */
 
-import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { ClientCertificate } from "../../adapters/talos/talosconfig/read-credential.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { readClientCertificate } from "../../open-cluster.ts";
+import { escapeMarkdown } from "../../report/text/escape-markdown.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
 import type { Job } from "../job/open-job.ts";
+import { postProblem } from "../job/post-problem.ts";
 import { terminalCommand } from "../job/terminal-command.ts";
 
 /**
- * Opens the issue 30 days before the certificate expires, and closes it after the renewal. It contacts no node.
+ * Reports it 30 days before the certificate expires, and resolves that after the renewal. It contacts no node.
  *
- * A talosconfig that can't be read neither opens nor closes the issue. The drift check reports it.
+ * A talosconfig that can't be read does neither. The drift check reports it.
  */
 export async function announceExpiry(cluster: Cluster, { connector, publisher, repository }: Job): Promise<void> {
   if (!connector.hasTalosconfig) return;
@@ -24,16 +25,17 @@ export async function announceExpiry(cluster: Cluster, { connector, publisher, r
   const command = terminalCommand(repository.run, "renew");
   const hasExpired = certificate.daysLeft < 0;
   const title = `The talosconfig of ${cluster.name} ${hasExpired ? "expired" : "expires"} on ${day}`;
-  const issue = {
+  const problem = {
+    cluster,
     key: `talosconfig of ${cluster.name}`,
     title,
     // The expiry itself then gets a comment, so people are told again.
     incident: `${hasExpired ? "expired" : "due"}-${day}`,
-    body: isDue ? explainRenewal(certificate, day, command) : undefined,
+    body: isDue ? `**${escapeMarkdown(title)}.** ${explainRenewal(certificate, day, command)}` : undefined,
     farewell: "The talosconfig was renewed.",
   };
 
-  const posted = await publisher.post((github, abortable) => publishStickyIssue(github, issue, abortable));
+  const posted = await publisher.post(postProblem(problem, publisher));
   if (isDue) publisher.log.warn(`${title}. Run ${command}.${posted?.url ? ` See ${posted.url}` : ""}`);
 }
 
@@ -44,6 +46,5 @@ function explainRenewal({ daysLeft }: ClientCertificate, day: string, command: s
     "To renew the certificate in every environment, run this as a repository admin, in a clone on a machine that reaches the nodes:",
     `\`\`\`sh\n${command}\n\`\`\``,
     "The command signs with the Talos CA from this repository's secrets, so it also works after the expiry. It asks before it changes anything.",
-    "The next scheduled diff after the renewal closes this issue.",
   ].join("\n\n");
 }

@@ -12,7 +12,7 @@ import type { RunLog } from "../job/run-log.ts";
 
 interface DiffRequest extends Omit<Selection, "clusters"> {
   readonly cluster: Cluster;
-  /** The diff is for the drift issue. An offline one would say nothing about drift. */
+  /** The diff looks for drift. An offline one would say nothing about drift. */
   readonly seeksDrift: boolean;
   /** The files that the pull request changes, if it is open. */
   readonly changedPaths: readonly string[];

@@ -123,7 +123,7 @@ function defaultPlaces(
   const title = isDrift ? "talos drift" : "talos plan";
   const name = cluster ? `${title} / ${cluster}` : title;
   const places = { check: check ? { name, sha } : undefined };
-  if (isDrift) return { ...places, driftIssue: cluster };
+  if (isDrift) return { ...places, seeksDrift: true };
   if (!comment || !number) return places;
 
   const key = cluster ? `plan ${cluster}` : "plan";
@@ -142,7 +142,7 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     const places = placesOf(cluster.name);
     const diff = async (onStarted: () => void) => {
       try {
-        const request = { ...selection, cluster, changedPaths, seeksDrift: places.driftIssue !== undefined, onStarted };
+        const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
         const result = await repository.withinBudget(() => diffCluster(request, repository, connector, publisher.log));
         const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
         const noted = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
@@ -164,12 +164,24 @@ async function diffClusters(selection: Selection, placesOf: (cluster: string) =>
     const published = await publishDiff(diff, places, repository, publisher);
     diffs.push(published);
 
-    if (places.driftIssue !== undefined && published.kind === "planned") {
+    if (isWholeDefaultBranch(selection, places) && connector.hasTalosconfig) {
+      const { reportDrift } = await import("./report-drift.ts");
+      await reportDrift(
+        published,
+        { cluster, sha: selection.target.sha, callsPerson: places.seeksDrift === true },
+        job,
+      );
+    }
+    if (places.seeksDrift && published.kind === "planned") {
       const { followUp } = await import("./follow-up.ts");
       await followUp(cluster, published.drift === "clean", job);
     }
   }
   return diffs;
+}
+
+function isWholeDefaultBranch({ target, selectors }: Selection, { seeksDrift }: DiffPlaces): boolean {
+  return seeksDrift || (target.sha === target.settingsSha && selectors.every((selector) => selector === "all"));
 }
 
 async function prepareReview(diff: PlanResult, request: ForecastRequest, job: Job): Promise<ReviewContext> {

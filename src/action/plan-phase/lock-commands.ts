@@ -50,7 +50,7 @@ export async function answerLockCommand(
       const cancelled = cluster.onMerge !== "plan" && (await cancelMerge({ cluster, lock }, context, publisher));
       if (abort.status === "fulfilled") return answer(`${abort.value}.`);
       if (!cancelled || abort.reason?.code !== "nothing_to_continue") throw abort.reason;
-      return answer(`The sync for #${cancelled} won't start.`);
+      return answer(`The sync for ${cancelled} won't start.`);
     }
 
     if (command.name === "lock") {
@@ -94,7 +94,7 @@ async function proposeUnlock(
   return { ...result, summary };
 }
 
-/** Ends the approval of a merge whose sync hasn't started, and returns its pull request. */
+/** Ends the approval of a merge whose sync hasn't started, and returns its name. */
 async function cancelMerge(own: Pick<StoredBranch, "cluster" | "lock">, context: CommandContext, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");

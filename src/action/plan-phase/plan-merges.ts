@@ -1,7 +1,7 @@
 /** The plan phase of the sync workflow: follows the merges of each cluster, and outputs the syncs to execute. */
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
-import { awaitMergeLink } from "../../adapters/github/merges.ts";
+import { awaitPush } from "../../adapters/github/merges.ts";
 import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import { type Cluster, clustersAfter, usesSyncWorkflow } from "../../desired/cluster/cluster.ts";
 import type { FleetReport, ReadReport } from "../../operations/on-merge/merge-ports.ts";
@@ -19,13 +19,9 @@ import { writeOutputs } from "../job/outputs.ts";
 export async function planMerges(job: Job): Promise<boolean> {
   const { inputs, publisher, repository } = job;
   const { name, sha, settings } = await readBranch(repository);
-  const isLinked = await awaitMergeLink(
-    repository.github,
-    { name, sha },
-    { clock: realClock, signal: repository.signal },
-  );
-  if (!isLinked) {
-    publisher.log.warn("GitHub lists no pull request for the latest merge yet. Start this workflow again.");
+  const isListed = await awaitPush(repository.github, { name, sha }, { clock: realClock, signal: repository.signal });
+  if (!isListed) {
+    publisher.log.warn("GitHub doesn't list the latest push or its pull request yet. Start this workflow again.");
   }
 
   const clusters = chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] });
@@ -94,11 +90,11 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
     return { command, digest, sha: decision.sync.sha, environment: "", reports, audience: audienceOfApproval(origin) };
   }
 
-  const { notice, plan, pull } = decision;
+  const { notice, plan, to } = decision;
   const environment = notice.kind === "asked" && (await findReviewers(cluster, repository));
   if (!environment || plan === undefined) return undefined;
 
   const { value: digest, parts } = plan.digest;
-  const audience = { pullRequest: pull.number, people: [pull.by.login] };
-  return { command: "sync", digest, parts, sha, environment, pullRequest: pull.number, audience };
+  const audience = { pullRequest: to.pull?.number, people: [to.by.login] };
+  return { command: "sync", digest, parts, sha, environment, push: to.id, audience };
 }

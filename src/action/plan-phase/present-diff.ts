@@ -4,6 +4,7 @@ import type { CheckResult } from "../../adapters/github/check-run.ts";
 import { absentCode } from "../../diff/note-absent.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { PlanResult } from "../../plan/plan-request.ts";
+import type { Drift } from "../../report/dashboard/compose-sections.ts";
 import { checkRunOutput } from "../../report/plan/check-run-output.ts";
 import {
   type ReviewContext,
@@ -19,8 +20,7 @@ import type { Publisher } from "../job/publisher.ts";
 import { redactionFailed } from "../job/publisher.ts";
 
 export type ClusterDiff = DiffTexts & {
-  /** Unknown if a node couldn't be compared. */
-  readonly drift: "clean" | "drifted" | "unknown";
+  readonly drift: Drift;
   /** Why the step must fail. */
   readonly failure?: string;
 } & (
@@ -40,7 +40,7 @@ interface DiffTexts {
   readonly issue: string;
 }
 
-/** Renders a diff as a comment, check run, job summary and drift issue, and decides whether it fails the step. */
+/** Renders a diff as a comment, check run, job summary and report of drift, and decides whether it fails the step. */
 export function presentDiff(
   { review, ...result }: PlanResult & { readonly review?: ReviewContext },
   { failOnChanges, failOnUnreachable }: Pick<Inputs, "failOnChanges" | "failOnUnreachable">,

@@ -1,9 +1,8 @@
-/** Shows a diff in a check run, a comment or a drift issue. */
+/** Shows a diff in a check run or a comment. */
 
 import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
 import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
-import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import { saysMoreThanGit } from "../../report/plan/summarize-plan.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
@@ -14,8 +13,8 @@ export interface DiffPlaces {
   readonly comment?: CommentPlace;
   /** No command asked for this diff. */
   readonly isUnasked?: boolean;
-  /** The name of the cluster. */
-  readonly driftIssue?: string;
+  /** It is the scheduled diff, which reports drift. */
+  readonly seeksDrift?: boolean;
 }
 
 /**
@@ -48,7 +47,6 @@ export async function publishDiff(
     const diff = await compute(start);
     start();
     if (await needsComment(diff, places, publisher)) await publisher.comment(places.comment, diff.comment);
-    if (places.driftIssue !== undefined) await updateDriftIssue(diff, places.driftIssue, publisher);
     await finish(diff.check, signal);
     return diff;
   } catch (error) {
@@ -75,15 +73,6 @@ async function needsComment(
 
   const earlier = await post((github, abortable) => listOwnComments(github, comment, abortable));
   return earlier?.length !== 0;
-}
-
-async function updateDriftIssue({ drift, issue }: ClusterDiff, key: string, { log, post }: Publisher): Promise<void> {
-  // An unreachable node neither opens nor closes the issue.
-  if (drift === "unknown") return;
-
-  const content = { key, title: `Drift in ${key}`, body: drift === "drifted" ? issue : undefined };
-  const posted = await post((github, abortable) => publishStickyIssue(github, content, abortable));
-  if (posted) log.info(`Drift issue ${posted.action}${posted.url === undefined ? "" : `: ${posted.url}`}`);
 }
 
 function unfinished(isCancelled: boolean): CheckResult {

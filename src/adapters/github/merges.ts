@@ -1,76 +1,142 @@
-/** Finds the pull requests that were merged into the default branch, by merge commit, squash or rebase. */
+/**
+ * Finds what was brought to the default branch, by a merge, a push or a force push.
+ * It reads GitHub's activity log, because the author of a commit chooses its names and dates.
+ */
 import type { Timing } from "../../operations/execution/poll.ts";
-import { type DefaultBranch, readLastPush } from "./commits.ts";
+import type { Push } from "../../operations/on-merge/merge-ports.ts";
+import { failedCall, type UserError } from "../../shared/errors.ts";
+import { awaitVisible } from "./await-visible.ts";
+import type { DefaultBranch } from "./commits.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
+import { readPullRequest } from "./pull-request.ts";
+import { queryRepository } from "./query-repository.ts";
 
-interface MergedPull {
-  readonly number: number;
-  /** Its last commit that changed one of the paths. */
-  readonly sha: string;
-  readonly at: number;
-}
+type Head = Pick<DefaultBranch, "name" | "sha">;
 
-interface Search {
-  readonly sha: string;
+interface Search extends Head {
   /** Files or folders. `.` is the whole repository. */
   readonly paths: readonly string[];
   warn(message: string): void;
 }
 
-/** Each commit costs a call, also in a repository without pull requests. */
-const maxPushesInRow = 30;
+/** Yields the pushes that changed the paths, newest first. It reads only as far as the caller does. */
+export async function* listPushes(github: GitHub, search: Search, options: GitHubCallOptions): AsyncGenerator<Push> {
+  for await (const page of listActivity(github, search, options)) {
+    const commits = page.flatMap(({ sha, before }) => (before === undefined ? [sha] : [sha, before]));
+    const contents = await readContents(github, [...new Set(commits)], search.paths, options);
 
-/** Yields the merged pull requests that changed the paths, newest first. It reads only as far as the caller does. */
-export async function* listMerges(
-  github: GitHub,
-  search: Search,
-  options: GitHubCallOptions,
-): AsyncGenerator<MergedPull> {
-  const lists = search.paths.map((path) => listMergesOf(github, search, path, options));
-  const next = await Promise.all(lists.map(async (list) => (await list.next()).value));
+    for (const { isMerge, ...push } of page) {
+      if (contents.get(push.sha) === contents.get(push.before ?? "")) continue;
 
-  const seen = new Set<number>();
-  for (;;) {
-    const [newest] = next.filter((merge) => merge !== undefined).sort((a, b) => b.at - a.at);
-    if (newest === undefined) return;
-    if (!seen.has(newest.number)) yield newest;
-    seen.add(newest.number);
-
-    const index = next.indexOf(newest);
-    next[index] = (await lists[index]?.next())?.value;
-  }
-}
-
-async function* listMergesOf(
-  github: GitHub,
-  { sha: head, warn }: Search,
-  path: string,
-  options: GitHubCallOptions,
-): AsyncGenerator<MergedPull, undefined> {
-  let pushes = 0;
-  for await (const { sha } of listCommits(github, head, path, options)) {
-    if (pushes === maxPushesInRow) {
-      warn(`Older merges that changed ${path} start no sync: ${pushes} commits without a pull request follow them`);
-      return;
+      const found = isMerge ? await withPullRequest(github, push, options) : push;
+      if (found === undefined)
+        return search.warn("GitHub lists no pull request for a merge yet. Start this workflow again.");
+      yield found;
     }
-
-    const pull = await findMergedPull(github, sha, options);
-    pushes = pull ? 0 : pushes + 1;
-    if (pull?.merged_at) yield { number: pull.number, sha, at: Date.parse(pull.merged_at) };
   }
 }
 
-type LinkedPull = Awaited<ReturnType<typeof readMergedPull>>;
+type Activity = Push & { readonly isMerge: boolean };
+
+const pageSize = 50;
+/** Every scheduled run reads back to the last change of the cluster's files. */
+const maxPages = 10;
+
+/** Yields the branch's log, from the push of this commit back. It is empty if the first page lacks that push. */
+async function* listActivity(github: GitHub, head: Head, options: GitHubCallOptions) {
+  const hasHead = ({ pushes }: Page) => pushes.some(({ sha }) => sha === head.sha);
+  const read = (after?: string) => readActivity(github, head.name, after, options);
+  let page = await awaitVisible(github, read, (first) => hasHead(first) || first.pushes.length === 0, options);
+  if (!hasHead(page)) return;
+
+  yield page.pushes.slice(page.pushes.findIndex(({ sha }) => sha === head.sha));
+  for (let count = 1; page.next !== undefined && count < maxPages; count++) {
+    page = await read(page.next);
+    yield page.pushes;
+  }
+}
+
+interface Page {
+  readonly pushes: readonly Activity[];
+  /** The cursor of the next page. */
+  readonly next: string | undefined;
+}
+
+async function readActivity(
+  github: GitHub,
+  branch: string,
+  after: string | undefined,
+  options: GitHubCallOptions,
+): Promise<Page> {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: pageSize, after });
+  const { data, headers } = await awaitApi(call, "list the default branch's pushes", "contents: read");
+
+  const pushes = data
+    .filter(({ activity_type: type }) => type !== "branch_deletion")
+    .map(({ id, before, after: sha, actor, timestamp, activity_type: type }) => ({
+      id,
+      sha,
+      before: /^0+$/.test(before) ? undefined : before,
+      by: { login: actor?.login ?? "ghost", id: actor?.id ?? 0 },
+      at: Date.parse(timestamp),
+      isMerge: type.endsWith("_merge"),
+    }));
+  const next = /<([^>]+)>; rel="next"/.exec(headers.link ?? "")?.[1];
+  return { pushes, next: URL.parse(next ?? "")?.searchParams.get("after") ?? undefined };
+}
+
+/** Returns a text for each commit that is the same whenever the paths have the same content. */
+async function readContents(
+  github: GitHub,
+  commits: readonly string[],
+  paths: readonly string[],
+  options: GitHubCallOptions,
+): Promise<ReadonlyMap<string, string>> {
+  const fields = commits.flatMap((sha, row) =>
+    paths.map((path, column) => {
+      const expression = JSON.stringify(`${sha}:${path === "." ? "" : path}`);
+      return `c${row}p${column}: object(expression: ${expression}) { oid }`;
+    }),
+  );
+  const answer = await queryRepository<Record<string, { readonly oid: string } | null>>(github, fields, options);
+  if (answer === undefined) throw contentsUnreadable();
+
+  const contentOf = (row: number) => paths.map((_, column) => answer[`c${row}p${column}`]?.oid).join();
+  return new Map(commits.map((sha, row) => [sha, contentOf(row)]));
+}
+
+function contentsUnreadable(): UserError {
+  return failedCall(
+    "Cannot find out what the default branch's pushes have changed",
+    "GitHub's GraphQL API has failed",
+    {
+      code: "github_failed",
+      hint: "The next scheduled run tries again.",
+    },
+  );
+}
+
+/** A merge queue pushes in its own name, so the pull request says who has merged. */
+async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOptions): Promise<Push | undefined> {
+  const find = () => findMergedPull(github, push.sha, options);
+  const number = await awaitVisible(github, find, (found) => found !== undefined, options);
+  if (number === undefined) return undefined;
+
+  const read = () => readPullRequest(github, number, options);
+  const { headSha, headRef, merged } = await awaitVisible(github, read, ({ open }) => !open, options);
+  return merged && { ...push, by: merged.by, pull: { number, headSha, headRef, isAutomatic: merged.isAutomatic } };
+}
 
 /** By commit. A merge is final, but a later read can be older than the one that showed it. */
-const mergedPulls = new WeakMap<GitHub, Map<string, LinkedPull>>();
+const mergedPulls = new WeakMap<GitHub, Map<string, number | undefined>>();
 
 async function findMergedPull(github: GitHub, sha: string, options: GitHubCallOptions) {
-  const known = mergedPulls.get(github) ?? new Map<string, LinkedPull>();
+  const known = mergedPulls.get(github) ?? new Map<string, number | undefined>();
   mergedPulls.set(github, known);
 
-  known.set(sha, known.get(sha) ?? (await readMergedPull(github, sha, options)));
+  known.set(sha, known.get(sha) ?? (await readMergedPull(github, sha, options))?.number);
   return known.get(sha);
 }
 
@@ -91,32 +157,21 @@ async function readMergedPull(github: GitHub, sha: string, options: GitHubCallOp
 const lagPausesMs = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
 
 /**
- * Waits until GitHub links the branch's head to its pull request. Just after a merge, it may not.
+ * Waits until GitHub lists the push of the branch's head, and links a merge to its pull request. At first, it may not.
  *
- * @returns false if the head is a merge, and the link is still missing
+ * @returns false if one of them is still missing
  */
-export async function awaitMergeLink(
-  github: GitHub,
-  { name, sha }: Pick<DefaultBranch, "name" | "sha">,
-  options: Timing,
-) {
-  for (const pauseMs of lagPausesMs) {
-    if (await findMergedPull(github, sha, options)) return true;
+export async function awaitPush(github: GitHub, { name, sha }: Head, options: Timing): Promise<boolean> {
+  const isListed = async () => {
+    const { pushes } = await readActivity(github, name, undefined, options);
+    const push = pushes.find((one) => one.sha === sha);
+    if (push === undefined) return pushes.length === 0;
+    return !push.isMerge || (await findMergedPull(github, sha, options)) !== undefined;
+  };
 
-    // The list of pushes can lag too.
-    const push = await readLastPush(github, name, options);
-    if (push === undefined || (push.sha === sha && !push.isMerge)) return true;
+  for (const pauseMs of lagPausesMs) {
+    if (await isListed()) return true;
     await options.clock.sleep(pauseMs, options.signal);
   }
-  return (await findMergedPull(github, sha, options)) !== undefined;
-}
-
-async function* listCommits(github: GitHub, sha: string, path: string, options: GitHubCallOptions) {
-  const { rest, repo, onceFound } = await openApi(github, options);
-  for (let page = 1; ; page++) {
-    const call = onceFound(() => rest.repos.listCommits({ ...repo, sha, path: path === "." ? undefined : path, page }));
-    const { data, headers } = await awaitApi(call, "list the default branch's commits", "contents: read");
-    yield* data;
-    if (!headers.link?.includes('rel="next"')) return;
-  }
+  return isListed();
 }

@@ -1,3 +1,4 @@
+import type { RestEndpointMethodTypes } from "@octokit/rest";
 import type { Identity } from "../../chatops/permission.ts";
 import { field } from "../../shared/untrusted-json.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
@@ -26,8 +27,12 @@ export async function readPullRequest(
   const { rest, repo, onceFound } = await openApi(github, options);
   const call = onceFound(() => rest.pulls.get({ ...repo, pull_number: number }));
   const { data } = await awaitApi(call, `read pull request ${number}`, "pull-requests: read");
+  return describePullRequest(data);
+}
 
-  const { state, head, base, merged_at: at, merged_by: by } = data;
+/** Reduces GitHub's answer to what commands and merges need. */
+export function describePullRequest(data: RestEndpointMethodTypes["pulls"]["get"]["response"]["data"]): PullRequest {
+  const { number, state, head, base, merged_at: at, merged_by: by } = data;
   const pull = { number, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
   const isMergedIntoDefault = at !== null && base.ref === base.repo.default_branch;
   if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base), fork: isFork(head.repo?.id, base.repo.id) };

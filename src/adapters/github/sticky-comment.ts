@@ -67,6 +67,25 @@ export async function removeStickyComment(
   for (const posted of await listOwnComments(github, target, options)) await remove(github, posted, options);
 }
 
+/**
+ * Takes the key off our comment, so that the next one with that key is a new comment.
+ *
+ * @returns false if there is none
+ */
+export async function retireStickyComment(
+  github: GitHub,
+  target: CommentTarget,
+  edit: (text: string) => string,
+  options: GitHubCallOptions,
+): Promise<boolean> {
+  const comments = await listOwnComments(github, target, options);
+  for (const { id, body } of comments) {
+    const retired = `${commentMarker("retired", 1)}\n${edit(body.replace(/^.*\r?\n/, ""))}`;
+    await awaitApi(update(github, id, retired, options), "update the comment", "issues: write");
+  }
+  return comments.length > 0;
+}
+
 /** Posts a comment. If the response is lost, the comment may exist. Look for it before trying again. */
 async function createOnce(
   github: GitHub,

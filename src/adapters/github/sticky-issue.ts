@@ -1,5 +1,6 @@
-/** Keeps one issue for each lasting problem, such as a cluster's drift. It is open while the problem lasts. */
+/** Keeps one issue for each lasting problem, if it has no dashboard. It is open while the problem lasts. */
 
+import { issueLabel } from "../../shared/issue-label.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import { isAuthor, readIdentity } from "./own-comments.ts";
@@ -10,7 +11,7 @@ export interface StickyIssue {
   readonly title: string;
   /** Markdown; undefined means that the problem is gone. */
   readonly body: string | undefined;
-  /** The comment that closes the issue (default: the one for drift). */
+  /** Says that the problem is gone. */
   readonly farewell?: string;
   /** Names what has happened. An open issue that is about it stays as it is, and any other gets it as a comment too. */
   readonly incident?: string;
@@ -21,9 +22,6 @@ export interface PublishedIssue {
   readonly number?: number;
   readonly url?: string;
 }
-
-/** The issue is found by this label. If you remove it, the next run opens a new issue. */
-export const issueLabel = "talos-chatops";
 
 /** Opens, updates, reopens or closes the issue with this key, so that it is open while there is a `body`. */
 export function publishStickyIssue(
@@ -36,12 +34,12 @@ export function publishStickyIssue(
 
 async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallOptions): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
-  const issue = await findIssue(github, wanted.key, options);
+  const [issue] = await listOwnIssues(github, wanted.key, options);
   const isOpen = issue?.state === "open";
   if (wanted.body === undefined) return isOpen ? close(github, issue.number, wanted, options) : { action: "untouched" };
 
   const markers = [wanted.key, wanted.incident]
-    .flatMap((key) => (key === undefined ? [] : `${marker(key)}\n`))
+    .flatMap((key) => (key === undefined ? [] : `${issueMarker(key)}\n`))
     .join("");
   const text = { title: wanted.title, body: markers + wanted.body };
   if (issue === undefined) {
@@ -62,19 +60,21 @@ async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallO
   return { action: isOpen ? "updated" : "reopened", number, url };
 }
 
-/** Finds our oldest issue with this key. GitHub lists pull requests as issues too. */
-async function findIssue(github: GitHub, key: string, options: GitHubCallOptions) {
+/** Lists our issues with this key, oldest first. GitHub lists pull requests as issues too. */
+export async function listOwnIssues(github: GitHub, key: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
   return (await paginate(rest.issues.listForRepo, { ...repo, labels: issueLabel, state: "all", per_page: 100 }))
     .toSorted((a, b) => a.number - b.number)
-    .find(({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(marker(key)));
+    .filter(
+      ({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(issueMarker(key)),
+    );
 }
 
 async function close(
   github: GitHub,
   number: number,
-  { farewell = "The nodes match the repository again." }: StickyIssue,
+  { farewell = "" }: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);
@@ -84,6 +84,7 @@ async function close(
   return { action: "closed", number, url: data.html_url };
 }
 
-function marker(key: string): string {
+/** Returns the hidden line by which we find an issue again. */
+export function issueMarker(key: string): string {
   return `<!-- talos-chatops issue ${encodeURIComponent(key)} -->`;
 }

@@ -1,7 +1,8 @@
 /** Reads what all commands of an event share: commits, settings and the requester's permissions. */
+
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { connectPeople } from "../../adapters/github/people.ts";
-import { type PullRequest, readPullRequest } from "../../adapters/github/pull-request.ts";
+import { readThread, type Thread } from "../../adapters/github/thread.ts";
 import {
   decideAccess,
   type RequesterAccess,
@@ -16,7 +17,7 @@ import type { BotCommandEvent } from "./command-event.ts";
 export interface BotCommandContext {
   readonly access: RequesterAccess;
   readonly defaultBranch: string;
-  readonly pull: PullRequest;
+  readonly pull: Thread;
   /** From the default branch. An error if they are missing or invalid. */
   readonly settings: Settings | UserError;
   /** By cluster name. */
@@ -31,12 +32,12 @@ export async function readCommandContext(
 ): Promise<BotCommandContext> {
   const [{ name: defaultBranch, sha, isPublic }, pull] = await Promise.all([
     readDefaultBranch(repo.github, repo),
-    readPullRequest(repo.github, pullRequest, repo),
+    readThread(repo.github, pullRequest, repo),
   ]);
 
   const people = connectPeople(repo.github);
   // A fork must not define nodes.
-  const nodesSha = pull.fork || pull.merged ? sha : pull.headSha;
+  const nodesSha = pull.fork || pull.defaultSince ? sha : pull.headSha;
   const [role, settings] = await Promise.all([
     people.role(requester, repo),
     cachedSettings(repo, sha, nodesSha).catch(keepSettingsError),

@@ -2,7 +2,8 @@
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import type { RecentComment } from "../../adapters/github/comments.ts";
-import { findLabeling, type PullRequest, removeLabel } from "../../adapters/github/pull-request.ts";
+import { findLabeling, removeLabel } from "../../adapters/github/pull-request.ts";
+import type { Thread } from "../../adapters/github/thread.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import { parseLabel } from "../../chatops/parse-label.ts";
 import type { ParsedCommand } from "../../chatops/parsed-command.ts";
@@ -25,7 +26,7 @@ export interface BotCommandEvent {
   /** The comment that gets the reactions. */
   readonly commentId?: number;
   /** Compares the event with GitHub's own data. Anyone who knows the webhook secret can forge a payload. */
-  verify(pull: PullRequest, comments: readonly RecentComment[]): "forged" | UserError | undefined;
+  verify(pull: Thread, comments: readonly RecentComment[]): "forged" | UserError | undefined;
 }
 
 export interface EventLine {

@@ -151,7 +151,7 @@ function requirePermission(command: Command, cluster: Cluster, context: BotComma
  */
 function requireSeenCommit(command: Command, { pull, activity }: CommandInput): void {
   // The command then uses the default branch, and the action checks its commit.
-  if (pull.merged) return;
+  if (pull.defaultSince) return;
   if (command.commit && !pull.headSha.startsWith(command.commit)) throw commitDiffers(pull.number, pull.headSha);
   if (riskOf(command) === "read") return;
   if (pull.fork) throw fromFork(pull.number);

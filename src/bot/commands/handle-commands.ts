@@ -1,7 +1,3 @@
-/**
- * Turns an event's commands into requests with runs, and posts one reply. Safe to repeat, also in two processes at
- * once: existing requests are found, and of two duplicates the lower id wins.
- */
 import { LruMap } from "toad-cache";
 import { isOwnComment } from "../../adapters/github/comments.ts";
 import { isLost } from "../../adapters/github/github-error.ts";
@@ -62,7 +58,7 @@ export function createCommandHandler(
       return skip(repo, "ignored", metrics);
     }
 
-    if (!context.pull.open && !context.pull.merged) return skip(repo, "closed", metrics);
+    if (!context.pull.open && !context.pull.defaultSince) return skip(repo, "closed", metrics);
     const configuredAppId = botOf(context)?.appId ?? repo.appId;
     if (configuredAppId !== repo.appId) return skip(repo, "other_app", metrics);
 

@@ -3,6 +3,7 @@
 import * as z from "zod/mini";
 import { type CommandLine, findCommandLines } from "../../chatops/find-command-lines.ts";
 import type { Identity } from "../../chatops/permission.ts";
+import { issueLabel } from "../../shared/issue-label.ts";
 
 export interface CommentPayload {
   readonly kind: "comment";
@@ -45,6 +46,7 @@ const commentEvent = z.object({
   issue: z.object({
     number: id,
     state: z.string(),
+    labels: z.optional(z.array(z.object({ name: z.string() }))),
     pull_request: z.nullish(z.object({ merged_at: z.nullish(z.string()) })),
   }),
   comment: z.object({
@@ -67,14 +69,14 @@ export function readCommentPayload(payload: unknown): CommentPayload | ChangedCo
   if (!result.success) return ignored("unreadable");
 
   const { action, issue, comment, sender } = result.data;
-  if (!issue.pull_request) return ignored("no_pull_request");
+  if (!issue.pull_request && !issue.labels?.some(({ name }) => name === issueLabel)) return ignored("no_pull_request");
 
   const place = { number: issue.number, commentId: comment.id };
   if (action === "edited" || action === "deleted") {
     return { kind: action, ...place, createdAt: comment.created_at };
   }
   if (action !== "created") return ignored("not_for_us");
-  if (issue.state !== "open" && !issue.pull_request.merged_at) return ignored("closed");
+  if (issue.state !== "open" && !issue.pull_request?.merged_at) return ignored("closed");
   if (comment.body.startsWith(botCommentMarker)) return ignored("own_text");
 
   const author = comment.user;

@@ -1,8 +1,8 @@
 /** Handles `/talos approve` and `/talos reject`: checks the decision, records it once, and follows the request. */
 
 import { readLastPush } from "../../adapters/github/commits.ts";
-import type { PullRequest } from "../../adapters/github/pull-request.ts";
 import { createApproval, listApprovals } from "../../adapters/github/request-store.ts";
+import type { Thread } from "../../adapters/github/thread.ts";
 import type { ApprovalRecord } from "../../chatops/approval-record.ts";
 import { authorizeCommand, type Rights } from "../../chatops/authorize-command.ts";
 import type { ApprovalCommand } from "../../chatops/command.ts";
@@ -21,7 +21,7 @@ import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { BotRepository } from "../github/repository.ts";
-import { findRequests } from "../requests/find-requests.ts";
+import { findRequests, pushedHeads } from "../requests/find-requests.ts";
 import type { Follower } from "../requests/follower.ts";
 import { readSnapshot } from "../requests/read-snapshot.ts";
 
@@ -31,7 +31,7 @@ export interface ApprovalComment {
   readonly number: number;
   readonly createdAt: string;
   readonly author: Identity;
-  readonly pull: PullRequest;
+  readonly pull: Thread;
   readonly settings: Settings;
   /** The author's permissions, by cluster name. */
   readonly rights: ReadonlyMap<string, Rights>;
@@ -52,13 +52,9 @@ export async function recordApproval(
   follower: Follower,
   clock: Clock,
 ): Promise<ApprovalAnswer> {
-  const { headRef, headSha } = comment.pull;
-  const [plans, push] = await Promise.all([listPlans(repo, comment, clock), readLastPush(repo.github, headRef, repo)]);
+  const [plans, head] = await Promise.all([listPlans(repo, comment, clock), readHead(repo, comment.pull)]);
   const now = new Date(clock.now()).toISOString();
-  const result = decideApproval(
-    { command, person: comment.author, comment, headSha, lastPushAt: push?.at, now },
-    plans,
-  );
+  const result = decideApproval({ command, person: comment.author, comment, ...head, now }, plans);
 
   for (const { request } of plans) {
     const isExpired = Date.parse(request.record.expiresAt) <= Date.parse(now);
@@ -80,13 +76,26 @@ export async function recordApproval(
   return { kind: "recorded", message: `${record.command} is ${approval.decision}`, hint };
 }
 
-/** Lists the plans on the head commit that wait for a decision or already have one. */
+/** On an issue, the action compares the approved plan with that of the default branch's head. */
+async function readHead(repo: BotRepository, { isIssue, headRef, headSha }: Thread) {
+  return isIssue ? {} : { headSha, lastPushAt: (await readLastPush(repo.github, headRef, repo))?.at };
+}
+
+/** The requests of an issue are on the heads that the default branch had at their time. */
+async function listCommits(repo: BotRepository, { pull, settings, createdAt }: ApprovalComment) {
+  const since = new Date(Date.parse(createdAt) - (settings.bot?.expiresSeconds ?? 0) * 1000).toISOString();
+  return [...new Set([pull.headSha, ...(pull.isIssue ? await pushedHeads(repo, pull, since) : [])])];
+}
+
+/** Lists the plans that wait for a decision or already have one. */
 async function listPlans(repo: BotRepository, comment: ApprovalComment, clock: Clock) {
-  const { headSha: sha, number } = comment.pull;
-  const [requests, approvals] = await Promise.all([
-    findRequests(repo, [sha]),
-    listApprovals(repo.github, { sha, appId: repo.appId }, repo),
+  const { number } = comment.pull;
+  const shas = await listCommits(repo, comment);
+  const [requests, ...lists] = await Promise.all([
+    findRequests(repo, shas),
+    ...shas.map((sha) => listApprovals(repo.github, { sha, appId: repo.appId }, repo)),
   ]);
+  const approvals = lists.flat();
 
   const plans: (WaitingRequest & { readonly request: BotRequest })[] = [];
   // Another pull request can have the same head. The approver hasn't seen its plans.

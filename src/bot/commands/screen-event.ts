@@ -2,7 +2,7 @@
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { listRecentComments, type RecentComment } from "../../adapters/github/comments.ts";
-import type { PullRequest } from "../../adapters/github/pull-request.ts";
+import type { Thread } from "../../adapters/github/thread.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { notAllowedAnything, retryHint } from "../../chatops/refusals.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
@@ -30,7 +30,7 @@ const maxAgeMinutes = 15;
 /** Reads a pull request's recent comments, its pushes since the event, and the requests on those commits. */
 export async function readActivity(
   repo: BotRepository,
-  pull: PullRequest,
+  pull: Thread,
   { requestedAt, commentId }: Pick<BotCommandEvent, "requestedAt" | "commentId">,
 ): Promise<PullRequestActivity> {
   const since = new Date(windowStart(requestedAt)).toISOString().replace(".000Z", "Z");
@@ -45,7 +45,7 @@ export async function readActivity(
 
   const shas = [pull.headSha, ...heads];
   // After a merge, the branch can be deleted or used again without changing the pull request.
-  const pushedSince = heads.length > 0 && !pull.merged;
+  const pushedSince = heads.length > 0 && !pull.defaultSince;
   return { comments, pushedSince, shas, requests: await findRequests(repo, shas) };
 }
 

@@ -1,7 +1,7 @@
 import { LruMap } from "toad-cache";
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { type ReadComment, readComment } from "../../adapters/github/comments.ts";
-import { readPullRequest } from "../../adapters/github/pull-request.ts";
+import { readThread } from "../../adapters/github/thread.ts";
 import { cancelRun, isPlanJob, listJobs } from "../../adapters/github/workflow-run.ts";
 import type { BotRequest } from "../../chatops/request-record.ts";
 import type { BotRepository } from "../github/repository.ts";
@@ -27,7 +27,7 @@ export function createEditHandler(
     const read = () => readComment(repo.github, commentId, repo);
     if (!hasChanged(await awaitVisible(repo.github, read, hasChanged, repo))) return;
 
-    const pull = await readPullRequest(repo.github, number, repo);
+    const pull = await readThread(repo.github, number, repo);
     const earlierHeads = await pushedHeads(repo, pull, createdAt);
     const requests = await findRequests(repo, [pull.headSha, ...earlierHeads]);
 

@@ -1,6 +1,6 @@
 import { readHeadsSince } from "../../adapters/github/commits.ts";
-import type { PullRequest } from "../../adapters/github/pull-request.ts";
 import { listRequests } from "../../adapters/github/request-store.ts";
+import type { Thread } from "../../adapters/github/thread.ts";
 import type { BotRequest, RequestOrigin } from "../../chatops/request-record.ts";
 import type { BotRepository } from "../github/repository.ts";
 
@@ -43,7 +43,7 @@ export async function findRequests(
  *
  * A request stays on the commit where it was created, so after a push the earlier heads have to be searched too.
  */
-export async function pushedHeads(repo: BotRepository, pull: PullRequest, since: string): Promise<readonly string[]> {
+export async function pushedHeads(repo: BotRepository, pull: Thread, since: string): Promise<readonly string[]> {
   // The App can't read the activity of a fork.
   return pull.fork ? [] : readHeadsSince(repo.github, { branch: pull.headRef, since }, repo);
 }

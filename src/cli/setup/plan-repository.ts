@@ -1,8 +1,9 @@
 /** The repository settings that commands need. What the token can't read becomes a step for the user. */
+
 import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
 import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
-import { issueLabel } from "../../adapters/github/sticky-issue.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
+import { issueLabel } from "../../shared/issue-label.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { planEnvironments } from "./plan-environments.ts";

@@ -138,6 +138,7 @@ export interface Cluster {
   readonly notifications?: readonly NotificationTarget[];
   readonly approvals: Approvals;
   readonly onMerge: "plan" | "ask" | "sync";
+  readonly dashboard: boolean;
   /** The names of the clusters that get a merge first. */
   readonly after?: readonly string[];
   readonly soakSeconds?: number;

@@ -500,6 +500,7 @@ const cluster = z.strictObject({
   snapshots: optional(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
   bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
   operations: optional(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
+  dashboard: optional(z.boolean(), "Keep an issue that shows the cluster, and takes commands (default: true)."),
   acceptDowntime: optional(
     z.boolean(),
     "Let sync take down the only control plane node without --accept-downtime (default: false).",

@@ -17,6 +17,8 @@ export interface WindowOpening {
   readonly opensAt: number;
   /** `Sat 2026-03-28 02:00 Europe/Berlin` */
   readonly text: string;
+  /** The window's time zone. */
+  readonly timezone: string;
 }
 
 const minuteMs = 60_000;
@@ -51,7 +53,7 @@ export function isTimezone(name: string): boolean {
 function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
   for (let minute = Math.floor(now / minuteMs); ; ) {
     const clock = wallClock(minute * minuteMs, window.timezone);
-    if (contains(window, clock)) return { opensAt: minute * minuteMs, text: clock.text };
+    if (contains(window, clock)) return { opensAt: minute * minuteMs, text: clock.text, timezone: window.timezone };
     minute += Math.min(30 - (minute % 30), minutesUntil(clock.time, window.from));
   }
 }

@@ -183,6 +183,7 @@ async function completeCluster(
     notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
+    dashboard: raw.dashboard ?? true,
     after: typeof after === "string" ? [after] : after,
     soakSeconds: durationSeconds(soak ?? ""),
     permissions: toPermissions(raw.permissions),

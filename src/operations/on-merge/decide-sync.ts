@@ -1,4 +1,4 @@
-/** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no merge. */
+/** Decides what a run does for one cluster. It reads everything anew and no event, so a lost run loses no push. */
 
 import { isWindowOpen } from "../../desired/cluster/windows.ts";
 import { isAbsence } from "../../health/absent-workers.ts";
@@ -18,18 +18,19 @@ import {
   wasCordoned,
 } from "../state/operation-record.ts";
 import { findHold } from "./find-hold.ts";
+import { findPush, isFor, recipientOf } from "./find-push.ts";
 import type { MergeNotice } from "./merge-notice.ts";
-import type { Merge, OnMergeContext } from "./merge-ports.ts";
+import type { OnMergeContext, Push, Recipient } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 import { findEnd, findOutcome, findWithdrawal, isAborted, rulesOf, type SyncContext } from "./read-approval.ts";
 import { openSigner } from "./signatures.ts";
-import { findMerge, verifyMerge } from "./verify-merge.ts";
+import { verifyPushes } from "./verify-pushes.ts";
 
 export type SyncDecision =
   | { readonly kind: "idle"; readonly reason: string }
   | {
       readonly kind: "notify";
-      readonly pull: Pick<Merge, "number" | "by">;
+      readonly to: Recipient;
       readonly notice: MergeNotice;
       readonly plan?: OperationPlan;
     }
@@ -49,14 +50,14 @@ export interface ApprovedSync {
 }
 
 /**
- * Decides whether to start or resume a sync, notify a pull request, or do nothing. Read-only.
+ * Decides whether to start or resume a sync, notify a person, or do nothing. Read-only.
  *
- * @param merge the latest merge, unless it has an outcome
+ * @param push the latest push, unless it has an outcome
  */
-export async function decideSync(merge: Merge | undefined, context: OnMergeContext): Promise<SyncDecision> {
+export async function decideSync(push: Push | undefined, context: OnMergeContext): Promise<SyncDecision> {
   const state = await context.lock.read(context).catch(keepUnreachable);
-  if (state instanceof UserError) return decideRepair(merge, state, context);
-  if (state.kind === "person") return wait(merge, `${state.holder.name} has locked the cluster`);
+  if (state instanceof UserError) return decideRepair(push, state, context);
+  if (state.kind === "person") return wait(push, `${state.holder.name} has locked the cluster`);
   if (state.kind === "operation" && !state.expired) {
     return wait(undefined, `${state.holder.name} is running an operation`);
   }
@@ -67,78 +68,75 @@ export async function decideSync(merge: Merge | undefined, context: OnMergeConte
 
   const { handled } = await context.lock.readMerges(context);
   const { record: journal, abortedAt, badChanges } = state;
-  return decideUnlocked(merge, { ...context, handled, journal, abortedAt, badChanges });
+  return decideUnlocked(push, { ...context, handled, journal, abortedAt, badChanges });
 }
 
-/** Decides for a cluster that nobody holds. An unfinished sync comes before a new merge. */
-async function decideUnlocked(merge: Merge | undefined, context: SyncContext): Promise<SyncDecision> {
+/** Decides for a cluster that nobody holds. An unfinished sync comes before a new push. */
+async function decideUnlocked(push: Push | undefined, context: SyncContext): Promise<SyncDecision> {
   const { journal } = context;
-  const own = isScheduled(journal) && journal?.approval?.pullRequest === merge?.number ? journal : undefined;
+  const own = push && isScheduled(journal) && isFor(journal?.approval, push) ? journal : undefined;
   const carriers = listCarriers(context.badChanges?.filter(({ operation }) => operation === own?.id) ?? []);
   const nodes = own ? statesIn(own, carriers) : [];
-  if (merge && isAborted(merge.at, context)) {
-    return { kind: "notify", pull: merge, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
+  if (push && isAborted(push.at, context)) {
+    return { kind: "notify", to: push, notice: { kind: "cancelled", reason: "It was aborted", nodes } };
   }
 
   // Its run was cancelled or killed before it could report.
-  if (merge && own && isStopped(own)) {
-    return { kind: "notify", pull: merge, notice: { kind: own.state, nodes } };
+  if (push && own && isStopped(own)) {
+    return { kind: "notify", to: push, notice: { kind: own.state, nodes } };
   }
 
   if (journal?.approval && isScheduled(journal) && !isStopped(journal)) {
-    return decideResumable({ ...journal, approval: journal.approval }, merge, context);
+    return decideResumable({ ...journal, approval: journal.approval }, push, context);
   }
-  if (merge === undefined) return wait(undefined, "No merge is waiting");
-  return (await waitForOthers(merge, context)) ?? decideMerge(merge, await planSync(context), context);
+  if (push === undefined) return wait(undefined, "No push or merge is waiting");
+  return (await waitForOthers(push, context)) ?? decidePush(push, await planSync(context), context);
 }
 
 /** Decides for a cluster with an unfinished sync. A plan reads every secret and node, so the reasons to wait come first. */
 async function decideResumable(
   journal: SignedJournal,
-  merge: Merge | undefined,
+  push: Push | undefined,
   context: SyncContext,
 ): Promise<SyncDecision> {
   const { approval } = journal;
-  const hasNewerMerge = merge !== undefined && merge.number !== approval.pullRequest;
+  const hasNewerPush = push !== undefined && !isFor(approval, push);
   const hasEnded = findEnd(approval.at, context) !== undefined;
-  if (waitsForWindow(journal, context) && !hasNewerMerge && !hasEnded) return resume(journal, undefined, context);
+  if (waitsForWindow(journal, context) && !hasNewerPush && !hasEnded) return resume(journal, undefined, context);
 
   // `after` doesn't overrule a person's approval.
   const followsOrder = approval.kind === "merge";
   const hold = followsOrder ? await findHold(context) : undefined;
   const mustFinishNode = journal.state === "running" && hasCordon(journal);
-  if (hold !== undefined && !mustFinishNode) return waitFor(hold, merge);
+  if (hold !== undefined && !mustFinishNode) return waitFor(hold, push);
 
   const plan = await planSync(context);
-  const decision = await decideUnfinished(journal, merge, plan, context);
+  const decision = await decideUnfinished(journal, push, plan, context);
   if (decision?.kind === "execute") {
     const conflict = plan.findings.find(isUpgraderConflict)?.message;
-    if (conflict !== undefined && !mustFinishNode) return blockResume(approval, merge, plan);
+    if (conflict !== undefined && !mustFinishNode) return blockResume(approval, push, plan);
     return { ...decision, sync: { ...decision.sync, hold: hold ?? conflict } };
   }
   if (decision !== undefined) return decision;
-  if (merge === undefined) return wait(undefined, "No approved sync is waiting");
+  if (push === undefined) return wait(undefined, "No approved sync is waiting");
 
-  const mergeHold = followsOrder ? hold : await findHold(context);
-  return mergeHold === undefined ? decideMerge(merge, plan, context) : waitFor(mergeHold, merge);
+  const pushHold = followsOrder ? hold : await findHold(context);
+  return pushHold === undefined ? decidePush(push, plan, context) : waitFor(pushHold, push);
 }
 
-/** Leaves an unfinished sync to a later run, and shows its pull request the plan's errors. */
-function blockResume(approval: JournalApproval, merge: Merge | undefined, plan: OperationPlan): SyncDecision {
-  const { pullRequest: number, requester: by } = approval;
-  const pull = merge ?? (number === undefined ? undefined : { number, by });
-  if (pull === undefined) return wait(undefined, "Another tool also upgrades the nodes");
-  return { kind: "notify", pull, notice: { kind: "blocked" }, plan };
+/** Leaves an unfinished sync to a later run, and shows the plan's errors. */
+function blockResume(approval: JournalApproval, push: Push | undefined, plan: OperationPlan): SyncDecision {
+  return { kind: "notify", to: push ?? recipientOf(approval), notice: { kind: "blocked" }, plan };
 }
 
 /** Decides to wait if a cluster under `after` hasn't passed this commit. */
-async function waitForOthers(pull: Merge, context: OnMergeContext): Promise<SyncDecision | undefined> {
+async function waitForOthers(push: Push, context: OnMergeContext): Promise<SyncDecision | undefined> {
   const hold = await findHold(context);
-  return hold === undefined ? undefined : waitFor(hold, pull);
+  return hold === undefined ? undefined : waitFor(hold, push);
 }
 
-function waitFor(reason: string, pull: Merge | undefined): SyncDecision {
-  return pull ? { kind: "notify", pull, notice: { kind: "held", reason } } : { kind: "idle", reason };
+function waitFor(reason: string, push: Push | undefined): SyncDecision {
+  return push ? { kind: "notify", to: push, notice: { kind: "held", reason } } : { kind: "idle", reason };
 }
 
 /** Returns the error if it says that the Kubernetes API is down, and throws any other. */
@@ -147,18 +145,18 @@ export function keepUnreachable(error: unknown): UserError {
   throw error;
 }
 
-/** An older merge may be waiting for a person's lock, which can't be read during an outage. */
+/** An older push may be waiting for a person's lock, which can't be read during an outage. */
 const maxRepairAgeMs = 3_600_000;
 
 /**
  * Decides while the Kubernetes API is down.
  *
- * Without the lock and the journal, only a new merge that repairs the Kubernetes API can start.
+ * Without the lock and the journal, only a new push that repairs the Kubernetes API can start.
  */
-async function decideRepair(merge: Merge | undefined, unreachable: UserError, context: OnMergeContext) {
-  if (merge === undefined || context.ports.clock.now() - merge.at > maxRepairAgeMs) throw unreachable;
+async function decideRepair(push: Push | undefined, unreachable: UserError, context: OnMergeContext) {
+  if (push === undefined || context.ports.clock.now() - push.at > maxRepairAgeMs) throw unreachable;
 
-  const waiting = await waitForOthers(merge, context);
+  const waiting = await waitForOthers(push, context);
   if (waiting) return waiting;
 
   const plan = await planSync(context);
@@ -166,7 +164,7 @@ async function decideRepair(merge: Merge | undefined, unreachable: UserError, co
     ({ code, severity }) => code === "lock_unavailable" && severity === "warning",
   );
   if (!startsWithoutLock) throw unreachable;
-  return decideMerge(merge, plan, context);
+  return decidePush(push, plan, context);
 }
 
 type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
@@ -174,22 +172,22 @@ type SignedJournal = OperationRecord & { readonly approval: JournalApproval };
 /**
  * Decides what happens to a sync that was approved, but hasn't finished.
  *
- * @returns undefined if the operation can't be resumed, so that the merge decides
+ * @returns undefined if the operation can't be resumed, so that the push decides
  */
 async function decideUnfinished(
   journal: SignedJournal,
-  merge: Merge | undefined,
+  push: Push | undefined,
   plan: OperationPlan,
   context: SyncContext,
 ): Promise<SyncDecision | undefined> {
-  const { kind, pullRequest: number, requester: by } = journal.approval;
-  const isForThisMerge = merge !== undefined && merge.number === number;
+  const { kind, pullRequest: number } = journal.approval;
+  const isForThisPush = push !== undefined && isFor(journal.approval, push);
 
   const head = kind === "command" ? await context.history.readHead(number) : context.sha;
   const obstacle =
     head === undefined ? "The pull request was closed" : await verifyResume(journal, head, plan, context);
-  const newerMerge = isForThisMerge ? undefined : merge;
-  if (obstacle === undefined) return resume(journal, newerMerge, context);
+  const newerPush = isForThisPush ? undefined : push;
+  if (obstacle === undefined) return resume(journal, newerPush, context);
 
   // After a kill, the current node is finished first. The operation then pauses for the newer commit.
   const { state, revision: sha } = journal;
@@ -198,8 +196,8 @@ async function decideUnfinished(
     if (!obstacleAtItsCommit) return resume(journal, undefined, { ...context, sha });
   }
 
-  if (merge !== undefined || kind === "merge" || number === undefined) return undefined;
-  return { kind: "notify", pull: { number, by }, notice: { kind: "outdated", reason: obstacle } };
+  if (push !== undefined || kind === "merge") return undefined;
+  return { kind: "notify", to: recipientOf(journal.approval), notice: { kind: "outdated", reason: obstacle } };
 }
 
 /**
@@ -209,11 +207,9 @@ async function decideUnfinished(
  */
 async function verifyResume(journal: SignedJournal, sha: string, latest: OperationPlan, context: SyncContext) {
   const { approval, command } = journal;
-  const merge = approval.kind === "merge" ? await findMerge(approval.pullRequest, context) : undefined;
+  const push = approval.kind === "merge" ? await findPush(approval, context) : undefined;
   const ended =
-    findEnd(approval.at, context) ??
-    findWithdrawal(approval, context) ??
-    (merge && (await findOutcome(merge, context)));
+    findEnd(approval.at, context) ?? findWithdrawal(approval, context) ?? (push && (await findOutcome(push, context)));
   if (ended !== undefined) return ended;
 
   const isPlannedAlready = sha === context.sha && command === "sync";
@@ -235,9 +231,9 @@ async function verifyResume(journal: SignedJournal, sha: string, latest: Operati
 /**
  * Decides to resume the operation, unless it still waits for a maintenance window.
  *
- * @param newer a merge that has to wait for the operation
+ * @param newer a push that has to wait for the operation
  */
-function resume(journal: SignedJournal, newer: Merge | undefined, context: OnMergeContext): SyncDecision {
+function resume(journal: SignedJournal, newer: Push | undefined, context: OnMergeContext): SyncDecision {
   const { id, approval: origin, command, revision: sha, digest } = journal;
   if (waitsForWindow(journal, context)) return wait(newer, `Operation ${id} waits for the next maintenance window`);
   return { kind: "execute", sync: { origin, command, sha, validAt: context.sha, digest, resumes: id } };
@@ -247,10 +243,10 @@ function waitsForWindow({ pausedFor }: OperationRecord, { cluster, ports }: OnMe
   return pausedFor === "outside_window" && !isWindowOpen(cluster.windows, ports.clock.now());
 }
 
-/** Decides whether a merge starts its sync, is blocked, has nothing to do, or needs a separate approval. */
-async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncContext): Promise<SyncDecision> {
+/** Decides whether a push starts its sync, is blocked, has nothing to do, or needs a separate approval. */
+async function decidePush(push: Push, plan: OperationPlan, context: SyncContext): Promise<SyncDecision> {
   const { journal } = context;
-  const notify = (notice: MergeNotice) => ({ kind: "notify", pull: merge, notice, plan }) as const;
+  const notify = (notice: MergeNotice) => ({ kind: "notify", to: push, notice, plan }) as const;
 
   const errors = errorsOf(plan.findings);
   if (errors.some(({ consent }) => consent)) return notify({ kind: "blocked", needsConsent: true });
@@ -263,14 +259,15 @@ async function decideMerge(merge: Merge, plan: OperationPlan, context: SyncConte
     return notify(absent.length === 0 ? { kind: "unchanged" } : { kind: "partial", findings: absent });
   }
 
-  const people = await verifyMerge(merge, plan, context);
+  const people = await verifyPushes(push, plan, context);
   if (typeof people === "string") return notify({ kind: "asked", reason: people });
 
   const { cluster, sha } = context;
   const origin: JournalApproval = {
     kind: "merge",
-    at: merge.at,
-    pullRequest: merge.number,
+    at: push.at,
+    push: push.id,
+    pullRequest: push.pull?.number,
     requester: people.requester,
     approvedBy: [people.approver.login],
     rules: rulesOf(cluster),
@@ -282,7 +279,7 @@ function hasCordon({ nodes }: OperationRecord): boolean {
   return nodes.some(wasCordoned);
 }
 
-function wait(pull: Merge | undefined, reason: string): SyncDecision {
-  if (pull === undefined) return { kind: "idle", reason };
-  return { kind: "notify", pull, notice: { kind: "waiting", reason } };
+function wait(push: Push | undefined, reason: string): SyncDecision {
+  if (push === undefined) return { kind: "idle", reason };
+  return { kind: "notify", to: push, notice: { kind: "waiting", reason } };
 }

@@ -1,50 +1,63 @@
-/** Decides who stands behind a merge. A merge needs the same people as a `/talos sync` would. */
+/** Decides who stands behind a push. It needs the same people as a `/talos sync` would. */
 
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { recordedCommand } from "../continue-operation.ts";
-import type { Branch, Merge } from "./merge-ports.ts";
+import type { Branch, MergedPull, Push } from "./merge-ports.ts";
 
-export interface MergePeople {
+export interface People {
   /** Has permission for `sync`. */
   readonly requester: Identity;
   readonly approver: Identity;
 }
 
 /**
- * Finds the requester and the approver among the people who have merged or reviewed the pull request's last commit.
+ * Finds the requester and the approver among the people who have pushed, merged, or reviewed the last commit.
  *
  * @param plannedAt when that commit got its plan. An earlier review may have been for another base branch.
- * @returns the people, or why the merge isn't an approval
+ * @returns the people, or why the push isn't an approval
  */
-export async function findApprover(merge: Merge, plannedAt: number, branch: Branch): Promise<MergePeople | string> {
+export async function findApprover(push: Push, plannedAt: number, branch: Branch): Promise<People | string> {
   const { cluster, history } = branch;
-  const reviews = (await history.listReviews(merge)).filter(({ at }) => plannedAt <= at && at <= merge.at);
-  const reviewers = reviews.map(({ by }) => by);
+  const { by, pull } = push;
+  const reviews = pull === undefined ? [] : await history.listReviews(pull);
+  const reviewers = reviews.filter(({ at }) => plannedAt <= at && at <= push.at).map((review) => review.by);
   const maySync = (person: Identity) => history.mayRun(person, recordedCommand({ command: "sync" }));
 
-  const permitted = await keep([merge.by, ...reviewers], maySync);
+  const permitted = await keep([by, ...reviewers], maySync);
   const [requester] = permitted;
-  if (requester === undefined) return `${merge.by.login} has no permission to run sync`;
+  if (requester === undefined) return `${by.login} has no permission to run sync`;
   if (cluster.approvals.change === "none") return { requester, approver: requester };
+  if (pull === undefined) return unreviewed;
 
+  const consenting = pull.isAutomatic ? reviewers : [by, ...reviewers];
+  const approver = await findReviewer(pull, { consenting, permitted }, branch);
+  return typeof approver === "string" ? approver : { requester, approver };
+}
+
+export const unreviewed = "It was pushed without a pull request, so no reviewer has seen a plan";
+
+async function findReviewer(
+  pull: MergedPull,
+  { consenting, permitted }: Readonly<Record<"consenting" | "permitted", readonly Identity[]>>,
+  { cluster, history }: Branch,
+): Promise<Identity | string> {
   const approvers =
     cluster.approvals.change === "comment"
       ? { includes: async (person: Identity) => permitted.includes(person), preventsSelfReview: true }
       : await history.readReviewers();
   if (approvers === undefined) return "The cluster has no environment with reviewers";
 
-  const consenting = merge.isAutomatic ? reviewers : [merge.by, ...reviewers];
   const candidates = await keep(consenting, approvers.includes);
   if (candidates.length === 0)
     return `No ${nameApprover(cluster)} has approved or merged the last commit after its plan`;
 
   const isSeconded = ({ id }: Identity) => consenting.some((other) => other.id !== id && permitted.includes(other));
   const isIndependent = async (person: Identity) =>
-    !approvers.preventsSelfReview || !(await history.mayHavePushed(person, merge));
+    !approvers.preventsSelfReview || !(await history.mayHavePushed(person, pull));
   const independent = await keep(candidates, isIndependent);
   const approver = independent[0] ?? candidates.find(isSeconded);
-  if (approver) return { requester, approver };
+  if (approver) return approver;
   return `${candidates[0]?.login} may have pushed to the branch, so a second person had to approve or merge it too`;
 }
 

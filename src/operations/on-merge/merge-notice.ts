@@ -2,7 +2,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { Problem } from "../../shared/errors.ts";
 import type { NodeState } from "../state/operation.ts";
 
-/** What became of a merge. The merged pull request is told. */
+/** What became of a push or a merge. */
 export type MergeNotice =
   | { readonly kind: "unchanged" | "succeeded" }
   | { readonly kind: "not-active"; readonly changes: readonly Problem[] }
@@ -10,7 +10,7 @@ export type MergeNotice =
   | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
   | { readonly kind: "blocked"; readonly needsConsent?: boolean }
   | { readonly kind: "waiting" | "held" | "asked" | "outdated"; readonly reason: string }
-  | { readonly kind: "superseded"; readonly by: number }
+  | { readonly kind: "superseded" /** The name of the later push. */; readonly by: string }
   | {
       readonly kind: "failed" | "cancelled";
       readonly reason?: string;

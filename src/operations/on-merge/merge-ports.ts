@@ -8,19 +8,33 @@ import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import type { MergeNotice } from "./merge-notice.ts";
 
-/** A pull request that was merged into the default branch. */
-export interface Merge {
+/** One move of the default branch. A merge is a push with a pull request. */
+export interface Push {
+  /** GitHub's id. A force push can bring the same commit a second time. */
+  readonly id: number;
+  /** The head of the branch after it. */
+  readonly sha: string;
+  /** Undefined if it has created the branch. */
+  readonly before: string | undefined;
+  readonly by: Identity;
+  /** Unix milliseconds. */
+  readonly at: number;
+  readonly pull?: MergedPull;
+}
+
+export interface MergedPull {
   readonly number: number;
   /** Its last commit before the merge. */
   readonly headSha: string;
   readonly headRef: string;
-  /** A commit on the default branch that contains it. */
-  readonly sha: string;
-  readonly by: Identity;
-  /** `by` has only turned on auto-merge, and may never have seen the last commit. */
+  /** The person has only turned on auto-merge, and may never have seen the last commit. */
   readonly isAutomatic?: boolean;
-  /** Unix milliseconds. */
-  readonly at: number;
+}
+
+/** Whom to tell about a sync, and where. Without a pull request, that is the cluster's dashboard. */
+export interface Recipient extends Partial<Pick<Push, "id" | "sha">> {
+  readonly by: Identity;
+  readonly pull?: Pick<MergedPull, "number">;
 }
 
 /** `waiting`: only workers that are off are left. `outage`: the Kubernetes API was down, which interrupts a soak. */
@@ -52,25 +66,27 @@ export interface Reviewers {
   includes(person: Identity): Promise<boolean>;
 }
 
-/** The merges that changed one cluster's files. Times are Unix milliseconds. */
+/** The pushes that changed one cluster's files. Times are Unix milliseconds. */
 export interface MergeHistory {
   /** Newest first, from this commit back. */
-  list(sha: string): AsyncIterable<Merge>;
-  /** False if it was merged before `onMerge` was turned on. */
-  expectsSync(merge: Merge): Promise<boolean>;
-  /** Adds a check run to the merged commit. */
-  showOutcome(merge: Merge, outcome: MergeOutcome): Promise<void>;
+  list(sha: string): AsyncIterable<Push>;
+  /** The cluster as the settings of a commit have it. Undefined if they lack it, or are invalid. */
+  clusterAt(sha: string): Promise<Cluster | undefined>;
+  /** Adds a check run to the commit. */
+  showOutcome(push: Push, outcome: MergeOutcome): Promise<void>;
   /**
    * Lists those check runs. They are all that is known while the Kubernetes API is down.
    * Any writer can add one, so they may only ever hold a sync back.
+   *
+   * @param sha from `checkedSha`
    */
-  listOutcomes(merge: Pick<Merge, "headSha">): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
+  listOutcomes(sha: string): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
   /** The summaries of the plans' check runs on the last commit. A real one ends with a receipt. */
-  listPlans(merge: Merge): Promise<readonly string[]>;
+  listPlans(pull: MergedPull): Promise<readonly string[]>;
   /** The reviews that approve the last commit. */
-  listReviews(merge: Merge): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
+  listReviews(pull: MergedPull): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
   /** False only if GitHub names another person or an App for each push to the branch. Its author says nothing. */
-  mayHavePushed(person: Identity, merge: Merge): Promise<boolean>;
+  mayHavePushed(person: Identity, pull: MergedPull): Promise<boolean>;
   /** Undefined if the environment is missing. */
   readReviewers(): Promise<Reviewers | undefined>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
@@ -80,8 +96,11 @@ export interface MergeHistory {
   readSettings(sha: string): Promise<string | undefined>;
   mayRun(person: Identity, command: Command): Promise<boolean>;
   /** Posting the same notice again changes nothing. */
-  notify(pull: Pick<Merge, "number" | "by">, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
+  notify(recipient: Recipient, notice: MergeNotice, plan?: OperationPlan): Promise<void>;
 }
+
+/** Returns the commit that shows a push's outcome. A pull request shows only the checks of its own commits. */
+export const checkedSha = ({ sha, pull }: Push): string => pull?.headSha ?? sha;
 
 /** A cluster and the default branch at one commit. */
 export interface Branch {

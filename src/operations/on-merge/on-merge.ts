@@ -1,4 +1,4 @@
-/** The on-merge journey: finds the sync that is approved and due, and tells the merged pull requests what happened. */
+/** The on-merge journey: finds the sync that is approved and due, and tells people what happened. */
 
 import { isDeepStrictEqual } from "node:util";
 import { isAbsence } from "../../health/absent-workers.ts";
@@ -8,13 +8,18 @@ import { type HandledMerges, isAfter, isOpen, withOutcome } from "../state/merge
 import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, keepUnreachable, type SyncDecision } from "./decide-sync.ts";
+import { findLatestPush, findPush, isFor, nameOf, recipientOf } from "./find-push.ts";
 import type { MergeNotice } from "./merge-notice.ts";
-import type { Branch, Merge, MergeOutcome, OnMergeContext, StoredBranch } from "./merge-ports.ts";
+import {
+  type Branch,
+  checkedSha,
+  type MergeOutcome,
+  type OnMergeContext,
+  type Push,
+  type StoredBranch,
+} from "./merge-ports.ts";
 import { approvalMs, isAborted } from "./read-approval.ts";
 import { withDesired } from "./signatures.ts";
-import { findLatestMerge, findMerge } from "./verify-merge.ts";
-
-export { type Branch, findLatestMerge };
 
 const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   asked: "asked",
@@ -27,28 +32,28 @@ const outcomes: Partial<Record<MergeNotice["kind"], MergeOutcome>> = {
   unchanged: "succeeded",
 };
 
-/** Decides what the latest merge or an unfinished sync needs, and tells the pull requests. */
+/** Decides what the latest push or an unfinished sync needs, and tells people. */
 export async function followMerges(context: OnMergeContext): Promise<SyncDecision> {
   const { history } = context;
-  const merge = await findOpenMerge(context);
-  const decision = await decideSync(merge, context).catch(async (thrown: unknown) => {
+  const push = await findOpenPush(context);
+  const decision = await decideSync(push, context).catch(async (thrown: unknown) => {
     const error = context.redactError?.(thrown) ?? thrown;
-    if (merge && error instanceof UserError) await history.notify(merge, { kind: "waiting", reason: error.message });
+    if (push && error instanceof UserError) await history.notify(push, { kind: "waiting", reason: error.message });
     throw error;
   });
 
   if (decision.kind === "notify") {
-    const { pull, notice, plan } = decision;
-    if (merge) await report(merge, notice, context, plan);
-    else await history.notify(pull, notice, plan);
+    const { to, notice, plan } = decision;
+    if (push) await report(push, notice, context, plan);
+    else await history.notify(to, notice, plan);
   }
-  if (decision.kind === "execute" && merge && !decision.sync.resumes) await supersedeEarlier(merge, context);
+  if (decision.kind === "execute" && push && !decision.sync.resumes) await supersedeEarlier(push, context);
   return decision;
 }
 
 /** Finds the sync that is approved and due, for the job that executes it. It posts nothing. */
 export async function findApprovedSync(context: OnMergeContext): Promise<ApprovedSync | undefined> {
-  const decision = await decideSync(await findOpenMerge(context), context);
+  const decision = await decideSync(await findOpenPush(context), context);
   return decision.kind === "execute" ? decision.sync : undefined;
 }
 
@@ -79,7 +84,7 @@ export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: 
 }
 
 /**
- * Returns a reason to pause if a newer pull request was merged, or the default branch can't be read.
+ * Returns a reason to pause if a newer push has changed the cluster's files, or the default branch can't be read.
  *
  * It is for a sync of the default branch that a command started. Other commits don't pause it: no run may follow for a
  * while.
@@ -90,9 +95,9 @@ export async function reasonToYield(branch: Branch): Promise<Reason | undefined>
     const sha = (await branch.history.readHead()) ?? branch.sha;
     if (sha === branch.sha) return undefined;
 
-    const merge = await findLatestMerge({ ...branch, sha });
-    if (merge === undefined || merge.number === (await findLatestMerge(branch))?.number) return undefined;
-    return { code: "superseded", message: `Pull request ${merge.number} was merged in the meantime`, hint };
+    const push = await findLatestPush({ ...branch, sha });
+    if (push === undefined || push.id === (await findLatestPush(branch))?.id) return undefined;
+    return { code: "superseded", message: `The default branch has got ${nameOf(push)} in the meantime`, hint };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { code: "superseded", message: "Cannot read the default branch", hint: "Run `continue`." };
@@ -111,22 +116,22 @@ type SyncEnd = Pick<OperationProgress, "state" | "nodes"> &
  */
 export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: StoredBranch): Promise<boolean> {
   const { history } = branch;
-  const { kind, pullRequest: number, requester: by } = sync.origin;
+  const { origin } = sync;
   const notice = noticeOf(sync, end);
-  if (notice && number !== undefined) {
-    const merge = kind === "command" ? undefined : await findMerge(number, branch);
-    if (merge) await report(merge, notice, branch);
-    else await history.notify({ number, by }, notice);
+  if (notice) {
+    const push = await findPush(origin, branch);
+    if (push) await report(push, notice, branch);
+    else await history.notify(recipientOf(origin), notice);
   }
 
   const sha = (await history.readHead()) ?? branch.sha;
-  const open = await findOpenMerge({ ...branch, sha });
-  // A newer merge may be the revert. If it still has the failed change, it asks.
+  const open = await findOpenPush({ ...branch, sha });
+  // A newer push may be the revert. If it still has the failed change, it asks.
   if (notice?.kind === "failed") return open !== undefined;
   if (notice?.kind === "cancelled" && open) await report(open, notice, { ...branch, sha });
 
-  // A merge with the same desired state has no comment of its own yet, and the pause can last for days.
-  if (end.reason?.code === waitingCode && open && open.number !== number) {
+  // A push with the same desired state has no comment of its own yet, and the pause can last for days.
+  if (end.reason?.code === waitingCode && open && !isFor(origin, open)) {
     await history.notify(open, { kind: "waiting", reason: `An earlier sync has paused. ${end.reason.message}` });
   }
 
@@ -134,7 +139,7 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   if (end.reason?.code === timeLimitCode) return false;
   // The run for a newer commit may have found the cluster locked.
   if (end.state === "paused") return sha !== branch.sha || end.reason?.code === "superseded";
-  const waitsForWorkers = notice?.kind === "partial" && open?.number === number;
+  const waitsForWorkers = notice?.kind === "partial" && open !== undefined && isFor(origin, open);
   return end.state === "succeeded" && open !== undefined && !waitsForWorkers;
 }
 
@@ -164,56 +169,57 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
 }
 
 /**
- * Ends the approvals of all merges that haven't been synced, also while the Kubernetes API is down.
+ * Ends the approvals of all pushes that haven't been synced, also while the Kubernetes API is down.
  *
- * @returns the latest of them
+ * @returns the name of the latest of them
  */
-export async function cancelOpenMerge(requester: string, branch: StoredBranch): Promise<number | undefined> {
-  const merge = await findOpenMerge(branch);
-  if (merge) await report(merge, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
-  return merge?.number;
+export async function cancelOpenMerge(requester: string, branch: StoredBranch): Promise<string | undefined> {
+  const push = await findOpenPush(branch);
+  if (push) await report(push, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
+  return push && nameOf(push);
 }
 
 /**
- * Posts a notice. If it is final, the merge gets its outcome, except for the workers that are off.
+ * Posts a notice. If it is final, the push gets its outcome, except for the workers that are off.
  *
  * The cluster is told last, so that a kill can't lose a notice.
  */
-async function report(merge: Merge, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
+async function report(push: Push, notice: MergeNotice, branch: StoredBranch, plan?: OperationPlan): Promise<void> {
   const { history, lock } = branch;
-  await supersedeEarlier(merge, branch);
+  await supersedeEarlier(push, branch);
 
   const outcome = outcomes[notice.kind];
-  if (outcome === undefined) return history.notify(merge, notice, plan);
+  if (outcome === undefined) return history.notify(push, notice, plan);
 
   const before = await readHandled(branch);
-  const handled = before && withOutcome(before, merge, listOff(notice, branch));
-  const waits = handled !== undefined && isOpen(merge, handled);
-  await history.notify(merge, notice.kind === "partial" ? { ...notice, isOpen: waits } : notice, plan);
+  const handled =
+    before && withOutcome(before, push, { off: listOff(notice, branch), hasFailed: notice.kind === "failed" });
+  const waits = handled !== undefined && isOpen(push, handled);
+  await history.notify(push, notice.kind === "partial" ? { ...notice, isOpen: waits } : notice, plan);
   if (waits && isDeepStrictEqual(handled, before)) return;
 
-  await history.showOutcome(merge, waits ? "waiting" : outcome);
-  // A merge that has changed the nodes starts the soak again, even if a later one reverts it.
-  const endsSoak = before !== undefined && isAfter(merge, before.latest) && plan?.nodes.every(isUnchanged) !== true;
+  await history.showOutcome(push, waits ? "waiting" : outcome);
+  // A push that has changed the nodes starts the soak again, even if a later one reverts it.
+  const endsSoak = before !== undefined && isAfter(push, before.latest) && plan?.nodes.every(isUnchanged) !== true;
   if (handled) await lock.saveMerges({ handled, soak: endsSoak ? null : undefined }, branch);
 }
 
 const isUnchanged = ({ unchanged }: OperationPlan["nodes"][number]) => unchanged;
 
-/** Names the workers that scheduled runs may still sync under the merge's approval. */
+/** Names the workers that scheduled runs may still sync under the push's approval. */
 function listOff(notice: MergeNotice, { cluster }: Branch): readonly string[] {
   if (notice.kind !== "partial" || cluster.onMerge !== "sync") return [];
   return notice.findings.flatMap(({ code, node }) => (code === "node_off" && node ? [node] : []));
 }
 
-/** Finds the latest merge, unless it is handled. While the Kubernetes API is down, its check runs have to say that. */
-async function findOpenMerge(branch: StoredBranch): Promise<Merge | undefined> {
-  const merge = await findLatestMerge(branch);
-  if (merge === undefined) return undefined;
+/** Finds the latest push, unless it is handled. While the Kubernetes API is down, its check runs have to say that. */
+export async function findOpenPush(branch: StoredBranch): Promise<Push | undefined> {
+  const push = await findLatestPush(branch);
+  if (push === undefined) return undefined;
 
   const handled = await readHandled(branch);
-  const isWaiting = handled ? isOpen(merge, handled) : await seemsOpen(merge, branch.history);
-  return isWaiting ? merge : undefined;
+  const isWaiting = handled ? isOpen(push, handled) : await seemsOpen(push, branch.history);
+  return isWaiting ? push : undefined;
 }
 
 /** @returns undefined while the Kubernetes API is down */
@@ -222,23 +228,27 @@ async function readHandled(branch: StoredBranch): Promise<HandledMerges | undefi
   return state instanceof UserError ? undefined : state.handled;
 }
 
-/** Tells the earlier merges that still wait where to find their result. Oldest first, so that a kill leaves no gap. */
-async function supersedeEarlier(latest: Merge, { history, sha }: Branch): Promise<void> {
-  const earlier: Merge[] = [];
-  for await (const merge of history.list(sha)) {
-    if (merge.number === latest.number || merge.at > latest.at) continue;
-    if (latest.at - merge.at > approvalMs) break;
-    if (!(await seemsOpen(merge, history)) || !(await history.expectsSync(merge))) break;
-    earlier.unshift(merge);
+/** Tells the earlier pushes that still wait where to find their result. Oldest first, so that a kill leaves no gap. */
+async function supersedeEarlier(latest: Push, { history, sha }: Branch): Promise<void> {
+  const earlier: Push[] = [];
+  for await (const push of history.list(sha)) {
+    if (push.id === latest.id || push.at > latest.at) continue;
+    if (latest.at - push.at > approvalMs) break;
+    if (!(await seemsOpen(push, history))) break;
+    const { onMerge = "plan" } = (await history.clusterAt(push.sha)) ?? {};
+    if (onMerge === "plan") break;
+    earlier.unshift(push);
   }
 
-  for (const merge of earlier) {
-    await history.notify(merge, { kind: "superseded", by: latest.number });
-    await history.showOutcome(merge, "superseded");
+  for (const push of earlier) {
+    await history.notify(push, { kind: "superseded", by: nameOf(latest) });
+    await history.showOutcome(push, "superseded");
   }
 }
 
 /** Checks that no check run shows a final outcome. It needs no cluster, and any writer can make it false. */
-export async function seemsOpen(merge: Merge, history: Branch["history"]): Promise<boolean> {
-  return (await history.listOutcomes(merge)).every(({ outcome }) => outcome === "waiting" || outcome === "outage");
+export async function seemsOpen(push: Push, history: Branch["history"]): Promise<boolean> {
+  return (await history.listOutcomes(checkedSha(push))).every(
+    ({ outcome }) => outcome === "waiting" || outcome === "outage",
+  );
 }

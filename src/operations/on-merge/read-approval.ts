@@ -1,13 +1,14 @@
-/** Reads what one merge has approved, and says when an approval has ended. */
+/** Reads what one push has approved, and says when an approval has ended. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { approvalDays } from "../../desired/settings/check-order.ts";
 import type { BadChange } from "../state/bad-changes.ts";
 import { type HandledMerges, isOpen } from "../state/merge-state.ts";
 import { isStopped, type JournalApproval, type OperationRecord } from "../state/operation-record.ts";
-import { findApprover, type MergePeople } from "./find-approver.ts";
-import type { Merge, OnMergeContext } from "./merge-ports.ts";
-import { type Receipt, readReceipt, type Signer } from "./signatures.ts";
+import { findApprover, type People, unreviewed } from "./find-approver.ts";
+import { checkedSha, type MergedPull, type OnMergeContext, type Push } from "./merge-ports.ts";
+import { type Commit, renderCommit } from "./plan-sync.ts";
+import { openSigner, type Receipt, readReceipt } from "./signatures.ts";
 
 export const approvalMs = approvalDays * 86_400_000;
 
@@ -23,54 +24,76 @@ export interface SyncContext extends OnMergeContext {
   readonly badChanges?: readonly BadChange[];
 }
 
-export type MergeApproval = Receipt & MergePeople;
+export interface PushApproval extends People {
+  /** What the plan showed, if the approval needed a reviewer. */
+  readonly receipt?: Receipt;
+}
 
 /**
- * Verifies that a merge still counts as an approval of the signer's desired state.
+ * Verifies that a push still counts as an approval of the desired state that a later commit has.
  *
- * @returns what its plan showed and who approved it, or why the merge isn't an approval now
+ * @returns who approved it, or why it isn't an approval now
  */
-export async function readApproval(merge: Merge, signer: Signer, context: SyncContext) {
-  const { history, journal, sha } = context;
-  const ended = findEnd(merge.at, context) ?? (await findOutcome(merge, context));
+export async function readApproval(push: Push, later: Commit, context: SyncContext): Promise<PushApproval | string> {
+  const { cluster, journal } = context;
+  const ended = findEnd(push.at, context) ?? (await findOutcome(push, context));
   if (ended !== undefined) return ended;
 
-  const receipts = await listReceipts(merge, signer, context);
-  if (typeof receipts === "string") return receipts;
+  const needsReview = cluster.approvals.change !== "none";
+  const seen = await (needsReview ? verifyPlan(push, later, context) : verifyCommit(push, later, context));
+  if (typeof seen === "string") return seen;
 
-  const { first, last } = receipts;
-  if (journal && isStopped(journal) && journal.startedAt >= last.at) {
-    return `Operation ${journal.id} has stopped since the plan was posted`;
+  const { first, last: receipt } = seen;
+  if (journal && isStopped(journal) && journal.startedAt >= (receipt ?? push).at) {
+    return `Operation ${journal.id} has stopped since then`;
   }
 
-  // Otherwise a merge could grant its own permission, or remove the windows.
-  const [before, now] = await Promise.all([history.readSettings(last.base), history.readSettings(sha)]);
-  if (before !== now) return settingsChanged;
-
-  const people = await findApprover(merge, first.at, context);
-  return typeof people === "string" ? people : ({ ...last, ...people } satisfies MergeApproval);
+  const people = await findApprover(push, first?.at ?? 0, context);
+  return typeof people === "string" ? people : { ...people, receipt };
 }
 
-/** Says why a merge's sync is over. A failure or an abort while the Kubernetes API is down leaves only a check run. */
-export async function findOutcome(merge: Merge, { handled, history }: SyncContext): Promise<string | undefined> {
-  if (handled && !isOpen(merge, handled)) return "The merge's sync has already ended";
+/** The first and the last plan that showed the desired state. */
+type Plans = Partial<Record<"first" | "last", Receipt>>;
 
-  const outcomes = await history.listOutcomes(merge);
-  const hasStopped = outcomes.some(({ outcome }) => outcome === "failed" || outcome === "cancelled");
-  return hasStopped ? "The merge's sync has failed or was stopped" : undefined;
+/** Without a reviewer, a person approves the commit. But a later one may change a file that starts no sync. */
+async function verifyCommit({ sha }: Push, later: Commit, context: SyncContext): Promise<Plans | string> {
+  const own = sha === later.sha ? later : await renderCommit(sha, context);
+  const isSame = openSigner(own.configs)?.desired === openSigner(later.configs)?.desired;
+  return isSame ? {} : "A later commit has changed the configs through a file outside the cluster's folders";
 }
 
-/** Finds the first and the last plan before the merge that showed the signer's desired state. */
-async function listReceipts(merge: Merge, signer: Signer, { cluster, history }: SyncContext) {
-  const subject = { cluster: cluster.name, pullRequest: merge.number, headSha: merge.headSha };
-  const found = (await history.listPlans(merge)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
-  const timely = found.filter(({ at }) => at <= merge.at);
+/** A reviewer approves the plan that the pull request had before its merge. */
+async function verifyPlan({ pull, at }: Push, later: Commit, context: SyncContext): Promise<Plans | string> {
+  const { history, sha } = context;
+  if (pull === undefined) return unreviewed;
+
+  const timely = (await listReceipts(pull, later, context)).filter((receipt) => receipt.at <= at);
   if (timely.length === 0)
     return "Before the merge, the pull request's last commit had no plan that showed every change";
 
-  const [first, ...later] = timely.filter(({ matches }) => matches).toSorted((a, b) => a.at - b.at);
-  if (first === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";
-  return { first, last: later.at(-1) ?? first };
+  const matching = timely.filter(({ matches }) => matches).toSorted((a, b) => a.at - b.at);
+  const [first, last] = [matching[0], matching.at(-1)];
+  if (last === undefined) return "The default branch has other configs, secrets, images or nodes than the plan showed";
+
+  // Otherwise a merge could grant its own permission, or remove the windows.
+  const [before, now] = await Promise.all([history.readSettings(last.base), history.readSettings(sha)]);
+  return before === now ? { first, last } : settingsChanged;
+}
+
+async function listReceipts(pull: MergedPull, { configs }: Commit, { cluster, history }: SyncContext) {
+  const signer = openSigner(configs);
+  if (signer === undefined) return [];
+
+  const subject = { cluster: cluster.name, pullRequest: pull.number, headSha: pull.headSha };
+  return (await history.listPlans(pull)).flatMap((summary) => readReceipt(summary, subject, signer) ?? []);
+}
+
+/** Says why a push's sync is over. A failure or an abort while the Kubernetes API is down leaves only a check run. */
+export async function findOutcome(push: Push, { handled, history }: SyncContext): Promise<string | undefined> {
+  const outcomes = await history.listOutcomes(checkedSha(push));
+  const hasStopped = outcomes.some(({ outcome }) => outcome === "failed" || outcome === "cancelled");
+  if (hasStopped) return "Its sync has failed or was stopped";
+  return handled && !isOpen(push, handled) ? "Its sync has already ended" : undefined;
 }
 
 /** Says why an approval from that time has ended, if it has. */
@@ -80,15 +103,15 @@ export function findEnd(approvedAt: number, context: SyncContext): string | unde
   return isValid ? undefined : `The approval has expired after ${approvalDays} days`;
 }
 
-/** Says why the approval in a journal doesn't fit today's settings, or why its merge no longer approves anything. */
+/** Says why the approval in a journal doesn't fit today's settings, or why its push no longer approves anything. */
 export function findWithdrawal(
-  { kind, pullRequest: number = 0, at, rules }: JournalApproval,
+  { kind, push: id = 0, at, rules }: JournalApproval,
   { cluster, handled }: Pick<SyncContext, "cluster" | "handled">,
 ): string | undefined {
   if (rules !== rulesOf(cluster)) return rulesChanged;
   if (kind !== "merge") return undefined;
   if (cluster.onMerge !== "sync") return "The setting `onMerge` has changed";
-  return handled && isOpen({ number, at }, handled) ? undefined : "The merge's approval has ended";
+  return handled && isOpen({ id, at }, handled) ? undefined : "Its approval has ended";
 }
 
 /** Describes the settings that say who has to approve. */

@@ -1,6 +1,6 @@
 /**
  * Tells the clusters that come after this one whether it runs the default branch, is healthy, and since when.
- * The answer comes from its nodes, so it doesn't matter whether a merge, a command or the CLI has synced them.
+ * The answer comes from its nodes, so it doesn't matter whether a push, a command or the CLI has synced them.
  *
  * The cluster holds the start of its soak, and an interruption removes it. So a lost record can only cause a delay.
  */
@@ -15,10 +15,10 @@ import { type HandledMerges, isAfter, type Soak } from "../state/merge-state.ts"
 import { baselineOf, isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
 import { keepUnreachable } from "./decide-sync.ts";
 import { findHold } from "./find-hold.ts";
-import type { FleetReport, Merge, OnMergeContext, Standing } from "./merge-ports.ts";
+import { findLatestPush, isFor, nameOf } from "./find-push.ts";
+import { checkedSha, type FleetReport, type OnMergeContext, type Push, type Standing } from "./merge-ports.ts";
 import { planSync } from "./plan-sync.ts";
 import { openSigner } from "./signatures.ts";
-import { findLatestMerge } from "./verify-merge.ts";
 
 /**
  * Reports on the cluster, and starts or ends its soak. It changes no node.
@@ -33,25 +33,25 @@ export async function reportOnCluster(context: OnMergeContext, soakMs: number): 
 
 async function findStanding(context: OnMergeContext, soakMs: number): Promise<Standing> {
   const { history, lock, ports } = context;
-  const merge = await findLatestMerge(context);
+  const push = await findLatestPush(context);
   const state = await lock.readMerges(context).catch(keepUnreachable);
   if (state instanceof UserError) {
-    if (merge && soakMs > 0) await history.showOutcome(merge, "outage");
+    if (push && soakMs > 0) await history.showOutcome(push, "outage");
     return held("has no working Kubernetes API");
   }
 
   const { handled, soak } = state;
-  if (merge && isAfter(merge, handled.latest)) return held(`hasn't finished the sync of #${merge.number}`);
+  if (push && isAfter(push, handled.latest)) return held(`hasn't finished the sync of ${nameOf(push)}`);
 
   // Commits that change none of the cluster's files leave its soak alone.
-  const isSoaking = soak && soak.merge?.number === merge?.number && ports.clock.now() < soak.since + soakMs;
+  const isSoaking = soak && soak.push?.id === push?.id && ports.clock.now() < soak.since + soakMs;
   if (isSoaking) return { kind: "soaking", since: soak.since };
 
   const hold = await findHold(context);
   if (hold !== undefined) return held(`is waiting too: ${hold}`);
 
-  const result = await examine(merge, handled, context);
-  if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, merge, result, context) };
+  const result = await examine(push, handled, context);
+  if (result.kind === "healthy") return { kind: "confirmed", since: await keepSoak(soak, push, result, context) };
   if (result.kind === "broken" && soak) await lock.saveMerges({ soak: null }, context);
   return held(result.reason);
 }
@@ -69,11 +69,7 @@ type Examination =
 const failed = { kind: "broken", reason: "has failed to sync this commit" } as const;
 
 /** Reads the lock first, because that needs no secret. */
-async function examine(
-  merge: Merge | undefined,
-  handled: HandledMerges,
-  context: OnMergeContext,
-): Promise<Examination> {
+async function examine(push: Push | undefined, handled: HandledMerges, context: OnMergeContext): Promise<Examination> {
   const lock = await context.lock.read(context);
   if (lock.kind === "person") return { kind: "busy", reason: "is locked" };
 
@@ -89,8 +85,8 @@ async function examine(
   if (isRunning || (record && !isStopped(record))) return { kind: "busy", reason: "has an unfinished operation" };
 
   const failure = record?.state === "failed" && isScheduled(record) ? record.approval : undefined;
-  if (merge && failure?.pullRequest === merge.number) return failed;
-  if (record?.state === "failed" && [context.sha, merge?.sha].includes(record.revision)) return failed;
+  if (push && isFor(failure, push)) return failed;
+  if (record?.state === "failed" && [context.sha, push?.sha].includes(record.revision)) return failed;
 
   // Only an operation runs the check Jobs, so its journal has their last word.
   const isUnchecked = checkJobsOf(context.cluster).some(guardsAll) && record?.nodes.some(baselineOf);
@@ -139,22 +135,22 @@ async function examineNodes(
 /** Records the soak of a healthy cluster, and returns its start. It goes on while the desired state is the same. */
 async function keepSoak(
   soak: Soak | undefined,
-  latest: Merge | undefined,
+  latest: Push | undefined,
   { desired: state }: { readonly desired: string },
   context: OnMergeContext,
 ): Promise<number> {
   const goesOn = soak?.state === state && !(await hadOutage(soak, latest, context));
-  if (goesOn && soak.merge?.number === latest?.number) return soak.since;
+  if (goesOn && soak.push?.id === latest?.id) return soak.since;
 
   const since = goesOn ? soak.since : context.ports.clock.now();
-  const merge = latest && { number: latest.number, headSha: latest.headSha };
-  await context.lock.saveMerges({ soak: { state, since, merge } }, context);
+  const push = latest && { id: latest.id, checkedSha: checkedSha(latest) };
+  await context.lock.saveMerges({ soak: { state, since, push } }, context);
   return since;
 }
 
 /** Without its Kubernetes API, a cluster can't remove its soak. The run that saw the outage has left a check run. */
-async function hadOutage({ merge, since }: Soak, latest: Merge | undefined, { history }: OnMergeContext) {
-  const commits = new Set([merge, latest].flatMap((one) => one?.headSha ?? []));
-  const outcomes = await Promise.all([...commits].map((headSha) => history.listOutcomes({ headSha })));
+async function hadOutage({ push, since }: Soak, latest: Push | undefined, { history }: OnMergeContext) {
+  const commits = new Set([push?.checkedSha, latest && checkedSha(latest)].filter((sha) => sha !== undefined));
+  const outcomes = await Promise.all([...commits].map((sha) => history.listOutcomes(sha)));
   return outcomes.flat().some(({ outcome, at }) => outcome === "outage" && at > since - 1000);
 }

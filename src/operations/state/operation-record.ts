@@ -48,11 +48,13 @@ export interface OperationRecord {
 
 /** Who stands behind an operation from GitHub. The runs that resume it have no approval of their own. */
 export interface JournalApproval {
-  /** `review`: a merge wasn't an approval, and a reviewer gave one. */
+  /** `merge`: a push or merge was the approval. `review`: it wasn't, and a reviewer gave one. */
   readonly kind: "merge" | "review" | "command";
   /** When it was given, in Unix milliseconds. It expires, and a later `abort` ends it. */
   readonly at: number;
   readonly pullRequest?: number;
+  /** The id of the push or merge that it syncs. A command has none. */
+  readonly push?: number;
   readonly requester: { readonly login: string; readonly id: number };
   readonly approvedBy: readonly string[];
   /** The cluster's settings for approvals at that time. */

@@ -1,4 +1,4 @@
-/** What a merged pull request is told about its sync, besides the progress. */
+/** What people are told about the sync of a push or a merge, besides the progress. */
 
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
@@ -15,6 +15,8 @@ export interface MergeNoticeContext extends ReportContext {
   readonly hasNeighbors?: boolean;
   /** The login of the person who merged. */
   readonly mention: string | undefined;
+  /** The commit of a push without a pull request. */
+  readonly pushed?: string;
   /** The command that syncs this cluster. */
   readonly command: string;
   /** Set if this run waits for the environment's reviewers. */
@@ -32,7 +34,7 @@ const states: Readonly<Record<MergeNotice["kind"], string>> = {
   outdated: "🔀 can't go ahead",
   partial: "⚠️ workers left out",
   succeeded: "✅ done",
-  superseded: "⏭️ part of a later merge",
+  superseded: "⏭️ part of a later sync",
   unchanged: "✅ nothing to do",
   waiting: "⏳ waiting",
 };
@@ -43,8 +45,13 @@ export function renderMergeNotice(notice: MergeNotice, context: MergeNoticeConte
 }
 
 /** Writes the heading of that comment, as Markdown. */
-export function mergeHeading({ kind }: MergeNotice, { cluster }: MergeNoticeContext): string {
-  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${states[kind]}`;
+export function mergeHeading({ kind }: MergeNotice, { cluster, pushed }: MergeNoticeContext): string {
+  return `${codeSpan("/talos sync")} on ${codeSpan(cluster)}: ${stateOf(kind, pushed)}`;
+}
+
+/** The pushes share one issue, so the state says which one it is about. */
+function stateOf(kind: MergeNotice["kind"], pushed: string | undefined): string {
+  return pushed === undefined ? states[kind] : `${states[kind]} (${pushed.slice(0, 7)})`;
 }
 
 /** The merges that go no further without a person. */
@@ -54,6 +61,9 @@ const calls: Partial<Record<MergeNotice["kind"], string>> = {
   "not-active": "isn't fully active",
   outdated: "can't go ahead",
 };
+
+/** Checks whether the sync goes no further without a person. */
+export const needsPerson = ({ kind }: MergeNotice): boolean => calls[kind] !== undefined;
 
 /** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
 export function callPerson(
@@ -80,7 +90,10 @@ export function callPerson(
 
 /** Writes the state and the text of a merge's notice, as Markdown. */
 export function describeNotice(notice: MergeNotice, context: MergeNoticeContext) {
-  return { state: states[notice.kind], text: paragraphsOf(notice, context).filter(Boolean).join("\n\n") };
+  return {
+    state: stateOf(notice.kind, context.pushed),
+    text: paragraphsOf(notice, context).filter(Boolean).join("\n\n"),
+  };
 }
 
 function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonly (string | undefined)[] {
@@ -106,7 +119,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
         notice.isOpen ? `Each scheduled run checks again. ${cancel}` : undefined,
       ];
     case "superseded":
-      return [`#${notice.by} was merged before this sync ended. That pull request shows the result for both.`];
+      return [`This sync hadn't ended when ${notice.by} came, so one sync does both.`];
     case "waiting":
       return [`${reason} The next scheduled run checks again. ${cancel}`];
     case "held":
@@ -118,7 +131,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "blocked":
       if (notice.needsConsent) {
         return [
-          `${person}The risks below need your consent, which a merge can't give. Revert the change, or accept the risks with:`,
+          `${person}The risks below need your consent, which only a command can give. Revert the change, or accept the risks with:`,
           command,
         ];
       }
@@ -128,7 +141,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
     case "asked": {
       const review = environment && `**To approve:** ${reviewText(environment, context)}`;
       const request = `To request ${review ? "a new plan" : "the sync"}, comment:`;
-      return [`${person}The merge didn't approve this sync. ${reason}`, review, request, command];
+      return [`${person}This sync doesn't start by itself. ${reason}`, review, request, command];
     }
     case "failed":
     case "cancelled": {
@@ -139,7 +152,7 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
       return [
         `The sync didn't finish, and won't be retried. ${reason}`,
         rows.length === 0 ? undefined : tableText(["Node", "State"], rows),
-        advise("Check the cluster with `status`. Then merge a fix or a revert. To try again, comment:"),
+        advise("Check the cluster with `status`. Then commit a fix or a revert. To try again, comment:"),
         command,
       ];
     }

@@ -1,4 +1,4 @@
-/** A plan as a pull request comment, a job summary or a drift issue. */
+/** A plan as a pull request comment, a job summary or a report of drift. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
@@ -43,11 +43,11 @@ export function renderSummary(plan: SafePlan, context: CommentContext): string {
   return renderPages(plan, context, { ...summaryLimits, fullText }).join("");
 }
 
-/** Renders the body of the issue that reports drift. */
+/** Renders the text that reports drift. */
 export function renderDriftIssue(plan: SafePlan, context: ReportContext): string {
   return [
     "The nodes don't run what the default branch says. Lines with `-` are live, and lines with `+` are in Git.",
-    "Apply the plan or update Git. Each scheduled run updates this issue, and closes it when the drift is gone.\n",
+    "Comment `/talos sync` to apply Git, or commit the change. Each scheduled run updates this text.\n",
     ...renderComment(plan, { ...context, maxParts: 1 }),
   ].join("\n");
 }

@@ -34,14 +34,14 @@ async function paused() {
       scene.settle(`${clusterSettings}    onMerge: sync\n`);
       world.mergePullRequest(issue, "alice", "squash");
       const revision = repository.branches.get("main");
-      edit({ command: "sync", revision, approval: { ...approval, kind, desired: "" } });
+      edit({ command: "sync", revision, approval: { ...approval, kind, push: issue.number, desired: "" } });
     },
     async verify() {
       const { record, abortedAt, handled = 0, after } = facts;
       const context = openCommand({ author: world.addUser("bob"), lines: ["continue"] }, scene.run().repository);
       const command = recordedCommand(record);
       const cluster = { ...(await context.clusterOf({ name: "continue" })), after };
-      const lock = { readMerges: async () => ({ handled: { latest: { number: handled, at: 0 }, absent: {} } }) };
+      const lock = { readMerges: async () => ({ handled: { latest: { id: handled, at: 0 }, absent: {} } }) };
       return verifyEarlierApproval({ state: { kind: "free", abortedAt }, record, command, cluster, lock }, context);
     },
   };
@@ -108,7 +108,7 @@ describe("verifyEarlierApproval() for a merge", () => {
   it.each<[string, Change]>([
     ["alice no longer has permission", ({ world, repository }) => world.setRole(repository, "alice", "read")],
     ["`onMerge` has changed", ({ settle }) => settle(clusterSettings)],
-    ["The merge's approval has ended", ({ facts, issue }) => Object.assign(facts, { handled: issue.number })],
+    ["Its approval has ended", ({ facts, issue }) => Object.assign(facts, { handled: issue.number })],
     ["only after staging", ({ facts }) => Object.assign(facts, { after: ["staging"] })],
     [`changes to ${patch}`, ({ world, repository }) => world.push(repository, "main", { [patch]: "other: 1\n" })],
   ])("ends the approval with the reason: %s", async (reason, change) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { openMergeHistory } from "../../../src/action/command/merge-history.ts";
 import { findApprover } from "../../../src/operations/on-merge/find-approver.ts";
-import { findLatestMerge } from "../../../src/operations/on-merge/verify-merge.ts";
+import { findLatestPush } from "../../../src/operations/on-merge/find-push.ts";
 import { allPermissions, startTestGitHub } from "../../support/github.ts";
 import { quietJob } from "../../support/quiet-job.ts";
 import { mergeScene } from "../../support/world/merge-scene.ts";
@@ -17,6 +17,7 @@ async function openPull({ pusher = "carol", hasTeamToken = true } = {}) {
   const issue = world.openPullRequest({ base: repository, branch: "change", author: "carol" });
   const job = quietJob({
     GITHUB_API_URL: server.url,
+    GITHUB_REF: "refs/heads/main",
     "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, { ...allPermissions, actions: "read" }).value,
     "INPUT_TEAM-TOKEN": hasTeamToken ? world.addWorkflowToken(repository, { members: "read" }).value : "",
   });
@@ -25,7 +26,7 @@ async function openPull({ pusher = "carol", hasTeamToken = true } = {}) {
     const sha = world.mergePullRequest(issue, login, "squash");
     const cluster = { ...(await mergeScene()).cluster, environment: "talos-main" };
     const history = openMergeHistory(cluster, job.repository, job.publisher);
-    const merge = await findLatestMerge({ cluster, history, sha });
+    const merge = await findLatestPush({ cluster, history, sha });
     return findApprover(merge ?? expect.fail("no merge"), 0, { cluster, history, sha });
   }
   return { world, repository, issue, mergeBy };

@@ -1,52 +1,65 @@
 import { expect, it } from "vitest";
 import type { MergeMethod } from "../../../simulators/github/merges.ts";
-import { awaitMergeLink, listMerges } from "../../../src/adapters/github/merges.ts";
+import { awaitPush, listPushes } from "../../../src/adapters/github/merges.ts";
+import type { Push } from "../../../src/operations/on-merge/merge-ports.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
-it("listMerges() lists each merge that changed one of the paths, newest first", async () => {
-  let now = Date.now();
-  const { world, repository, connect } = await startTestGitHub({ now: () => new Date(now) });
+async function start() {
+  const { world, repository, connect } = await startTestGitHub();
+  const head = () => ({ name: "main", sha: repository.branches.get("main") ?? "" });
+  let count = 0;
   const merge = (method: MergeMethod, ...paths: readonly string[]) => {
-    now += 1000;
-    const branch = `change-${now}`;
+    const branch = `change-${++count}`;
     for (const path of paths) world.push(repository, branch, { [path]: branch });
-    world.mergePullRequest(world.openPullRequest({ base: repository, branch, author: "alice" }), "bob", method);
+    const issue = world.openPullRequest({ base: repository, branch, author: "alice" });
+    world.mergePullRequest(issue, "bob", method);
+    return issue;
   };
+  const push = (path: string, author = "carol") => world.push(repository, "main", { [path]: `${++count}` }, { author });
+  const list = async () => {
+    const search = { ...head(), paths: ["talos", "settings"], warn: expect.fail };
+    const pushes: Push[] = [];
+    for await (const one of listPushes(connect(), search, calm)) pushes.push(one);
+    return pushes;
+  };
+  return { world, repository, connect, head, merge, push, list };
+}
+
+it("listPushes() lists each merge and push that changed one of the paths, newest first", async () => {
+  const { merge, push, list } = await start();
   merge("rebase", "talos/a", "talos/b", "settings");
   merge("squash", "settings");
+  push("talos/a");
   merge("merge", "talos/a");
   merge("squash", "README.md");
-  const warnings: string[] = [];
-  const listAfterPushes = async (count: number) => {
-    const shas = Array.from({ length: count }, () => world.push(repository, "main", { "talos/a": `${++now}` }));
-    const search = {
-      sha: shas.at(-1) ?? "",
-      paths: ["talos", "settings"],
-      warn: (text: string) => warnings.push(text),
-    };
-    const numbers: number[] = [];
-    for await (const { number } of listMerges(connect(), search, calm)) numbers.push(number);
-    return numbers;
-  };
-  expect(await listAfterPushes(1)).toEqual([3, 2, 1]);
-  merge("squash", "talos/b");
-  expect([await listAfterPushes(29), warnings]).toEqual([[5, 3, 2, 1], []]);
-  expect([await listAfterPushes(1), warnings]).toEqual([[2, 1], [expect.stringContaining("talos start no sync")]]);
+  for (let count = 0; count < 60; count++) push("apps/plex");
+
+  const found = (await list()).map(({ pull, by }) => `${pull?.number ?? "push"} by ${by.login}`);
+  expect(found).toEqual(["3 by bob", "push by carol", "2 by bob", "1 by bob"]);
 });
 
-it("awaitMergeLink() waits for the pull request of a merge, but not of a direct push", async () => {
-  const { world, repository, connect } = await startTestGitHub();
-  world.push(repository, "change", { "talos/a": "1" });
-  const issue = world.openPullRequest({ base: repository, branch: "change", author: "alice" });
-  world.mergePullRequest(issue, "bob", "squash");
+it("listPushes() names the person who has force-pushed, also an older commit of someone else", async () => {
+  const { world, repository, merge, head, push, list } = await start();
+  merge("squash", "talos/a");
+  const merged = head().sha;
+  const dropped = push("talos/a");
+  world.forcePush(repository, "main", merged, "mallory");
+
+  const [latest, ...earlier] = await list();
+  expect(latest).toMatchObject({ sha: merged, before: dropped, by: { login: "mallory" } });
+  expect([latest?.pull, earlier.length]).toEqual([undefined, 2]);
+});
+
+it("awaitPush() waits for the pull request of a merge, but not of a direct push", async () => {
+  const { repository, connect, head, merge, push } = await start();
+  const issue = merge("squash", "talos/a");
   repository.issues.delete(issue.number);
 
   let pauses = 0;
   const sleep = async () => void (++pauses === 2 && repository.issues.set(issue.number, issue));
-  const timing = { ...calm, clock: { now: Date.now, sleep } };
-  const wait = () => awaitMergeLink(connect(), { name: "main", sha: repository.branches.get("main") ?? "" }, timing);
+  const wait = () => awaitPush(connect(), head(), { ...calm, clock: { now: Date.now, sleep } });
   expect([await wait(), pauses]).toEqual([true, 2]);
 
-  world.push(repository, "main", { "talos/a": "2" });
+  push("talos/a");
   expect([await wait(), pauses]).toEqual([true, 2]);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { issueLabel, publishStickyIssue } from "../../../src/adapters/github/sticky-issue.ts";
+import { publishStickyIssue } from "../../../src/adapters/github/sticky-issue.ts";
+import { issueLabel } from "../../../src/shared/issue-label.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 async function start() {

@@ -64,7 +64,7 @@ describe("a merge while a worker is off", () => {
 
     expect(pull.notice).toMatchObject({
       kind: "asked",
-      reason: expect.stringContaining("also make changes on m1 that"),
+      reason: expect.stringContaining("on m1. That differed from Git already"),
     });
     expect(countOn(scene, "m1")).toBe("1");
   });

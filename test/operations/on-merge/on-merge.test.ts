@@ -97,11 +97,11 @@ describe("a merge", () => {
       "had no plan",
     ],
     ["the default branch has another change", (scene) => scene.push({ sysctl: 2 }), "other configs"],
-    ["a live config has changed", (scene) => scene.drift("m2"), "also make changes on m2 that"],
+    ["a live config has changed", (scene) => scene.drift("m2"), 'overwrite machine.sysctls."vm.max_map_count" on m2.'],
     [
       "a node runs another image",
       ({ world }) => Object.assign(world.at("w1"), { runs: world.at("w1").other }),
-      "also make changes on w1 that",
+      "overwrite the running Talos on w1.",
     ],
   ])("asks for approval if %s", async (_, interfere, reason) => {
     const scene = await mergeScene();
@@ -299,7 +299,7 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
     const scene = await withPending();
     const pull = scene.merge(await scene.open(change));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also make changes"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also change"), []]);
   });
 
   it("doesn't hold back a merge that reverts it", async () => {
@@ -405,7 +405,7 @@ describe("several merges", () => {
     scene.push({ sysctl: 2 });
     const last = scene.merge(await scene.open({}));
     await scene.run();
-    expect(last).toMatchObject(asked("The sync would also make changes"));
+    expect(last).toMatchObject(asked("The sync would also change"));
   });
 
   it("don't approve a rejected change that a stacked branch contains", async () => {
@@ -415,14 +415,14 @@ describe("several merges", () => {
     await scene.run();
     scene.merge(stacked);
     await scene.run();
-    expect(stacked).toMatchObject(asked("The sync would also make changes"));
+    expect(stacked).toMatchObject(asked("The sync would also change"));
   });
 
   it("become one operation", async () => {
     const { scene, first, second } = await twoPulls();
     scene.merge(second);
     await scene.run();
-    expect([first.notice, second.outcome]).toEqual([{ kind: "superseded", by: 2 }, "succeeded"]);
+    expect([first.notice, second.outcome]).toEqual([{ kind: "superseded", by: "#2" }, "succeeded"]);
     expect(scene.world.log.filter((line) => line === "acquire")).toHaveLength(1);
   });
 
@@ -453,7 +453,7 @@ describe("several merges", () => {
     scene.drift("w1");
     scene.merge(second);
     await scene.run();
-    expect(second).toMatchObject(asked("also make changes on w1 that"));
+    expect(second).toMatchObject(asked("on w1. That differed from Git already"));
   });
 
   it("don't retry a change that has failed", async () => {
@@ -497,7 +497,7 @@ describe("a merge in a repository with a patch for each node", () => {
     scene.push(onlyW1);
     const pull = scene.merge(await scene.open({ sysctl: 2 }));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("also make changes on w1 that"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("machine.certSANs on w1, from the push of"), []]);
   });
 
   it("doesn't approve anything if the commit before it can't be rendered", async () => {
@@ -506,7 +506,7 @@ describe("a merge in a repository with a patch for each node", () => {
     scene.push({ sysctl: 2, files: { "talos/w1.yaml": "[" } });
     const pull = scene.merge(await scene.open({ files: {} }));
     await scene.run();
-    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also make changes"), []]);
+    expect([pull, scene.world.log]).toMatchObject([asked("The sync would also change"), []]);
   });
 });
 

@@ -8,12 +8,13 @@ import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import type { ApprovedSync } from "../../../src/operations/on-merge/decide-sync.ts";
 import type { MergeNotice } from "../../../src/operations/on-merge/merge-notice.ts";
 import type {
-  Merge,
   MergeHistory,
   MergeOutcome,
   OnMergeContext,
+  Push,
   ReadReport,
 } from "../../../src/operations/on-merge/merge-ports.ts";
+import { checkedSha, type Recipient } from "../../../src/operations/on-merge/merge-ports.ts";
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
 import { formatReceipt, openSigner } from "../../../src/operations/on-merge/signatures.ts";
 import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
@@ -42,7 +43,17 @@ export interface Values {
   readonly settings?: string;
 }
 
-export interface Pull {
+/** What GitHub shows of a push or a merge. */
+export interface Shown {
+  /** Its check runs for the sync. */
+  checks: readonly { readonly outcome: MergeOutcome; readonly at: number }[];
+  /** The latest of them that is final. */
+  outcome?: MergeOutcome;
+  notice?: MergeNotice;
+  merge?: Push;
+}
+
+export interface Pull extends Shown {
   readonly number: number;
   readonly change: Values;
   /** The config at its head. */
@@ -52,12 +63,6 @@ export interface Pull {
   reviews?: readonly { readonly by: Identity; readonly at: number }[];
   /** Default: carol. */
   pusher?: string;
-  merge?: Merge;
-  /** Its check runs for the sync. */
-  checks: readonly { readonly outcome: MergeOutcome; readonly at: number }[];
-  /** The latest of them that is final. */
-  outcome?: MergeOutcome;
-  notice?: MergeNotice;
 }
 
 function configOf({ sysctl = 1, names, breaksApi, ...versions }: Values): string {
@@ -81,6 +86,8 @@ export class MergeScene {
   readonly world: World;
   cluster: Cluster;
   readonly pulls: Pull[] = [];
+  /** The direct pushes. */
+  readonly pushes: Shown[] = [];
   readonly permitted = new Set(["alice"]);
   /** The required reviewers of the environment. */
   readonly reviewers = { logins: ["alice"], preventsSelfReview: false };
@@ -108,8 +115,29 @@ export class MergeScene {
     return { ...values.files, [variablesFile]: variablesWith({ ...firstVersions, ...values }) };
   }
 
-  push(change: Values): void {
-    this.#commits.push({ ...this.#commits.at(-1), ...change });
+  /** Pushes to the default branch. Without a change, it is a commit to other files, which GitHub's history leaves out. */
+  push(change: Values, login = "alice"): Shown {
+    const shown = { checks: [], merge: this.#move({ ...this.#commits.at(-1), ...change }, login) };
+    if (Object.keys(change).length > 0) this.pushes.push(shown);
+    return shown;
+  }
+
+  /** Replaces the last commit. */
+  forcePush(change: Values, login = "alice"): Shown {
+    const shown = { checks: [], merge: this.#move({ ...this.#commits.at(-2), ...change }, login) };
+    this.pushes.push(shown);
+    return shown;
+  }
+
+  /** Changes the configs through a file that the cluster doesn't watch. */
+  pushUnseen(change: Values): void {
+    this.#move({ ...this.#commits.at(-1), ...change }, "mallory");
+  }
+
+  #move(values: Values, login: string): Push {
+    const before = this.head;
+    const id = this.#commits.push(values);
+    return { id, before, sha: this.head, by: personOf(login), at: this.world.time.now() };
   }
 
   /** Opens a pull request and posts its plan. */
@@ -156,10 +184,9 @@ export class MergeScene {
   }
 
   merge(pull: Pull, login = "alice", { isAutomatic = false } = {}): Pull {
-    this.push(pull.change);
     const { number } = pull;
-    const head = { headSha: String(number), headRef: "change" };
-    pull.merge = { number, ...head, sha: this.head, by: personOf(login), isAutomatic, at: this.world.time.now() };
+    const push = this.#move({ ...this.#commits.at(-1), ...pull.change }, login);
+    pull.merge = { ...push, pull: { number, headSha: String(number), headRef: "change", isAutomatic } };
     return pull;
   }
 
@@ -180,7 +207,7 @@ export class MergeScene {
 
   /** Loses all outcomes, as GitHub does with old check runs. */
   expireChecks(): void {
-    for (const pull of this.pulls) Object.assign(pull, { checks: [], outcome: undefined });
+    for (const shown of [...this.pulls, ...this.pushes]) Object.assign(shown, { checks: [], outcome: undefined });
   }
 
   process(kill?: Parameters<World["process"]>[1]): Process {
@@ -241,22 +268,25 @@ export class MergeScene {
 
   #historyOf(process: Process): MergeHistory {
     const { pulls } = this;
-    const write = async (number: number, change: Partial<Pull>) => {
+    const all = () => [...pulls, ...this.pushes];
+    const find = ({ id, pull }: Recipient) =>
+      pull ? pulls[pull.number - 1] : all().find(({ merge }) => merge?.id === id);
+    const write = async (recipient: Recipient, change: Partial<Shown>) => {
       process.dead ||= ++process.writes === process.killAt;
-      return process.dead ? never : void Object.assign(pulls[number - 1] ?? {}, change);
+      return process.dead ? never : void Object.assign(find(recipient) ?? {}, change);
     };
     async function* list(head: string) {
-      const merges = pulls.flatMap(({ merge }) => merge ?? []);
+      const merges = all().flatMap(({ merge }) => merge ?? []);
       yield* merges.filter(({ sha }) => sha <= head).sort((a, b) => b.sha.localeCompare(a.sha));
     }
     return {
       list,
-      expectsSync: async () => true,
-      showOutcome: ({ number }, outcome) => {
-        const checks = [...(pulls[number - 1]?.checks ?? []), { outcome, at: this.world.time.now() }];
-        return write(number, outcome === "waiting" || outcome === "outage" ? { checks } : { checks, outcome });
+      clusterAt: async () => this.cluster,
+      showOutcome: (push, outcome) => {
+        const checks = [...(find(push)?.checks ?? []), { outcome, at: this.world.time.now() }];
+        return write(push, outcome === "waiting" || outcome === "outage" ? { checks } : { checks, outcome });
       },
-      listOutcomes: async ({ headSha }) => pulls[Number(headSha) - 1]?.checks ?? [],
+      listOutcomes: async (sha) => all().find(({ merge }) => merge && checkedSha(merge) === sha)?.checks ?? [],
       listPlans: async ({ number }) => pulls[number - 1]?.plans ?? [],
       listReviews: async ({ number }) => pulls[number - 1]?.reviews ?? [],
       mayHavePushed: async ({ login }, { number }) => login === (pulls[number - 1]?.pusher ?? "carol"),
@@ -268,7 +298,7 @@ export class MergeScene {
       readHead: async () => this.head,
       filesAt: (sha) => memoryFiles(this.#filesOf(this.#commits[Number(sha)]), sha),
       mayRun: async ({ login }) => this.permitted.has(login),
-      notify: ({ number }, notice) => write(number, { notice }),
+      notify: (recipient, notice) => write(recipient, { notice }),
     };
   }
 }

@@ -210,7 +210,7 @@ export class World {
   lease: { process: Process; lost: AbortController; abort: AbortController } | undefined;
   abortedAt: number | undefined;
   badChanges: readonly BadChange[] | undefined;
-  merges: MergeState = { handled: { latest: { number: 0, at: 0 }, absent: {} } };
+  merges: MergeState = { handled: { latest: { id: 0, at: 0 }, absent: {} } };
   #record: OperationRecord | undefined;
   #apiBackAt = 0;
   #isSerialized = true;

@@ -53,6 +53,7 @@ export const recordSchema = z.looseObject({
       kind: z.enum(["merge", "review", "command"]),
       at: z.number(),
       pullRequest: z.optional(z.int()),
+      push: z.optional(z.int()),
       requester: z.object({ login: z.string(), id: z.int() }),
       approvedBy: z.array(z.string()),
       rules: z.string(),

@@ -6,12 +6,16 @@ import type { MergeState, MergeStateChange } from "../../../operations/state/mer
 import type { Checkpoint } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
-const markSchema = z.object({ number: z.int(), at: z.number() });
-const handledSchema = z.object({ latest: markSchema, absent: z.record(z.string(), markSchema) });
+const markSchema = z.object({ id: z.int(), at: z.number() });
+const handledSchema = z.object({
+  latest: markSchema,
+  hasFailed: z.optional(z.literal(true)),
+  absent: z.record(z.string(), markSchema),
+});
 const soakSchema = z.object({
   state: z.string(),
   since: z.number(),
-  merge: z.optional(z.object({ number: z.int(), headSha: z.string() })),
+  push: z.optional(z.object({ id: z.int(), checkedSha: z.string() })),
 });
 const badChangesSchema = z.array(
   z.object({
@@ -33,7 +37,7 @@ export function signMergeState({ handled, soak }: MergeStateChange, at: number, 
 
 /** Reads the state. Without one, no merge is handled and no soak has begun. */
 export function verifyMergeState({ handled, soak }: Checkpoint, signer: ClusterSigner): MergeState {
-  const noMerges = { latest: { number: 0, at: 0 }, absent: {} };
+  const noMerges = { latest: { id: 0, at: 0 }, absent: {} };
   return {
     handled: readAnnotation(verify(handled, "merges", signer), handledSchema) ?? noMerges,
     soak: readAnnotation(verify(soak, "merges", signer), soakSchema),

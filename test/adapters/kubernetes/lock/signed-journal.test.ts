@@ -212,9 +212,9 @@ test("a forged lock expires within ten minutes", async () => {
 });
 
 describe("the state of merges", () => {
-  const handled = { latest: { number: 7, at: 5 }, absent: { gpu: { number: 6, at: 4 } } };
+  const handled = { latest: { id: 7, at: 5 }, absent: { gpu: { id: 6, at: 4 } } };
   const soak = { state: "abc", since: 1_000 };
-  const empty = { handled: { latest: { number: 0, at: 0 }, absent: {} } };
+  const empty = { handled: { latest: { id: 0, at: 0 }, absent: {} } };
 
   test("is changed field by field, and read by another admin", async () => {
     const { lock } = scene();

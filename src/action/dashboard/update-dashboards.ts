@@ -1,0 +1,39 @@
+/** Every job that has opened a cluster updates its dashboard. That never fails the job. */
+
+import { readDefaultBranch } from "../../adapters/github/commits.ts";
+import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
+import type { Sections } from "../../report/dashboard/render-dashboard.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Job } from "../job/open-job.ts";
+import { dashboardOf } from "../job/post-problem.ts";
+import { redactionFailed } from "../job/publisher.ts";
+import { readSections } from "./read-sections.ts";
+
+/**
+ * Reads the clusters that the job has opened once more, as the default branch describes them.
+ */
+export async function updateDashboards(job: Job): Promise<void> {
+  const { connector, publisher, repository } = job;
+  const { github, run, signal } = repository;
+  try {
+    const { name, sha } = await readDefaultBranch(github, { signal });
+    // A branch's copy of the workflow may have the credentials of another cluster.
+    if (run.ref !== `refs/heads/${name}`) return;
+
+    const { clusters } = await repository.settingsAt(sha);
+    for (const cluster of clusters.filter((one) => one.dashboard && connector.opened.has(one.name))) {
+      const noted = publisher.news.get(cluster.name);
+      const sections = onlyClean({ ...noted, ...(await readSections(cluster, sha, job)) }, job);
+      await updateDashboard(github, dashboardOf(cluster, sections, publisher), { signal });
+    }
+  } catch (error) {
+    if (signal.aborted) return;
+    if (!(error instanceof UserError)) throw error;
+    publisher.log.warn(`The dashboard isn't up to date. ${error.message}`);
+  }
+}
+
+function onlyClean(sections: Sections, { publisher }: Job): Sections {
+  const entries = Object.entries(sections).filter(([, text]) => text !== undefined);
+  return Object.fromEntries(entries.map(([name, text]) => [name, publisher.isClean([text]) ? text : redactionFailed]));
+}

@@ -1,0 +1,111 @@
+/** The sections of the dashboard, as Markdown. */
+
+import { redactData, type Safe, type SafeText } from "../../diff/redaction/redact-data.ts";
+import type { SafePlan } from "../../diff/redaction/redacted.ts";
+import type { ClusterReport } from "../../health/cluster-report.ts";
+import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
+import type { HistoryReport } from "../../operations/state/history.ts";
+import { bytesText } from "../../shared/plain-text.ts";
+import { composeHistory } from "../answers/history-list.ts";
+import type { HintSubject } from "../complete-hint.ts";
+import { composeStatus } from "../health/compose-health.ts";
+import { composeTable } from "../plan/compose-plan.ts";
+import { summarizePlan } from "../plan/summarize-plan.ts";
+import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
+import { link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
+import { omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
+
+export interface SectionContext extends ReportContext {
+  /** Anyone can read the issue, so it shows no address. */
+  readonly isPublished: boolean;
+  /** Unix milliseconds. */
+  readonly now: number;
+}
+
+/** Whether the nodes run what the default branch says. Unknown if a node couldn't be compared. */
+export type Drift = "clean" | "drifted" | "unknown";
+
+/** @param waiting the name of a push or merge whose sync hasn't started */
+export function composeNodes(
+  report: Safe<ClusterReport>,
+  { waiting, ...subject }: HintSubject & { readonly waiting?: string },
+  context: SectionContext,
+): string {
+  const pieces = composeStatus(withoutAddresses(report, context, report.nodes), subject);
+  const line = waiting === undefined ? [] : [paragraph(`⏳ The sync of ${waiting} hasn't started yet.`, "a sync")];
+  return pack([...pieces, ...line], "Read", context);
+}
+
+/** Says which nodes differ. The diff itself is in the job summary, because it has addresses. */
+export function composeGit(given: SafePlan, drift: Drift, context: SectionContext): string {
+  const plan = withoutAddresses(given, context);
+  const branch = `the default branch at ${linkRevision(plan.revision, context)}`;
+  if (drift === "clean") return pack([paragraph(`🟢 Every node matches ${branch}.`, "Git")], "Compared", context);
+
+  const lead = `${drift === "drifted" ? "🟡" : "⚪"} Compared with ${branch}: ${summarizePlan(plan).headline}.`;
+  return pack([paragraph(lead, "Git"), ...composeTable(plan)], "Compared", context);
+}
+
+const maxOperations = 5;
+
+export function composeOperations({ operations, unverified }: Safe<HistoryReport>, context: SectionContext): string {
+  const latest = operations
+    .slice(0, maxOperations)
+    .map(({ url, ...entry }) => ({ ...withoutAddresses(entry, context), url }));
+  return pack(composeHistory({ operations: latest, unverified }, context), undefined, context);
+}
+
+/** Returns undefined for a snapshot that wasn't kept. Its location can name a host, so it isn't shown. */
+export function composeSnapshot(snapshot: Safe<KeptSnapshot>, context: SectionContext): string | undefined {
+  const { name, bytes, encrypted, temporary, discarded } = snapshot;
+  if (temporary || discarded) return undefined;
+
+  const text = `${codeSpan(name)}, ${bytesText(bytes)}, ${encrypted ? "encrypted" : "not encrypted"}.`;
+  return pack([paragraph(text, "the snapshot")], "Saved", context);
+}
+
+export function composeAccess({ expires, isDue }: { readonly expires: Date; readonly isDue: boolean }, now: number) {
+  const verb = expires.getTime() < now ? "expired" : "expires";
+  return `${isDue ? "🔴" : "🟢"} The talosconfig of the workflows ${verb} on ${expires.toISOString().slice(0, 10)}.`;
+}
+
+/** Takes the place of a section, so that an old answer doesn't pass for the present one. */
+export function composeUnread(reason: SafeText, context: SectionContext): string {
+  return pack(
+    [paragraph(`⚪ Unknown. ${escapeMarkdown(withoutAddresses(reason, context))}.`, "why")],
+    "Tried",
+    context,
+  );
+}
+
+/** All sections have to fit into the 65,536 characters of an issue. */
+const limits = { maxUnits: 18_000, maxBytes: 72_000, maxParts: 1 };
+
+/** @param verb leads the line with the time */
+function pack(pieces: readonly Piece[], verb: string | undefined, { now, runUrl }: SectionContext): string {
+  const { parts, omitted } = packPieces(pieces, limits);
+  const time = `${new Date(now).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+  const footer = verb === undefined ? "" : `<sub>${verb} on ${link(time, runUrl)}</sub>`;
+  return `${parts.join("")}${omissionNotice(omitted, "the answer to a command")}${footer}`;
+}
+
+const addressPatterns = [
+  /\b\w+:\/\/[^\s/]+/g,
+  /\b[\w-]+(\.[\w-]+)+:\d+\b/g,
+  /\b\d{1,3}([.-]\d{1,3}){3}\b/g,
+  /[\da-f]*(:[\da-f]+)*::[\da-f:]*|\b[\da-f]+(:[\da-f]+){5,}/gi,
+];
+
+/** Errors and the names of nodes can have addresses too, so it looks at every text. */
+function withoutAddresses<Value>(
+  value: Value,
+  { isPublished }: SectionContext,
+  nodes: readonly { readonly name: string; readonly address?: string }[] = [],
+): Value {
+  if (!isPublished) return value;
+
+  const hosts = nodes.flatMap(({ name, address }) => (address?.includes(".") && address !== name ? [address] : []));
+  const hide = (text: string) =>
+    [...addressPatterns, ...hosts].reduce<string>((rest, pattern) => rest.replaceAll(pattern, "(address)"), text);
+  return redactData(value, hide as (text: string) => SafeText) as Value; // only texts change, and they were safe
+}

@@ -1,0 +1,46 @@
+/**
+ * The issue that shows a cluster. No job has the credentials for all of it, so each replaces only the sections that it
+ * has read. The text of the others is kept for people, and decides nothing.
+ */
+
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
+import { codeSpan } from "../text/escape-markdown.ts";
+import { link, type ReportContext } from "../text/markdown.ts";
+
+const sections = {
+  nodes: { title: "Nodes", unread: "Not read yet." },
+  git: { title: "Git", unread: "Not compared yet." },
+  operations: { title: "Last operations", unread: "Not read yet." },
+  snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved one since this issue was opened." },
+  talosconfig: { title: "Access", unread: "Not read yet." },
+};
+
+export type SectionName = keyof typeof sections;
+
+/** Markdown. */
+export type Sections = Partial<Record<SectionName, string>>;
+
+/** Writes the issue's title. */
+export const dashboardTitle = ({ name }: Pick<Cluster, "name">): string => `Talos dashboard: ${name}`;
+
+/** Renders the issue's text, from new sections and the others of its earlier text. */
+export function renderDashboard(cluster: Cluster, news: Sections, earlier: string, context: ReportContext): string {
+  const parts = Object.entries(sections).map(([name, { title, unread }]) => {
+    const text = news[name as SectionName] ?? findSection(name, earlier) ?? unread; // Object.entries loses the key type
+    return `## ${title}\n\n<!-- ${name} -->\n\n${text.trim()}\n\n<!-- /${name} -->`;
+  });
+  return `${[...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
+}
+
+function findSection(name: string, body: string): string | undefined {
+  return new RegExp(`<!-- ${name} -->(.*?)<!-- /${name} -->`, "s").exec(body)?.[1];
+}
+
+function explainCommands(cluster: Cluster, { docsUrl }: ReportContext): string {
+  const scope = hasNeighbors(cluster) ? ` ${cluster.name}/all` : "";
+  const [status, diff, sync] = ["status", "diff", "sync"].map((name) => codeSpan(`/talos ${name}${scope}`));
+  const more = docsUrl ? ` ${link("About this issue", `${docsUrl}/guides/dashboard.md`)}.` : "";
+  const commands = `Comment ${status}, ${diff}, ${sync} or ${codeSpan("/talos help")} here. Commands use the default branch.`;
+  return `---\n\n${commands} What needs you is a new comment.${more}`;
+}

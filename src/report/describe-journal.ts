@@ -1,0 +1,74 @@
+/** Says what the operation in a cluster's journal is doing, or what it waits for. Every report uses these words. */
+
+import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
+import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
+import { approvalMs } from "../operations/on-merge/read-approval.ts";
+import {
+  awaitsNextRun,
+  isScheduled,
+  type NodePhase,
+  type OperationRecord,
+} from "../operations/state/operation-record.ts";
+import { shortList } from "../shared/plain-text.ts";
+
+export interface JournalContext {
+  readonly cluster: Pick<Cluster, "onMerge" | "windows">;
+  /** Unix milliseconds. */
+  readonly now: number;
+  /** A process holds the lock and renews it. The journal of a killed process still says `running`. */
+  readonly isRunning: boolean;
+}
+
+export interface JournalSummary {
+  /** `waiting`: it goes on without a person. `stopped`: it needs `continue` or `abort`. */
+  readonly kind: "running" | "waiting" | "stopped";
+  /** Plain text without a period, to follow the command and a colon: `approved, starts Saturday 02:00 (Europe/Berlin)`. */
+  readonly text: string;
+}
+
+const waitsFor: Readonly<Record<string, string>> = {
+  held: "an earlier cluster or another upgrader",
+  superseded: "the plan of a newer commit",
+};
+
+/** Describes the state of an unfinished operation. The text has node names, so redact it. */
+export function describeJournal(record: OperationRecord, context: JournalContext): JournalSummary {
+  if (context.isRunning) return { kind: "running", text: `running${onNodes(record, "changing", "reverting")}` };
+
+  const openNodes = onNodes(record, "changing", "failed", "reverting");
+  if (record.state === "failed") return { kind: "stopped", text: `failed${openNodes}` };
+  if (record.state === "cancelled") return { kind: "stopped", text: `stopped${openNodes}` };
+  if (record.state === "running") return { kind: "stopped", text: `interrupted${openNodes}` };
+  if (record.state === "handed-over") return { kind: "stopped", text: "waits for another runner" };
+  if (awaitsNextRun(record, context.now)) return { kind: "waiting", text: "approved, continues in the next run" };
+  return describePause(record, context);
+}
+
+function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind"][]): string {
+  const names = nodes.filter(({ phase }) => phases.includes(phase.kind)).map(({ name }) => name);
+  return names.length === 0 ? "" : ` on ${shortList(names, 4)}`;
+}
+
+function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
+  const { pausedFor = "", approval, nodes } = record;
+  const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
+  const isApproved = approval !== undefined && (window?.opensAt ?? now) - approval.at <= approvalMs;
+  const resumesByItself = isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
+  if (!resumesByItself) {
+    return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
+  }
+
+  const hasBegun = nodes.some(({ steps = [], changedEarlier }) => steps.length > 0 || changedEarlier);
+  const verb = hasBegun ? "continues" : "starts";
+  if (window) return { kind: "waiting", text: `approved, ${verb} ${openingText(window)}` };
+  if (pausedFor in waitsFor) return { kind: "waiting", text: `approved, waits for ${waitsFor[pausedFor]}` };
+  return { kind: "waiting", text: `approved, ${verb} with the next scheduled run` };
+}
+
+/** Writes `Saturday 02:00 (Europe/Berlin)`. A window opens at least once a week, so the day needs no date. */
+export function openingText({ opensAt, timezone }: WindowOpening): string {
+  const format = { timeZone: timezone, weekday: "long", hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
+  const parts = new Intl.DateTimeFormat("en-US", format).formatToParts(opensAt);
+  const { weekday, hour, minute } = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
+  return `${weekday} ${hour}:${minute} (${timezone})`;
+}

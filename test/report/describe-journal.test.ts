@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
+import { describeJournal, type JournalContext } from "../../src/report/describe-journal.ts";
+
+const now = Date.parse("2026-03-25T12:00:00Z");
+const windows = [{ days: ["sat"], from: "02:00", to: "05:00", timezone: "Europe/Berlin" }] as const;
+const requester = { login: "alice", id: 1 };
+const approval = { kind: "merge", at: now, requester, approvedBy: [], rules: "", desired: "hash" } as const;
+const waiting: OperationRecord = {
+  version: 1,
+  id: "20260325-120000-sync-1f3c",
+  command: "sync",
+  cluster: "home",
+  revision: "abc",
+  requester: "alice",
+  startedAt: now,
+  state: "paused",
+  pausedFor: "outside_window",
+  digest: "",
+  digestParts: {},
+  nodes: [{ name: "node-1", phase: { kind: "pending" } }],
+  approval,
+};
+const changing = [{ name: "node-1", phase: { kind: "changing" } }] as const;
+const forPerson = "stopped: paused, the next window opens Saturday 02:00 (Europe/Berlin)";
+
+test.each<[string, Partial<OperationRecord>, Partial<JournalContext>, string]>([
+  ["a closed window", {}, {}, "waiting: approved, starts Saturday 02:00 (Europe/Berlin)"],
+  [
+    "a window that has closed halfway",
+    { nodes: [{ name: "node-1", phase: { kind: "done" }, steps: ["upgrade"] }] },
+    {},
+    "waiting: approved, continues Saturday 02:00 (Europe/Berlin)",
+  ],
+  [
+    "a window that has opened",
+    {},
+    { now: Date.parse("2026-03-28T01:30:00Z") },
+    "waiting: approved, starts with the next scheduled run",
+  ],
+  ["a sync from the CLI", { approval: undefined }, {}, forPerson],
+  ["an approval that has expired", { approval: { ...approval, at: 0 } }, {}, forPerson],
+  ["a running operation", { state: "running", nodes: changing }, { isRunning: true }, "running: running on node-1"],
+  ["a killed process", { state: "running", nodes: changing }, {}, "stopped: interrupted on node-1"],
+  ["a failure", { state: "failed", nodes: changing }, {}, "stopped: failed on node-1"],
+])("describeJournal() describes %s", (_, record, context, expected) => {
+  const cluster = { onMerge: "sync", windows } as const;
+  const { kind, text } = describeJournal({ ...waiting, ...record }, { cluster, now, isRunning: false, ...context });
+
+  expect(`${kind}: ${text}`).toBe(expected);
+});
