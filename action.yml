@@ -7,7 +7,7 @@ branding:
 
 inputs:
   github-token:
-    description: Token for reading the repository and posting comments, check runs and drift issues.
+    description: Token for reading the repository and posting comments, check runs and the dashboard.
     required: false
     default: ${{ github.token }}
   team-token:
@@ -15,7 +15,7 @@ inputs:
     required: false
     default: ""
   mode:
-    description: "`plan` posts the diff. `drift` tracks it in an issue. `auto` uses `drift` on a schedule, otherwise `plan`. `snapshot` saves an etcd snapshot. `sync` follows merges and maintenance windows."
+    description: "`plan` posts the diff. `drift` reports it on the dashboard. `auto` uses `drift` on a schedule, otherwise `plan`. `snapshot` saves an etcd snapshot. `sync` follows merges, pushes and maintenance windows."
     required: false
     default: auto
   phase:

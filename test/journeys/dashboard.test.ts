@@ -1,5 +1,6 @@
 /** The issue that shows a cluster, and pushes to the default branch, through the example workflows and the built bundles. */
 
+import { beforeUpdate } from "../support/renovate-scene.ts";
 import { describe, expect, it } from "vitest";
 import { type ExampleOptions, readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
 import { letTimePass } from "../../playground/playground-repository.ts";
@@ -25,18 +26,22 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
   const origin = { repository, apiUrl: server.url, sender: world.addUser("alice") };
   const run = (name: string, event: EventPayload, options?: ExampleOptions) =>
     runExampleWorkflow(name, event, { ...scene, bundles }, options);
+  const edit = (from: string, to: string) => {
+    const text = repository.objects.files(head())[template]?.content.toString() ?? "";
+    world.push(repository, "main", { [template]: text.replace(from, to) }, { author: "alice" });
+  };
   const ours = () => [...repository.issues.values()].filter(({ labels }) => labels.has("talos-chatops"));
   world.push(repository, "main", { ".github/workflows/schedule.yaml": readExampleWorkflow("schedule") });
 
   return {
     ...scene,
+    edit,
     ours,
     dashboard: (): Issue => ours()[0] ?? expect.fail("there is no dashboard"),
     compare: () => run("schedule", scheduleEvent(origin, nightly)),
     push(from: string, to: string, options?: ExampleOptions) {
       const before = head();
-      const text = repository.objects.files(before)[template]?.content.toString() ?? "";
-      world.push(repository, "main", { [template]: text.replace(from, to) }, { author: "alice" });
+      edit(from, to);
       return run("bot", pushEvent(origin, { branch: "main", before }), options);
     },
     sayWithoutBot(issue: Issue, body: string, author = "alice") {
@@ -106,14 +111,15 @@ describe.concurrent("a push to the default branch", () => {
   });
 
   it("isn't drift while it waits for its window", async () => {
-    const scene = await start(solo + closedWindow);
-    await scene.push(":v1.11.5", ":v1.11.6");
+    const scene = await start(solo + closedWindow, beforeUpdate);
+    scene.edit(":v1.11.5", ":v1.11.4");
+    await scene.push(":v1.11.4", ":v1.11.5");
     await scene.compare();
 
     const dashboard = scene.dashboard();
-    expect([dashboard.comments, scene.cluster.writes()]).toEqual([[], []]);
+    expect([dashboard.comments.length, scene.cluster.writes()]).toEqual([0, []]);
     expect(section("nodes", dashboard)).toContain(clockIn(3).slice(0, 3));
-    expect(section("git", dashboard)).toContain("v1.11.6");
+    expect(section("git", dashboard)).toContain("v1.11.5");
   });
 
   it("asks in an issue of its own if the dashboard is off", async () => {

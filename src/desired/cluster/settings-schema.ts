@@ -483,7 +483,7 @@ const cluster = z.strictObject({
   approvals: optional(approvals, "How commands are approved (default: by the environment's reviewers)."),
   onMerge: optional(
     z.enum(["plan", "ask", "sync"]),
-    "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync) (default: plan).",
+    "After a merge or push: change nothing (plan), ask for approval of a sync (ask), or treat it as the approval (sync) (default: plan).",
   ),
   after: optional(
     z.union([name, z.array(name).check(z.minLength(1, "must name a cluster"))]),
