@@ -4,6 +4,7 @@ import type { Gate, Job, WorkflowRun } from "../../simulators/github/runs/run-st
 import type { CheckRun, Comment, Reaction } from "../../simulators/github/state.ts";
 import type { Machine } from "../../simulators/talos/state/machine.ts";
 import { stageNames } from "../../src/chatops/command.ts";
+import { issueLabel } from "../../src/shared/issue-label.ts";
 import type { PageCheck, PageComment, PageModel, PageNode, PageRun, PageStep } from "../page/page-model.ts";
 import { accidents, badFlag } from "./accidents.ts";
 import type { Scene } from "./scene.ts";
@@ -28,6 +29,7 @@ export function describeScene(scene: Scene, labels: readonly string[]): PageMode
       labels: [...issue.labels],
       comments: comments.map(describeComment),
     },
+    dashboard: describeDashboard(scene),
     people: people.map(({ id, login }) => ({ login, role: repository.roles.get(id) ?? "none" })),
     labels,
     checks: [...repository.checkRuns.values()].filter(isShown).map(describeCheck).reverse(),
@@ -38,6 +40,14 @@ export function describeScene(scene: Scene, labels: readonly string[]): PageMode
     phone: describePhone(scene),
     accidents: [badFlag, ...Object.entries(accidents).map(([name, { title }]) => ({ name, title }))],
   };
+}
+
+function describeDashboard({ repository }: Scene): PageModel["dashboard"] {
+  const issue = [...repository.issues.values()].find(({ labels }) => labels.has(issueLabel));
+  if (issue === undefined) return undefined;
+
+  const { number, title, body, comments } = issue;
+  return { number, title, body, comments: comments.map(describeComment) };
 }
 
 function describePhone({ ntfy }: Scene): PageModel["phone"] {

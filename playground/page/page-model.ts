@@ -5,6 +5,8 @@ export interface PageModel {
   /** URL of the repository on the simulated GitHub. */
   readonly url: string;
   readonly pull: PagePull;
+  /** The cluster's issue, once a run has opened it. */
+  readonly dashboard?: Pick<PagePull, "number" | "title" | "body" | "comments">;
   /** The users that you can act as. */
   readonly people: readonly PagePerson[];
   /** Labels that trigger commands. */

@@ -20,7 +20,7 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <title>${escapeHtml(pull.title)} · #${pull.number} · ${escapeHtml(repository)} · talos-chatops</title>
 <style nonce="${nonce}">${style}</style></head>
 <body>
-<header><b>talos-chatops · ${escapeHtml(repository)}</b><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
+<header><span><b>talos-chatops · ${escapeHtml(repository)}</b> · <a href="/dashboard">Dashboard issue</a></span><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
 <main>
 <section id="cluster" aria-label="Nodes">${parts.cluster}</section>
 <div class="side">
@@ -40,6 +40,24 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <div class="floating"><p id="notice" role="alert"></p><button id="follow" hidden>Follow the live comment</button></div>
 </main>
 <script nonce="${nonce}">${script}</script>
+</body></html>`;
+}
+
+/** Renders the cluster's issue as a page of its own. */
+export function renderDashboard({ dashboard, repository, url }: PageModel, { style, nonce }: Shell): string {
+  const { number, title = "Dashboard", body = "No run has read the cluster yet.", comments = [] } = dashboard ?? {};
+  const links = { repositoryUrl: url };
+  return `<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+<link rel="icon" href="data:,"><title>${escapeHtml(title)} · talos-chatops</title>
+<style nonce="${nonce}">${style}</style></head>
+<body>
+<header><span><b>talos-chatops · ${escapeHtml(repository)}</b> · <a href="/">Pull request</a></span></header>
+<main class="issue"><section id="conversation" aria-label="Issue">
+<h1>${escapeHtml(title)} <span class="quiet">${number === undefined ? "" : `#${number}`}</span></h1>
+<article class="bot"><div class="body">${renderMarkdown(body, links)}</div></article>
+${comments.map((comment) => renderComment(comment, links, [])).join("\n")}
+</section></main>
 </body></html>`;
 }
 

@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { join } from "node:path";
 import * as z from "zod/mini";
 import type { PageModel } from "./page-model.ts";
-import { renderParts, renderShell } from "./render-page.ts";
+import { renderDashboard, renderParts, renderShell } from "./render-page.ts";
 
 const text = z.string().check(z.minLength(1), z.maxLength(65_536));
 
@@ -91,7 +91,8 @@ async function answer(request: IncomingMessage, response: ServerResponse, parts:
   }
   const run = /^\/runs\/(\d+)$/.exec(path)?.[1];
   if (run !== undefined) sendLog(response, parts.readLog(Number(run)));
-  else if (path === "/") sendShell(response, parts.describe(), assets);
+  else if (path === "/") sendPage(response, renderShell, parts.describe(), assets);
+  else if (path === "/dashboard") sendPage(response, renderDashboard, parts.describe(), assets);
   else if (path === "/parts") sendParts(request, response, parts.describe());
   else send(response, 404, "text/plain", "Page not found");
 }
@@ -133,11 +134,11 @@ async function readForm(request: IncomingMessage): Promise<unknown> {
 }
 
 /** The content security policy keeps scripts in comments from running. */
-function sendShell(response: ServerResponse, model: PageModel, assets: Assets): void {
+function sendPage(response: ServerResponse, render: typeof renderShell, model: PageModel, assets: Assets): void {
   const nonce = randomBytes(16).toString("base64");
   const policy = `default-src 'none'; connect-src 'self'; img-src data:; style-src 'nonce-${nonce}'; script-src 'nonce-${nonce}'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'`;
   response.setHeader("content-security-policy", policy);
-  send(response, 200, "text/html", renderShell(model, { ...assets, nonce }));
+  send(response, 200, "text/html", render(model, { ...assets, nonce }));
 }
 
 function sendParts(request: IncomingMessage, response: ServerResponse, model: PageModel): void {
