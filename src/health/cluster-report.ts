@@ -97,8 +97,8 @@ export interface CredentialReport {
 
 export type LockReport =
   | { readonly kind: "unknown" }
-  /** `unfinished` is the command of an operation that can be resumed. */
-  | { readonly kind: "free"; readonly unfinished?: string }
+  /** `unfinished` is the command of an operation that can be resumed, and `state` says what it waits for. */
+  | { readonly kind: "free"; readonly unfinished?: string; readonly state?: string }
   /** `expired`: the operation has stopped renewing the lock. */
   | {
       readonly kind: "operation";

@@ -19,6 +19,7 @@ import { repairsApi } from "./engine/planning/plan-repair.ts";
 import { prepare } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
 import { releaseUnused } from "./execution/journal.ts";
+import { withWayOn } from "./plan-way-on.ts";
 import { compactTime } from "./steps/take-snapshot.ts";
 import { definitionOf } from "./table.ts";
 
@@ -36,7 +37,8 @@ export async function prepareOperation(
   { signal }: { readonly signal: AbortSignal },
 ): Promise<OperationPlan> {
   const access = { ...ports.access, registry: beforeApproval(ports.access.registry, spec) };
-  return (await prepare(definitionOf(spec.command), spec, { ...ports, access }, { signal })).prepared;
+  const { prepared } = await prepare(definitionOf(spec.command), spec, { ...ports, access }, { signal });
+  return withWayOn(prepared, spec, { ...ports, access }, { signal });
 }
 
 /**

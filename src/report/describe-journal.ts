@@ -20,7 +20,7 @@ export interface JournalContext {
 }
 
 export interface JournalSummary {
-  /** `waiting`: it goes on without a person. `stopped`: it needs `continue` or `abort`. */
+  /** `waiting`: it goes on without a person. `stopped`: only `continue` resumes it. */
   readonly kind: "running" | "waiting" | "stopped";
   /** Plain text without a period, to follow the command and a colon: `approved, starts Saturday 02:00 (Europe/Berlin)`. */
   readonly text: string;
@@ -34,6 +34,8 @@ const waitsFor: Readonly<Record<string, string>> = {
 /** Describes the state of an unfinished operation. The text has node names, so redact it. */
 export function describeJournal(record: OperationRecord, context: JournalContext): JournalSummary {
   if (context.isRunning) return { kind: "running", text: `running${onNodes(record, "changing", "reverting")}` };
+
+  if (record.givenUpBy !== undefined) return { kind: "stopped", text: `given up by ${record.givenUpBy}` };
 
   const openNodes = onNodes(record, "changing", "failed", "reverting");
   if (record.state === "failed") return { kind: "stopped", text: `failed${openNodes}` };

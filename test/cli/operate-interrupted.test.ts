@@ -60,10 +60,8 @@ describe("talos-chatops, changing a cluster", () => {
       return run(...args);
     };
     const countdown = { code: 0, stderr: expect.stringMatching(/\b10 s\b/) };
-    const abort = await runAfterKill("abort", "--json");
-    expect([abort.code, JSON.parse(abort.stdout).error.code]).toEqual([1, "nothing_to_continue"]);
-    expect(copyCommand(abort.stderr, "continue")).toBe(`talos-chatops continue ${reach.join(" ")}`);
     expect(await runAfterKill("unlock", "--yes")).toMatchObject(countdown);
-    expect(await runAfterKill("continue", "--yes")).toMatchObject(countdown);
+    expect(await runAfterKill("abort")).toMatchObject(countdown);
+    expect(await run("continue", "--yes")).toMatchObject({ code: 0 });
   });
 });

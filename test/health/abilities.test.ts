@@ -16,7 +16,7 @@ async function healthWithout(skill: Skill | undefined, names = ["m2"]) {
   world.work.lacks = ({ node }, asked) => asked === skill && names.includes(node.name);
 
   const { access } = portsOf(world, world.process("laptop"), {});
-  const ports = { openAccess: async () => access, redactor: createRedactor() };
+  const ports = { openAccess: async () => access, redactor: createRedactor(), now: 0 };
   return inspectCluster({ ...request("sync"), selectors: ["all"], runsChecks: true }, ports, new AbortController());
 }
 

@@ -207,7 +207,7 @@ describe("operations.mayBeOff", () => {
     const scene = await withWorkerOff({ settings });
     const { cluster, files } = scene.request("sync");
     const { access } = portsOf(scene.world, scene.world.process("laptop"), {});
-    const ports = { openAccess: async () => access, redactor: createRedactor() };
+    const ports = { openAccess: async () => access, redactor: createRedactor(), now: 0 };
 
     const request = { cluster, files, selectors: ["all"], runsChecks: true };
     const { findings } = await inspectCluster(request, ports, new AbortController());

@@ -21,7 +21,7 @@ const nodes = [
 function inspect(scene: Scene) {
   const { cluster, files } = scene.request("sync");
   const { access } = portsOf(scene.world, scene.world.process("laptop"), {});
-  const ports = { openAccess: async () => access, redactor: createRedactor() };
+  const ports = { openAccess: async () => access, redactor: createRedactor(), now: 0 };
   return inspectCluster({ cluster, files, selectors: ["all"], runsChecks: true }, ports, new AbortController());
 }
 

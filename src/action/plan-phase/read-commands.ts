@@ -98,7 +98,7 @@ export async function inspect(
   const openAccess = async (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
   // A pull request's schematic isn't sent anywhere.
   const factory = files.revision === settingsSha ? await openFactory(cluster) : undefined;
-  const ports = { openAccess, factory, redactor };
+  const ports = { openAccess, factory, redactor, now: Date.now() };
   const subject = aboutCluster(cluster);
   const report = completeHints(await inspectCluster(request, ports, { signal }), subject, inComment);
   return { kind: "pieces", pieces: compose[command.name](report, subject) };

@@ -56,6 +56,7 @@ async function inspect(call: CommandCall, { runsChecks, toJson, toText }: Inspec
       },
       factory: await openFactory(cluster),
       redactor: createRedactor(),
+      now: Date.now(),
     },
     { signal },
   );

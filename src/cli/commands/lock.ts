@@ -41,10 +41,11 @@ export async function runUnlock(call: CommandCall): Promise<ExitCode> {
   });
 }
 
-/** Asks the running operation to stop. */
+/** Asks the running operation to stop, or gives up an unfinished one. */
 export async function runAbort(call: CommandCall): Promise<ExitCode> {
+  const { subject, reader } = call.output;
   return withLock(call, "abort", async (lock, options) => ({
-    text: await abortOperation(lock, requesterOf(call), options),
+    text: completeHint(await abortOperation(lock, requesterOf(call), options), subject, reader),
     data: { requested: true },
   }));
 }

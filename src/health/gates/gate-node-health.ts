@@ -140,6 +140,6 @@ function gateCordon(name: string, kubernetesNode: KubernetesNode | undefined): r
 
   const { operation, at } = kubernetesNode.cordon;
   const message = `${name} has been cordoned by operation ${operation} since ${at}`;
-  const hint = "Run `continue` if that operation was interrupted.";
+  const hint = "Run `continue` if that operation was interrupted, or `sync` if it was given up.";
   return [{ code: "cordoned_by_other", severity: "warning", message, evidence, hint, node: name }];
 }

@@ -2,7 +2,8 @@
 import { UserError } from "../../shared/errors.ts";
 import type { Timing } from "../execution/poll.ts";
 import type { ClusterLock, LockState } from "../ports/cluster-lock.ts";
-import { isScheduled, isStopped, type OperationRecord } from "../state/operation-record.ts";
+import { isStopped, type OperationRecord } from "../state/operation-record.ts";
+import { describeGivenUp, giveUp } from "./give-up.ts";
 
 export interface WatchOptions extends Timing {
   /** Receives the countdown, one line every 10 seconds. */
@@ -35,57 +36,63 @@ interface AbortOptions extends WatchOptions {
 }
 
 /**
- * Asks the running operation to stop after the current nodes, and waits for its next heartbeat.
- * That proves receipt: the holder can't write to the Lease again without reading the abort first.
+ * Asks the running operation to stop after the current nodes, or gives up one that no process is running.
+ *
+ * It waits for the holder's next heartbeat. That proves receipt: the holder can't write to the Lease again without
+ * reading the abort first.
  *
  * @returns what happened, for the requester
- * @throws UserError `nothing_to_continue` if no process received it; `lock_held` if another operation runs now
+ * @throws UserError `nothing_to_continue` if there is no operation; `lock_held` if another operation runs now
  */
 export async function abortOperation(lock: ClusterLock, requester: string, options: AbortOptions): Promise<string> {
   const { signal } = options;
   const before = await lock.read({ signal });
   // Also if the Lease shows nothing: a journal may have been taken out, to be put back later.
   const isRequested = await lock.requestAbort(requester, { signal });
-
-  const isIdle = before.kind === "free" || (before.kind === "operation" && before.expired);
-  const waiting = isIdle ? before.record : undefined;
-  if (
-    waiting &&
-    !isStopped(waiting) &&
-    (isScheduled(waiting) || waiting.state === "paused" || waiting.state === "handed-over")
-  ) {
-    // Another run would resume it, or `continue` without a new approval.
-    const held = await lock.acquire({ name: requester, identity: `abort-${waiting.id}` }, { signal });
-    await held.release(held.previous ? { keep: { ...held.previous, state: "cancelled" } } : {});
-    await options.onCancel?.(waiting);
-    return `Operation ${waiting.id} won't be resumed`;
-  }
-
-  if (before.kind === "free" && waiting?.state === "cancelled") {
-    // With one runner, the operation reads the comment before the abort gets its own job.
-    return `Operation ${waiting.id} has already stopped. If a merge was waiting for its sync, that sync won't start now`;
-  }
-  if (before.kind !== "operation") {
-    throw new UserError("No operation is running", {
-      code: "nothing_to_continue",
-      hint: "If a merge was waiting for its sync, that sync won't start now.",
-    });
-  }
+  if (before.kind !== "operation" || before.expired) return abortIdle(before, { lock, requester }, options);
 
   const after = await watchLock(lock, options);
   if (after.kind !== "operation") return `The operation of ${before.holder.name} has ended`;
+  if (after.expired) return abortIdle(after, { lock, requester }, options);
 
   const { name, identity } = after.holder;
-  if (after.expired) {
-    throw new UserError(`No process received the abort: ${name} has stopped renewing the lock`, {
-      code: "nothing_to_continue",
-      hint: "Run `continue` to resume the operation, or `unlock` to release the lock.",
-    });
-  }
   if (isRequested && identity === before.holder.identity) {
     return `${name} received the abort and stops after the current nodes`;
   }
-  throw new UserError(`Abort not confirmed: ${name} has acquired the lock in the meantime`, {
+  throw notConfirmed(`${name} has acquired the lock`);
+}
+
+/** Gives up the journal of a lock that no operation holds. */
+async function abortIdle(
+  state: LockState,
+  { lock, requester }: { readonly lock: ClusterLock; readonly requester: string },
+  options: AbortOptions,
+): Promise<string> {
+  const record = state.kind === "person" ? undefined : state.record;
+  if (record === undefined) throw nothingToAbort(state);
+
+  const { signal, clock, onCancel } = options;
+  if (!(await giveUp(lock, record.id, requester, { signal }))) throw notConfirmed("another operation has run");
+  if (!isStopped(record)) await onCancel?.(record);
+  return describeGivenUp(record, clock.now());
+}
+
+function nothingToAbort(state: LockState): UserError {
+  const code = "nothing_to_continue";
+  if (state.kind === "operation") {
+    const hint = "Run `unlock` to release the lock.";
+    return new UserError(`No process received the abort: ${state.holder.name} has stopped renewing the lock`, {
+      code,
+      hint,
+    });
+  }
+
+  const hint = "If a merge was waiting for its sync, that sync won't start now.";
+  return new UserError("No operation is running", { code, hint });
+}
+
+function notConfirmed(what: string): UserError {
+  return new UserError(`Abort not confirmed: ${what} in the meantime`, {
     code: "lock_held",
     hint: "Run `abort` again to stop that operation.",
   });

@@ -38,6 +38,8 @@ export interface OperationRecord {
   readonly firstRestartAt?: number;
   /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
   readonly owesAfterJobs?: boolean;
+  /** Who has given it up with `abort`. What it has left no longer blocks other commands. */
+  readonly givenUpBy?: string;
   /** The code of the reason, while the state is `paused`. */
   readonly pausedFor?: string;
   /** Unix milliseconds, while the state is `paused` or `handed-over`. */

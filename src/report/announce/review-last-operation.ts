@@ -10,7 +10,7 @@ import { isBetweenJobs, isWaiting, type OperationRecord } from "../../operations
 export type Review =
   /** An operation is running or will resume, or nothing is on record. */
   | { readonly kind: "nothing-to-say" }
-  /** The last operation didn't succeed, but nothing is left of it. */
+  /** The last operation didn't succeed, but nothing is left of it, or it was given up. */
   | { readonly kind: "over" }
   /** `isNews`: nobody has been told, because it was killed in a terminal or its next run got lost. */
   | { readonly kind: "unfinished"; readonly entry: HistoryEntry; readonly isNews: boolean };
@@ -37,7 +37,7 @@ export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, a
   if (isBusy || entry === undefined || entry.state === "succeeded") return { kind: "nothing-to-say" };
 
   const { record } = state;
-  if (record?.id !== entry.id) return { kind: "over" };
+  if (record?.id !== entry.id || record.givenUpBy !== undefined) return { kind: "over" };
   if (isAbandoned(record, clock.now())) {
     return {
       kind: "unfinished",

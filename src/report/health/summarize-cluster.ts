@@ -84,7 +84,7 @@ export function lockText(report: Report): string | undefined {
     case "unknown":
       return lacksKubernetesAccess(report) ? undefined : "Cannot read the cluster lock";
     case "free":
-      return lock.unfinished === undefined ? undefined : `${lock.unfinished} is unfinished, and can be resumed`;
+      return lock.unfinished === undefined ? undefined : `${lock.unfinished}: ${lock.state}`;
     case "person":
       return `Locked by ${lock.by} since ${lock.since}${lock.reason === undefined ? "" : `: ${lock.reason}`}`;
     case "operation":

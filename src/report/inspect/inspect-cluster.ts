@@ -29,6 +29,7 @@ import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
+import { describeJournal } from "../describe-journal.ts";
 
 export interface InspectRequest {
   readonly cluster: Cluster;
@@ -52,6 +53,8 @@ export interface InspectPorts {
   readonly factory?: ImageFactory;
   /** Learns the plaintext secrets in the repository. */
   readonly redactor: Redactor;
+  /** Unix milliseconds. */
+  readonly now: number;
 }
 
 const concurrency = 8;
@@ -64,7 +67,7 @@ const concurrency = 8;
  */
 export async function inspectCluster(
   { cluster, files, selectors, runsChecks }: InspectRequest,
-  { openAccess, factory, redactor }: InspectPorts,
+  { openAccess, factory, redactor, now }: InspectPorts,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<Safe<ClusterReport>> {
   const context = await openRenderContext(files, { signal, factory });
@@ -91,7 +94,7 @@ export async function inspectCluster(
     const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
     const losses = runsChecks ? await describeLosses(shown, observation.kubernetes, { ports, nodes, signal }) : [];
 
-    const lock = stored && describeLock(stored);
+    const lock = stored && describeLock(stored, cluster, now);
     const kept = await findBadChanges(stored, nodes, access, signal);
     const absent = findAbsent(cluster, identified, observation, lock);
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
@@ -141,11 +144,15 @@ async function readLock(lock: InspectAccess["lock"], signal: AbortSignal): Promi
   }
 }
 
-function describeLock(state: LockReading): LockReport {
+function describeLock(state: LockReading, cluster: Cluster, now: number): LockReport {
   if (state.kind === "unknown") return state;
 
   const command = "record" in state ? state.record?.command : undefined;
-  if (state.kind === "free") return { kind: "free", unfinished: command };
+  if (state.kind === "free") {
+    const summary = state.record && describeJournal(state.record, { cluster, now, isRunning: false });
+    const advice = summary?.kind === "stopped" ? ". It can be resumed" : "";
+    return { kind: "free", unfinished: command, state: summary && `${summary.text}${advice}` };
+  }
 
   const holder = { by: state.holder.name, since: state.since };
   if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };

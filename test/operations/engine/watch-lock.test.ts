@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
 import { calm } from "../../support/github.ts";
 import { operateScene, portsOf, type Scene } from "../../support/world/operate-scene.ts";
@@ -8,18 +8,17 @@ function abort({ world }: Scene) {
   return world.time.pass(abortOperation(lock, "bob", { ...calm, clock: world.time, say: String }));
 }
 
-describe("abortOperation() doesn't claim to have stopped anything", () => {
-  it("if no operation runs", async () => {
-    await expect(abort(await operateScene())).rejects.toThrow("No operation is running");
-  });
+it("abortOperation() doesn't claim to have stopped anything if no operation runs", async () => {
+  await expect(abort(await operateScene())).rejects.toThrow("No operation is running");
+});
 
-  it("if the holder of the lock is dead", async () => {
-    const scene = await operateScene();
-    const process = scene.world.process("killed");
-    process.afterWrite = (what) => Object.assign(process, { dead: what === "cordon w1" });
-    await scene.operate("reboot w1", { process });
-    await scene.world.time.elapse(3_600_000);
+it.each([0, 3_600_000])("abortOperation() gives up an operation that was killed %d ms ago", async (elapsedMs) => {
+  const scene = await operateScene();
+  const process = scene.world.process("killed");
+  process.afterWrite = (what) => Object.assign(process, { dead: what === "cordon w1" });
+  await scene.operate("reboot w1", { process });
+  await scene.world.time.elapse(elapsedMs);
 
-    await expect(abort(scene)).rejects.toThrow("No process received the abort");
-  });
+  expect(await abort(scene)).toContain("The cordon stays on w1");
+  expect(scene.world).toMatchObject({ lease: undefined, record: { state: "cancelled", givenUpBy: "bob" } });
 });

@@ -25,12 +25,12 @@ export function gateUnfinished(
 }
 
 /**
- * Refuses an operation that would abandon a cordoned or handed over node, and otherwise warns.
+ * Refuses an operation that would abandon a cordoned or handed over node before `abort`, and otherwise warns.
  *
  * Doesn't always refuse, because the new operation is often the repair: a rollback, or a fixed config.
  */
 function gateLeftovers(
-  { id, command, requester, nodes }: OperationRecord,
+  { id, command, requester, nodes, givenUpBy }: OperationRecord,
   observation: ClusterObservation,
   intent: OperationIntent,
 ): GateFinding {
@@ -45,9 +45,9 @@ function gateLeftovers(
   const leftovers = nodes.flatMap((node) => leftoversOf(node, observation));
   const included = intent.traits.keepsCordons ? [] : intent.nodes.map(({ node }) => node.name);
   const orphans = leftovers.filter(({ node, needsOwner }) => needsOwner && !included.includes(node));
-  if (orphans.length > 0 && !isRepair) {
+  if (orphans.length > 0 && !isRepair && givenUpBy === undefined) {
     const names = [...new Set(orphans.map(({ node }) => node))].join(", ");
-    const hint = `Run \`continue\`, or a command that includes ${names}. To give up on a broken node, use \`kubectl uncordon\`.`;
+    const hint = `Run \`continue\`, or a command that includes ${names}. To give the operation up, run \`abort\` and then \`<command>\`.`;
     return { ...finding, severity: "error", message: describe(`Operation ${title} is unfinished`, orphans), hint };
   }
 

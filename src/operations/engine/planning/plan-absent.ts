@@ -177,7 +177,10 @@ function wayOn(worker: ObservedNode, line: string, known: Attendance): string {
   const without = `To go on without it, run \`${line}\`.`;
 
   if (kubernetesNode && hasOurCordon(kubernetesNode)) {
-    return `An operation has left ${name} cordoned, and may have broken it. Repair it, or give up on it with \`kubectl uncordon\`.`;
+    const { unfinished } = known;
+    const isBlocked = typeof unfinished === "object" && unfinished.givenUpBy === undefined;
+    const steps = isBlocked ? `To go on without it, run \`abort\` and then \`${line}\`.` : without;
+    return `An operation has left ${name} cordoned, and may have broken it. ${steps}`;
   }
   if (known.unfinished !== "unknown" && suspectsOf(known)(name)) {
     return `An unfinished operation has changed ${name}. Check whether that change broke the node. ${without}`;

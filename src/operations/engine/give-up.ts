@@ -1,0 +1,50 @@
+/**
+ * Gives up an operation that no process is running, so that it no longer blocks other commands.
+ *
+ * That needs no approval, so it changes no node and forgets nothing. A cordon stays, because a broken node must not get
+ * pods when it returns. The journal stays too: the next operation inherits its unverified changes and its Jobs.
+ */
+
+import type { Abortable } from "../../health/probes.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { releaseUnused } from "../execution/journal.ts";
+import type { ClusterLock } from "../ports/cluster-lock.ts";
+import { mayBeCordoned, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+
+/**
+ * Marks the operation's journal as given up.
+ *
+ * @returns false if the lock has another journal by now
+ * @throws UserError `lock_held`, `kubernetes_unreachable`
+ */
+export async function giveUp(lock: ClusterLock, id: string, by: string, abortable: Abortable): Promise<boolean> {
+  const held = await lock.acquire({ name: by, identity: `abort-${id}` }, abortable);
+  if (held.previous?.id !== id) {
+    await releaseUnused(held);
+    return false;
+  }
+
+  await held.release({ keep: asGivenUp(held.previous, by) });
+  return true;
+}
+
+/** Returns the journal as `abort` leaves it. A failure stays a failure. */
+export function asGivenUp(record: OperationRecord, by: string): OperationRecord {
+  return { ...record, state: record.state === "failed" ? "failed" : "cancelled", givenUpBy: by };
+}
+
+/** Says that the operation is given up, and what it leaves behind. The last sentence has no period. */
+export function describeGivenUp({ id, nodes, owesAfterJobs }: OperationRecord, now: number): string {
+  const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
+  const tried = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
+
+  const sentences = [`Operation ${id} is given up, and no longer blocks other commands`];
+  if (cordoned.length > 0) {
+    sentences.push(
+      `The cordon stays on ${shortList(cordoned, 4)}. When a node is healthy again, \`sync\` uncordons it`,
+    );
+  }
+  if (tried.length > 0) sentences.push(`Talos restores the previous config of ${shortList(tried, 4)} by itself`);
+  if (owesAfterJobs) sentences.push("The final Jobs haven't run, so the next operation runs them");
+  return sentences.join(". ");
+}
