@@ -13,7 +13,9 @@ const weekMs = 7 * 86_400_000;
 
 /** The node dies in an upgrade. Then a sysctl is added to the repository. */
 async function afterDeathOf(name: string): Promise<Scene> {
-  const repository = { ...syncing({}, { talos: "v1.13.9" }), faults: { [name]: "never-returns" as const } };
+  const faults = { [name]: "never-returns" } as const;
+  // The dead node keeps its cordon on purpose.
+  const repository = { ...syncing({}, { talos: "v1.13.9" }), faults, violations: ["left-cordoned" as const] };
   const scene = await operateScene(repository);
   expect((await scene.operate("sync"))?.progress.state).toBe("failed");
 

@@ -11,6 +11,7 @@ import type { OperationPlan } from "../../operations/engine/planning/operation-s
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Recipient } from "../../operations/on-merge/merge-ports.ts";
 import { withConsents } from "../../report/complete-hint.ts";
+import { beforeChanges } from "../../report/notice/read-aftermath.ts";
 import { describePreparation } from "../../report/operation/operation-plan.ts";
 import {
   callPerson,
@@ -74,7 +75,8 @@ async function postOn(number: number, post: Post, repository: JobRepository, pub
   const earlierProblems = problems.length;
   const text = renderMergeNotice(notice, context);
   const place = mergeNoticePlace(number, cluster);
-  const call = callPerson(notice, { ...context, pullRequest: number });
+  const known = plan && { ...beforeChanges(plan, cluster), findings: plan.findings };
+  const call = callPerson(notice, { ...context, pullRequest: number }, known);
   const isNews = call !== undefined && (await makeRoom(place, mergeHeading(notice, context), publisher));
   if (plan === undefined || kind === "unchanged" || kind === "partial") {
     await publisher.comment(place, [text]);

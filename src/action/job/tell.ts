@@ -44,11 +44,20 @@ export async function tell(message: Message, publisher: Publisher): Promise<bool
   const notice = withoutSecrets(message.notice, publisher);
   const post = (github: GitHub, abortable: Abortable) =>
     postNotice({ ...message, notice }, github, publisher, abortable);
-  const isNew = needsPerson(notice) ? await publisher.post(post, publisher.finalSignal()) : true;
+  const posted = needsPerson(notice)
+    ? await publisher.post(post, publisher.finalSignal())
+    : { isNew: true, url: undefined };
+  const isNew = posted?.isNew;
 
-  await publisher.notify({ ...notice, isRepeat: isNew === false }, message.clusters);
+  const threadUrl = posted?.url ?? threadOf(message.audience, publisher);
+  await publisher.notify({ ...notice, threadUrl, isRepeat: isNew === false }, message.clusters);
   if (notice.event === "succeeded" || notice.event === "resolved") await resolve({ ...message, notice }, publisher);
   return isNew !== undefined;
+}
+
+/** Links to the place where the audience can comment. GitHub redirects from an issue's URL to a pull request. */
+export function threadOf({ pullRequest }: Pick<Audience, "pullRequest">, { links }: Publisher): string | undefined {
+  return pullRequest === undefined ? undefined : `${links.repositoryUrl}/issues/${pullRequest}`;
 }
 
 function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
@@ -57,13 +66,13 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
   return { ...notice, title: `talos-chatops: ${notice.event}`, text, hint: undefined };
 }
 
-/** @returns false if people have got this incident before */
+/** `isNew` is false if people have got this incident before. */
 async function postNotice(
   { notice, audience, incident, clusters, detailsUrl }: Message,
   github: GitHub,
   { caretaker, links, log }: Publisher,
   abortable: Abortable,
-): Promise<boolean> {
+): Promise<{ readonly isNew: boolean; readonly url: string | undefined }> {
   const people = audience.people.some(isPerson) ? audience.people : [caretaker];
   const body = renderNotice(notice, { people, detailsUrl, docsUrl: links.docsUrl });
 
@@ -71,13 +80,13 @@ async function postNotice(
     const comment = { number: audience.pullRequest, key: `notice ${incident}`, parts: [body] };
     const { created, url } = await publishStickyComment(github, comment, abortable);
     log.info(`Notice: ${url}`);
-    return created > 0;
+    return { isNew: created > 0, url };
   }
 
   const problem = { ...problemOf(notice, clusters), body, incident };
   const { action, url } = await postProblem(problem, { links })(github, abortable);
   log.info(`Notice: ${url}`);
-  return action !== "untouched";
+  return { isNew: action !== "untouched", url };
 }
 
 /** A job that has done its work doesn't fail for a notice that stays open. */

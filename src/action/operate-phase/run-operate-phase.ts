@@ -18,6 +18,8 @@ import {
 import { announceOperation } from "../../report/announce/announce-operation.ts";
 import type { Announcer } from "../../report/announce/announcer.ts";
 import { inComment } from "../../report/complete-hint.ts";
+import type { Aftermath } from "../../report/notice/describe-ending.ts";
+import { readAftermath } from "../../report/notice/read-aftermath.ts";
 import { openStates } from "../../report/operation/command-status.ts";
 import { codeSpan } from "../../report/text/escape-markdown.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -38,7 +40,7 @@ import type { Cancel } from "../job/listen-for-cancel.ts";
 import type { Job } from "../job/open-job.ts";
 import type { PhaseOutcome } from "../job/outputs.ts";
 import type { Publisher } from "../job/publisher.ts";
-import { markReported } from "../job/tell.ts";
+import { markReported, threadOf } from "../job/tell.ts";
 import { concludeMerge } from "./conclude-merge.ts";
 import { findOutlook } from "./find-outlook.ts";
 import { nextRunPorts } from "./next-run.ts";
@@ -192,7 +194,8 @@ async function executeOperation(
     if (result.snapshot) noteSnapshot(cluster.name, result.snapshot, job);
     const outlook = await findOutlook(result.progress, lock, cluster);
     const outcome = await reportResult({ ...result, outlook }, verified, display, publisher);
-    await tellProgress(result.progress, { approved, continued, display }, job);
+    const aftermath = await readAftermath(result, { ...opened, cluster, reader: inComment, signal: options.stop });
+    await tellProgress(result.progress, { approved, continued, display, aftermath }, job);
     return { ...outcome, origin: continued?.approval };
   } catch (thrown) {
     const error = scope.redactError(thrown);
@@ -210,14 +213,15 @@ async function executeOperation(
 }
 
 function announcerOf(
-  { context, approvedBy }: VerifiedOperation,
+  { cluster, context, approvedBy }: VerifiedOperation,
   continued: OperationRecord | undefined,
   { audit, notifier }: ClusterPorts,
-  { links, log }: Publisher,
+  publisher: Publisher,
 ): Announcer {
   const { author, handOver } = context.event;
   const requester = (handOver && continued?.requester) || author.login;
-  return { audit, notifier, requester, approvedBy, reader: inComment, url: links.runUrl, warn: log.warn };
+  const origin = { reader: inComment, url: publisher.links.runUrl, threadUrl: threadOf(context.event, publisher) };
+  return { ...origin, cluster, audit, notifier, requester, approvedBy, warn: publisher.log.warn };
 }
 
 interface Executed {
@@ -225,9 +229,10 @@ interface Executed {
   /** The journal, if the operation goes on under its approval. */
   readonly continued: OperationRecord | undefined;
   readonly display: ProgressDisplay;
+  readonly aftermath?: Aftermath;
 }
 
-async function tellProgress(progress: SafeProgress, { approved, continued, display }: Executed, job: Job) {
+async function tellProgress(progress: SafeProgress, { approved, continued, display, aftermath }: Executed, job: Job) {
   const { cluster, command, context, operation, approvedBy, runAgain } = approved;
   // The sync workflow knows whether a later run tries again, and tells the merged pull request if none does.
   if (runAgain !== undefined && progress.state === "refused") return;
@@ -238,7 +243,7 @@ async function tellProgress(progress: SafeProgress, { approved, continued, displ
   const isContinued = command.name === "continue" && !runAgain && !context.event.handOver;
   await tellEnding(
     progress,
-    { number: operation.number, audience, cluster, detailsUrl: display.url(), isContinued },
+    { number: operation.number, audience, cluster, detailsUrl: display.url(), isContinued, aftermath },
     job,
   );
 }

@@ -3,7 +3,7 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import { inComment } from "../../report/complete-hint.ts";
-import { describeEnding, type Ending } from "../../report/notice/describe-ending.ts";
+import { type Aftermath, describeEnding, type Ending } from "../../report/notice/describe-ending.ts";
 import { audienceOfPlanned } from "../command/audience.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
 import { findCluster } from "../job/find-clusters.ts";
@@ -22,6 +22,7 @@ export interface EndingContext {
   readonly detailsUrl?: string;
   /** A person has just asked to resume the operation, and waits for the result. */
   readonly isContinued?: boolean;
+  readonly aftermath?: Aftermath;
 }
 
 /** Sends the notice for an outcome, if it has one, and notes that the outcome is reported. */
@@ -31,7 +32,7 @@ export async function tellEnding(
   { publisher, repository }: Pick<Job, "publisher" | "repository">,
 ): Promise<void> {
   const { number, audience, cluster, detailsUrl } = context;
-  const notice = describeEnding(ending, { reader: inComment, url: publisher.links.runUrl });
+  const notice = describeEnding(ending, { reader: inComment, url: publisher.links.runUrl }, context.aftermath);
   const incident = pauseOf(ending, context) ?? incidentOf(repository, number);
   const clusters = cluster === undefined ? [] : [cluster];
 

@@ -5,7 +5,7 @@ import * as z from "zod/mini";
 import type { Abortable } from "../../health/probes.ts";
 import type { CallService, Notice } from "../../operations/ports/notifier.ts";
 import { parseJson } from "../../shared/untrusted-json.ts";
-import { bodyOf } from "./format-message.ts";
+import { bodyOf, linkOf } from "./format-message.ts";
 import { deliveryFailed, requireSuccess } from "./secret-url.ts";
 
 export const alertmanagerPort = 9093;
@@ -30,7 +30,7 @@ const clockSkewMs = 5 * 60_000;
 
 /** Fires the alert for the notice's event, if it has one, and resolves the other alerts of its topic. */
 export async function postAlerts(call: CallService, notice: Notice, abortable: Abortable): Promise<void> {
-  const { event, topic, cluster, title, url } = notice;
+  const { event, topic, cluster, title } = notice;
   const now = Date.now();
   // Without a start, Alertmanager would take the end for it.
   const firing = { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? clockSkewMs : firingMs)) };
@@ -40,7 +40,7 @@ export async function postAlerts(call: CallService, notice: Notice, abortable: A
     labels: { ...labels, topic, cluster },
     annotations: { summary: title, description: bodyOf(notice) },
     ...(firesOn === event ? firing : resolved),
-    generatorURL: url,
+    generatorURL: linkOf(notice),
   }));
   requireSuccess(await call({ method: "POST", path: "/api/v2/alerts", body }, abortable));
 }

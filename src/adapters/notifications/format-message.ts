@@ -35,11 +35,8 @@ const suppressEmbeds = 1 << 2;
 /** https://discord.com/developers/docs/resources/webhook#execute-webhook */
 const discord: Format = (notice) => {
   // A push notification shows only the content.
-  const lines = [
-    `**${escapeDiscord(titleOf(notice))}**`,
-    escapeDiscord(bodyOf(notice)),
-    notice.url && `<${notice.url}>`,
-  ];
+  const url = linkOf(notice);
+  const lines = [`**${escapeDiscord(titleOf(notice))}**`, escapeDiscord(bodyOf(notice)), url && `<${url}>`];
   const body = { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] }, flags: suppressEmbeds };
   // Without `wait`, Discord also reports success for a message that it doesn't save.
   return { body, query: { wait: "true" } };
@@ -47,7 +44,8 @@ const discord: Format = (notice) => {
 
 /** https://docs.slack.dev/messaging/sending-messages-using-incoming-webhooks */
 const slack: Format = (notice) => {
-  const link = notice.url && `<${notice.url}|Open the run>`;
+  const url = linkOf(notice);
+  const link = url && `<${url}|Open on GitHub>`;
   const lines = [`*${escapeSlack(titleOf(notice))}*`, escapeSlack(bodyOf(notice)), link];
   return { body: { text: lines.filter(Boolean).join("\n"), unfurl_links: false, unfurl_media: false } };
 };
@@ -70,7 +68,13 @@ export function bodyOf({ text, hint }: Notice): string {
   return [text, hint].filter(Boolean).join("\n");
 }
 
-function linkFor(name: string, { url }: Notice): Readonly<Record<string, string>> {
+/** Returns what a tap on the notice opens. */
+export function linkOf({ threadUrl, url }: Notice): string | undefined {
+  return threadUrl ?? url;
+}
+
+function linkFor(name: string, notice: Notice): Readonly<Record<string, string>> {
+  const url = linkOf(notice);
   return url === undefined ? {} : { [name]: url };
 }
 

@@ -14,6 +14,8 @@ import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import type { OperationProgress } from "../../operations/state/operation.ts";
 import { announceOperation, sendEnding } from "../../report/announce/announce-operation.ts";
 import type { Reader } from "../../report/complete-hint.ts";
+import type { Aftermath } from "../../report/notice/describe-ending.ts";
+import { readAftermath } from "../../report/notice/read-aftermath.ts";
 import { describeSnapshot } from "../../report/operation/describe-snapshot.ts";
 import { operationJson } from "../../report/operation/operation-json.ts";
 import {
@@ -51,13 +53,18 @@ export async function executeWithProgress(
   );
 
   const run = (announced: OperatePorts) => execute(announced, { signal, stop });
+  let aftermath: Aftermath | undefined;
   try {
     const result = await announceOperation({ ...ports, onOperation: live.update }, announcer, run).finally(live.end);
-    return showResult(output, result);
+    const exitCode = showResult(output, result);
+    // Here, only the targets in the settings get a notice.
+    if (announcer.cluster.notifications?.length)
+      aftermath = await readAftermath(result, { ...ports, ...announcer, signal });
+    return exitCode;
   } finally {
     // An internal error is thrown after the last progress.
     const last = live.latest();
-    if (last !== undefined && last.state !== "running") await sendEnding(last, announcer);
+    if (last !== undefined && last.state !== "running") await sendEnding(last, announcer, aftermath);
   }
 }
 

@@ -63,6 +63,7 @@ export async function withCluster(
   };
 
   const announcer: Announcer = {
+    cluster,
     audit,
     notifier,
     requester: requesterOf(call),

@@ -135,6 +135,7 @@ export async function executePlan(
   await ports.onStart?.({
     plan: context.plan.prepared,
     isResumed: previous !== undefined,
+    pausedFor: previous?.pausedFor,
     hasLock: held !== undefined,
   });
   return executeAndClose(context, createExecution(context, held));

@@ -17,7 +17,7 @@ export interface Notice {
   readonly cluster?: string;
   /** `upgrade talos-m02 failed in cluster main` */
   readonly title: string;
-  /** What has happened. It can be empty. */
+  /** Whether the cluster serves and whether this can wait, then what has happened. It can be empty. */
   readonly text: string;
   readonly hint?: string;
   /** The error code, if something went wrong. */
@@ -25,6 +25,8 @@ export interface Notice {
   readonly operation?: string;
   /** The workflow run. */
   readonly url?: string;
+  /** The pull request or issue that takes commands. A tap opens it, or else the run. */
+  readonly threadUrl?: string;
   /** People have got it already. It only renews the alert, which Alertmanager forgets when it restarts. */
   readonly isRepeat?: boolean;
 }

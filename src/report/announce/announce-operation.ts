@@ -5,7 +5,8 @@
 
 import type { OperatePorts, OperationStart } from "../../operations/engine/planning/operation-spec.ts";
 import { describeDeliveries } from "../notice/describe-deliveries.ts";
-import { describeEnding, type Ending } from "../notice/describe-ending.ts";
+import { type Aftermath, describeEnding, type Ending } from "../notice/describe-ending.ts";
+import { beforeChanges } from "../notice/read-aftermath.ts";
 import type { Announcer, Progress, ProgressListener } from "./announcer.ts";
 import { holdSilences } from "./hold-silences.ts";
 import { keepHistory } from "./keep-history.ts";
@@ -51,14 +52,21 @@ async function follow(start: OperationStart, progress: Progress, announcer: Anno
   return [history, postNodeEvents(start, announcer), holdSilences(start, announcer)];
 }
 
-/** A scheduled run resumes a paused operation every hour, so only the first start is news. */
-async function sendStart({ isResumed }: OperationStart, progress: Progress, announcer: Announcer): Promise<void> {
-  if (!isResumed) await sendEnding(progress, announcer);
+/**
+ * A scheduled run resumes a paused operation every hour, so only the first start is news.
+ *
+ * A sync that has to wait for a maintenance window starts when that opens.
+ */
+async function sendStart(start: OperationStart, progress: Progress, announcer: Announcer): Promise<void> {
+  const { plan, isResumed, pausedFor } = start;
+  const isNews = !isResumed || pausedFor === "outside_window";
+  const hasToWait = plan.findings.some(({ code }) => code === "outside_window");
+  if (isNews && !hasToWait) await sendEnding(progress, announcer, beforeChanges(plan, announcer.cluster));
 }
 
 /** Sends the notice for an operation's state to the targets in the settings, if it has one. */
-export async function sendEnding(ending: Ending, announcer: Announcer): Promise<void> {
-  const notice = describeEnding(ending, announcer);
+export async function sendEnding(ending: Ending, announcer: Announcer, aftermath?: Aftermath): Promise<void> {
+  const notice = describeEnding(ending, announcer, aftermath);
   const deliveries = notice === undefined ? [] : await announcer.notifier.send(notice);
   for (const line of describeDeliveries(deliveries)) announcer.warn(line);
 }

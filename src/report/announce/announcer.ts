@@ -1,5 +1,6 @@
 /** What the parts of the announce journey share. */
 
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
@@ -11,6 +12,7 @@ import type { NoticeOrigin } from "../notice/describe-ending.ts";
 export type Progress = Safe<OperationProgress>;
 
 export interface Announcer extends NoticeOrigin {
+  readonly cluster: Cluster;
   readonly audit: AuditTrail;
   readonly notifier: Notifier;
   /** Who has asked for this run of the operation. For `continue`, that can be another person. */

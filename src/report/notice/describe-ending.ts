@@ -1,12 +1,14 @@
 /** Decides which outcomes need a person, and writes the short notice that every channel sends. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
+import type { Service } from "../../health/judge-service.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
 import { durationText, plural, shorten, shortList, singleLine, visibleText } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
+import { describeService, notObserved } from "./describe-service.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
 export type Ending =
@@ -16,10 +18,21 @@ export type Ending =
 export interface NoticeOrigin {
   readonly reader: Reader;
   readonly url?: string;
+  readonly threadUrl?: string;
+}
+
+/** What is known besides the progress. Its texts are redacted. */
+export interface Aftermath {
+  /** Missing if nothing has looked at the cluster. */
+  readonly service?: Service;
+  /** What the plan does to each node, by name. */
+  readonly changes?: ReadonlyMap<string, string>;
+  /** For a pause until a maintenance window: the text of `describeJournal`. */
+  readonly waitsFor?: string;
 }
 
 /** A workflow run resumes these pauses, and nothing is wrong. */
-const plannedPauses: readonly string[] = [timeLimitCode, "outside_window", "superseded", "held"];
+const plannedPauses: readonly string[] = [timeLimitCode, "superseded", "held"];
 /** A person has just caused these refusals. */
 const withdrawals: readonly string[] = ["cancelled", "comment_changed", "rerun_refused"];
 
@@ -36,32 +49,36 @@ const verbs = {
 } as const;
 
 /** Writes the notice for an operation's start or outcome. Undefined if nobody needs to hear of it. */
-export function describeEnding(ending: Ending, { reader, url }: NoticeOrigin): Notice | undefined {
-  const event = eventOf(ending, reader.kind === "terminal");
+export function describeEnding(ending: Ending, origin: NoticeOrigin, aftermath: Aftermath = {}): Notice | undefined {
+  const { reader, url, threadUrl } = origin;
+  const event = eventOf(ending, reader);
   if (event === undefined) return undefined;
 
-  const { command, cluster, state, reason } = ending;
+  const { command, cluster, reason } = ending;
   const warnings = warningsOf(ending);
   const problems = [...(reason ? [reason] : []), ...warnings.slice(0, maxWarnings)];
   const messages = problems.map(({ message }) => `${shorten(message, 300)}.`);
   const hint = [problems[0]?.hint, adviseResuming(ending)].filter(Boolean).join(" ");
-  const verb = event === "warning" ? `is done with ${plural(warnings.length, "warning")}` : verbs[state];
+  const details = [...messages, describeChange(ending, aftermath), countNodes(ending)].filter(Boolean).join(" ");
   const subject = { ...ending, resumesByRerun: "nodes" in ending && resumesByRerun(ending) };
   return {
     event,
     topic: command.startsWith("etcd snapshot") ? "backup" : "operation",
     cluster,
-    title: `${shorten(command, 100)} ${verb} in cluster ${cluster}`,
-    text: [...messages, countNodes(ending)].filter(Boolean).join(" ") || describeRequest(ending),
+    title: titleOf(ending, event, aftermath),
+    text: [describeCluster(ending, event, aftermath), details || describeRequest(ending)].filter(Boolean).join(" "),
     hint: shortenHint(completeHint(hint, subject, reader)),
     code: problems[0]?.code,
     operation: "id" in ending ? ending.id : undefined,
     url,
+    threadUrl,
   };
 }
 
-/** @param isInTerminal no run resumes the operation there, and only its own user can stop it without `abort` */
-function eventOf(ending: Ending, isInTerminal: boolean): Notice["event"] | undefined {
+/** Decides what kind of notice an outcome gets, if any. */
+export function eventOf(ending: Ending, reader: Reader): Notice["event"] | undefined {
+  // No run resumes the operation there, and only its own user can stop it without `abort`.
+  const isInTerminal = reader.kind === "terminal";
   const { state, reason } = ending;
   const code = reason?.code ?? "";
   switch (state) {
@@ -74,7 +91,10 @@ function eventOf(ending: Ending, isInTerminal: boolean): Notice["event"] | undef
     case "refused":
       return withdrawals.includes(code) ? undefined : "blocked";
     case "paused":
-      return plannedPauses.includes(code) && !isInTerminal ? undefined : "paused";
+      if (isInTerminal) return "paused";
+      // It takes the place of the notice for the start.
+      if (code === "outside_window") return "started";
+      return plannedPauses.includes(code) ? undefined : "paused";
     case "handed-over":
       // It has a reason if no run could take over.
       return reason && "paused";
@@ -89,8 +109,44 @@ function eventOf(ending: Ending, isInTerminal: boolean): Notice["event"] | undef
 }
 
 /** Checks whether a notice is a call for a person, and not only news. */
-export function needsPerson({ event }: Notice): boolean {
+export function needsPerson({ event }: Pick<Notice, "event">): boolean {
   return event === "warning" || event === "failed" || event === "paused" || event === "blocked";
+}
+
+function titleOf(ending: Ending, event: Notice["event"], { waitsFor }: Aftermath): string {
+  const { cluster, state } = ending;
+  const command = shorten(ending.command, 100);
+  if (waitsFor !== undefined) return `${command} in cluster ${cluster}: ${waitsFor}`;
+
+  const verb = event === "warning" ? `is done with ${plural(warningsOf(ending).length, "warning")}` : verbs[state];
+  const node = findStoppedNode(ending);
+  const place = node === undefined || command.split(" ").includes(node) ? "" : ` on ${node}`;
+  return `${command} ${verb}${place} in cluster ${cluster}`;
+}
+
+/** Names the node that has failed, or else the one whose work was left halfway. */
+function findStoppedNode(ending: Ending): string | undefined {
+  const nodes = nodesOf(ending);
+  const halfway = nodes.find(({ state, reason }) => state === "running" || reason !== undefined);
+  return (nodes.find(({ state }) => state === "failed") ?? halfway)?.name;
+}
+
+/** Without an observation, an operation that has stopped may have left the cluster in any state. */
+function describeCluster({ state }: Ending, event: Notice["event"], { service }: Aftermath): string | undefined {
+  const urgency = { needsPerson: needsPerson({ event }) };
+  if (service !== undefined) return describeService(service, urgency);
+  if (!urgency.needsPerson) return undefined;
+  return state === "refused" ? notObserved : describeService({ kind: "unknown" }, urgency);
+}
+
+/** Says what was planned for the node that the notice is about, or else for the first one. */
+function describeChange(ending: Ending, { changes = new Map() }: Aftermath): string | undefined {
+  const node = findStoppedNode(ending) ?? [...changes.keys()][0];
+  const change = node === undefined ? undefined : changes.get(node);
+  if (change === undefined) return undefined;
+
+  const isForAll = new Set(changes.values()).size === 1;
+  return `The plan${isForAll ? "" : ` for ${node}`}: ${shorten(change, 100)}.`;
 }
 
 function nodesOf(ending: Ending) {
@@ -136,8 +192,8 @@ function describeRequest(ending: Ending): string {
 
 const maxHintLength = 500;
 
-/** Keeps whole sentences, because half a command is worse than none. */
-function shortenHint(hint: string): string | undefined {
+/** Cuts a hint to the length of a notice. It keeps whole sentences, because half a command is worse than none. */
+export function shortenHint(hint: string): string | undefined {
   const line = singleLine(visibleText(hint));
   if (line.length <= maxHintLength) return line || undefined;
 

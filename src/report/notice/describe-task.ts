@@ -3,6 +3,7 @@
 import type { SafeText } from "../../diff/redaction/redacted.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { shorten } from "../../shared/plain-text.ts";
+import { notObserved } from "./describe-service.ts";
 
 export type TaskTopic = Exclude<Notice["topic"], "operation">;
 
@@ -24,7 +25,8 @@ export function describeTask({ topic, cluster, url }: ScheduledTask, failures: r
   const name = `${names[topic]}${cluster === undefined ? "" : ` of ${cluster}`}`;
   if (failures.length === 0) return { event: "resolved", topic, cluster, title: `${name} works again`, text: "", url };
 
-  const text = shorten(failures.map((line) => line.replace(/\.?$/, ".")).join(" "), 500);
+  const reasons = shorten(failures.map((line) => line.replace(/\.?$/, ".")).join(" "), 500);
+  const text = `${notObserved} ${reasons}`;
   const hint = "The next scheduled run tries again. You get no further message until a run has succeeded.";
   return { event: "failed", topic, cluster, title: `${name} failed`, text, hint, url };
 }

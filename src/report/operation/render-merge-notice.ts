@@ -1,10 +1,15 @@
 /** What people are told about the sync of a push or a merge, besides the progress. */
 
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
+import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import type { Service } from "../../health/judge-service.ts";
 import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
+import type { Problem } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
+import { shortenHint } from "../notice/describe-ending.ts";
+import { describeService, notObserved } from "../notice/describe-service.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { codeBlock, footerLine, isPerson, type ReportContext, tableText } from "../text/markdown.ts";
 import { openStates, reviewText } from "./command-status.ts";
@@ -69,23 +74,42 @@ export const needsPerson = ({ kind }: MergeNotice): boolean => calls[kind] !== u
 export function callPerson(
   notice: MergeNotice,
   context: MergeNoticeContext & { pullRequest: number },
+  known?: { readonly service: Service; readonly findings: readonly GateFinding[] },
 ): Notice | undefined {
   const { cluster, pullRequest, repositoryUrl, redactor } = context;
   const state = calls[notice.kind];
   if (state === undefined) return undefined;
 
-  const text = "reason" in notice && notice.reason ? `${shorten(redactor.text(notice.reason), 300)}.` : "";
-  const title = `sync of pull request ${pullRequest} on ${cluster} ${state}`;
-  const url = repositoryUrl && `${repositoryUrl}/pull/${pullRequest}`;
+  const { message, hint = "", node } = findCause(notice, known?.findings ?? [], context);
+  const service = known ? describeService(known.service, { needsPerson: true }) : notObserved;
+  const subject = { ...context, command: "sync" };
   return {
     event: "blocked",
     topic: "operation",
     cluster,
-    title,
-    text,
-    hint: "The pull request has the next step.",
-    url,
+    title: `sync ${state}${node === undefined ? "" : ` on ${redactor.text(node)}`} in cluster ${cluster}`,
+    text: `${service} ${shorten(redactor.text(message), 300)}.`,
+    hint: shortenHint(completeHint(redactor.text(hint), subject, inComment)),
+    url: context.runUrl,
+    threadUrl: repositoryUrl && `${repositoryUrl}/issues/${pullRequest}`,
   };
+}
+
+/** Finds why the sync needs a person, and the next step. */
+function findCause(
+  notice: MergeNotice,
+  findings: readonly GateFinding[],
+  { command, environment }: MergeNoticeContext,
+): Problem & { readonly node?: string } {
+  const request = `Read the plan, then comment \`${command}\`.`;
+  if ("reason" in notice) {
+    return { message: notice.reason ?? "", hint: environment ? "Read the plan, then approve its run." : request };
+  }
+
+  const problems = notice.kind === "not-active" ? notice.changes : errorsOf(findings);
+  const first = problems[0] ?? { message: "The plan has the reason" };
+  const needsConsent = notice.kind === "blocked" && notice.needsConsent;
+  return needsConsent ? { ...first, hint: `Revert the change, or accept the risk with \`${command}\`.` } : first;
 }
 
 /** Writes the state and the text of a merge's notice, as Markdown. */

@@ -185,6 +185,8 @@ export interface OperatePorts extends PreparePorts {
 export interface OperationStart {
   readonly plan: OperationPlan;
   readonly isResumed: boolean;
+  /** As `OperationRecord.pausedFor`, if it is resumed. */
+  readonly pausedFor?: string;
   /** Without the lock, the Kubernetes API may be down. */
   readonly hasLock: boolean;
 }

@@ -1,0 +1,33 @@
+/** The first sentences of a notice: whether the cluster still serves, and whether the person has to get up. */
+
+import type { Service } from "../../health/judge-service.ts";
+
+/** For a failure outside an operation, which says nothing about the cluster. */
+export const notObserved = "This run can't tell whether the cluster serves. If your apps work, this can wait.";
+
+/** Says how the cluster is, and how urgent that is. */
+export function describeService(service: Service, { needsPerson }: { readonly needsPerson: boolean }): string {
+  if (service.kind !== "serves") return `${describeTrouble(service)}${needsPerson ? " Look at it now." : ""}`;
+
+  const { ready, total, isAtQuorum } = service;
+  const state = `The cluster ${needsPerson ? "still serves" : "serves"}, with ${ready} of ${total} nodes Ready.`;
+  const urgency = needsPerson ? "This can wait until the morning." : "You don't need to do anything.";
+  return `${state} ${urgency}${isAtQuorum ? " Don't reboot another control plane node." : ""}`;
+}
+
+function describeTrouble(service: Exclude<Service, { readonly kind: "serves" }>): string {
+  switch (service.kind) {
+    case "unknown":
+      return "The cluster may be down: this run couldn't confirm that it serves.";
+    case "api-down":
+      return "The Kubernetes API is down, so no pod can start or move.";
+    case "no-quorum":
+      return "The cluster may be down: too few etcd members are healthy for a quorum.";
+    case "lacks-nodes":
+      return `Your apps may be down: only ${service.usable} of their ${service.total} nodes can take pods.`;
+    case "harmed":
+      return `Your apps may be down: ${service.node} takes pods, and has a change that has failed.`;
+    default:
+      return service satisfies never;
+  }
+}

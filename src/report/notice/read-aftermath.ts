@@ -1,0 +1,94 @@
+/** Looks at the cluster when an operation has ended, for the notice. */
+
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
+import { judgeService, type Service } from "../../health/judge-service.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
+import type { OperatePorts, OperationPlan, OperationResult } from "../../operations/engine/planning/operation-spec.ts";
+import type { NodeProgress } from "../../operations/state/operation.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Reader } from "../complete-hint.ts";
+import { describeJournal } from "../describe-journal.ts";
+import { type Aftermath, eventOf, needsPerson } from "./describe-ending.ts";
+
+interface AftermathContext extends Pick<OperatePorts, "access" | "clock"> {
+  readonly cluster: Cluster;
+  readonly reader: Reader;
+  /** A run that is being cancelled has no time to look. */
+  readonly signal: AbortSignal;
+}
+
+/** Enough for a dead node's connection to time out. */
+const observeMs = 30_000;
+
+/** Reads what the notice for a result needs. It reads nothing if nobody gets one, and leaves out what doesn't answer. */
+export async function readAftermath(result: OperationResult, given: AftermathContext): Promise<Aftermath> {
+  const { cluster, reader } = given;
+  const event = eventOf(result.progress, reader);
+  const isWanted = cluster.notifications?.some(({ also }) => also.some((wanted) => wanted === event));
+  if (event === undefined || !(needsPerson({ event }) || isWanted)) return {};
+
+  const context = { ...given, signal: AbortSignal.any([given.signal, AbortSignal.timeout(observeMs)]) };
+  const unlessSilent = (error: unknown) => {
+    if (error instanceof UserError || context.signal.aborted) return undefined;
+    throw error;
+  };
+  const [observation, waitsFor] = await Promise.all([
+    observeAgain(result.prepared.observation, context).catch(unlessSilent),
+    readWait(result, context).catch(unlessSilent),
+  ]);
+
+  const harmed = result.progress.nodes.filter(isHarmed).map(({ name }) => name);
+  const service: Service = observation ? judgeCluster(observation, cluster, harmed) : { kind: "unknown" };
+  return { service, changes: listChanges(result.prepared), waitsFor };
+}
+
+/** Returns what a plan knows, for a notice that is sent before any node changes. */
+export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<Omit<Aftermath, "waitsFor">> {
+  return { service: judgeCluster(plan.observation, cluster, []), changes: listChanges(plan) };
+}
+
+/** Kubernetes reports on the workers, so a fleet isn't read again. */
+async function observeAgain(earlier: ClusterObservation, { access, signal }: AftermathContext) {
+  const controlPlanes = earlier.nodes.flatMap(({ node }) => (node.role === "controlplane" ? [node] : []));
+  const latest = await observeCluster(controlPlanes, access, { signal, podsOn: [] });
+  return { ...latest, nodes: [...latest.nodes, ...earlier.nodes.filter(({ node }) => node.role === "worker")] };
+}
+
+async function readWait({ progress }: OperationResult, { access, cluster, clock, signal }: AftermathContext) {
+  if (progress.reason?.code !== "outside_window") return undefined;
+
+  const state = await access.lock.read({ signal });
+  const record = state.kind === "free" ? state.record : undefined;
+  return record && describeJournal(record, { cluster, now: clock.now(), isRunning: false }).text;
+}
+
+/** Checks whether the node has a change that failed its verification, there or on another node. */
+function isHarmed({ state, steps }: Pick<NodeProgress, "state" | "steps">): boolean {
+  if (state === "keeps-bad-change") return true;
+
+  const last = steps.findLast(({ name }) => name === "verify" || name === "revert");
+  return state === "failed" && last?.state === "failed";
+}
+
+function judgeCluster(observation: ClusterObservation, cluster: Cluster, harmed: readonly string[]): Service {
+  const nodes = observation.nodes.map(({ node }) => node);
+  return judgeService(observation, { optional: listOptional(cluster, nodes), harmed });
+}
+
+/** The settings may name a worker that couldn't be identified, which must not cost the notice. */
+function listOptional(...args: Parameters<typeof findOptionalWorkers>): readonly string[] {
+  try {
+    const { excluded, mayBeOff } = findOptionalWorkers(...args);
+    return [...excluded, ...mayBeOff];
+  } catch (error) {
+    if (error instanceof UserError) return [];
+    throw error;
+  }
+}
+
+function listChanges({ nodes, redactor }: OperationPlan): ReadonlyMap<string, string> {
+  const changing = nodes.filter(({ unchanged }) => !unchanged);
+  return new Map(changing.map(({ node, summary }) => [node.name, redactor.text(summary)]));
+}
