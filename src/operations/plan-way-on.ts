@@ -1,11 +1,11 @@
 /** While a control plane node is away, most commands are refused. Finds the one that still changes the other nodes. */
 
-import type { OperationCommandOf } from "../chatops/command.ts";
+import type { Command, OperationCommandOf } from "../chatops/command.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import type { Node } from "../desired/cluster/cluster.ts";
 import { errorsOf, type GateCode, type GateFinding } from "../health/gate.ts";
 import type { Abortable } from "../health/probes.ts";
-import { UserError } from "../shared/errors.ts";
+import { ignoreUserError } from "../shared/errors.ts";
 import { applyOperation } from "./apply/definition.ts";
 import { readLock } from "./engine/gates/gate-lock.ts";
 import { gateUnfinished } from "./engine/gates/gate-unfinished.ts";
@@ -13,7 +13,7 @@ import { asGivenUp } from "./engine/give-up.ts";
 import type { OperationPlan, OperationSpec, PreparePorts } from "./engine/planning/operation-spec.ts";
 import { prepare } from "./engine/prepare.ts";
 
-type Apply = OperationCommandOf<"apply">;
+type Apply = Command & OperationCommandOf<"apply">;
 
 /** The errors that a missing control plane node causes. */
 const causedCodes: readonly GateCode[] = ["etcd_quorum", "node_unreachable", "operation_unfinished"];
@@ -65,7 +65,8 @@ function applyToOthers({ command, safe, observation }: OperationPlan): Apply | u
   );
   if (nodes.length === 0) return undefined;
 
-  const { allow, cluster, commit, dryRun } = command;
+  const { allow, dryRun } = command;
+  const { cluster, commit }: Command = command;
   const mode = command.name === "apply" && command.mode !== "powercycle" ? command.mode : "auto";
   return { name: "apply", nodes, mode, allow, cluster, commit, dryRun, acceptDowntime: false, withoutLock: false };
 }
@@ -99,11 +100,6 @@ async function findSteps(
   const line = `\`${formatCommand({ ...spec.command, allow: allow.length > 0 ? allow : undefined })}\``;
   const needsAbort = errorsOf(gateUnfinished(plan, found.record)).length > 0;
   return needsAbort ? `\`abort\` to give up the unfinished operation, and then ${line}` : line;
-}
-
-function ignoreUserError(error: unknown): undefined {
-  if (error instanceof UserError) return undefined;
-  throw error;
 }
 
 /** Removes a hint that offers the same command with a consent or after `abort`, because that would be refused again. */

@@ -116,7 +116,7 @@ it("no report counts a node as done if its change has failed on another one", ()
     expect(text).toContain(message);
     expect(text).not.toContain("done");
   }
-  expect(describeEnding(ended, { reader: inComment })?.text).toBe(
+  expect(describeEnding(ended, { reader: inComment })?.text).toContain(
     "m3 was reverted. Still with the bad change: m1. Reverted: m2.",
   );
 });

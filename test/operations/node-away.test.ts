@@ -24,7 +24,7 @@ async function afterDeathOf(name: string): Promise<Scene> {
   return scene;
 }
 
-function abort({ world }: Scene): Promise<string> {
+function abort({ world }: Scene) {
   const { lock } = portsOf(world, world.process("bob"), {}).write;
   return world.time.pass(abortOperation(lock, "bob", { ...calm, clock: world.time, say: String }));
 }

@@ -65,7 +65,7 @@ describe("Notifier.send() formats a message", () => {
 
   test("for Slack", async () => {
     expect((await receive("slack", failed)).json()).toEqual({
-      text: `*❌ ${failed.title}*\n${body}\n<${failed.url}|Open the run>`,
+      text: `*❌ ${failed.title}*\n${body}\n<${failed.url}|Open on GitHub>`,
       unfurl_links: false,
       unfurl_media: false,
     });

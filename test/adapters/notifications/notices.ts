@@ -47,5 +47,7 @@ export function longestNotice(filler: string): Notice {
     nodes,
     findings: [],
   } as unknown as Ending;
-  return describeEnding(ending, { reader: inComment, url: failed.url }) ?? failed;
+  const service = { kind: "serves", ready: 999, total: 1_000, isAtQuorum: true } as const;
+  const changes = new Map(names.map((name) => [name, name + text(9_000)]));
+  return describeEnding(ending, { reader: inComment, url: failed.url }, { service, changes }) ?? failed;
 }

@@ -1,0 +1,95 @@
+/** What the phone says when an operation ends: first whether to get up. */
+import { expect, it } from "vitest";
+import type { OperationResult } from "../../src/operations/operate.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { describeEnding } from "../../src/report/notice/describe-ending.ts";
+import { readAftermath } from "../../src/report/notice/read-aftermath.ts";
+import { operateScene, portsOf, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
+
+const upgrade = syncing({}, { talos: "v1.13.9" });
+
+async function noticeOf({ world, request }: Scene, result: OperationResult | undefined, signal?: AbortSignal) {
+  if (result === undefined) throw new Error("killed");
+
+  const ports = portsOf(world, world.process("runner"), {});
+  const origin = {
+    cluster: request("sync").cluster,
+    reader: inComment,
+    signal: signal ?? new AbortController().signal,
+  };
+  const aftermath = await world.time.pass(readAftermath(result, { ...ports, ...origin }));
+  return describeEnding(result.progress, origin, aftermath);
+}
+
+it("a notice has the cluster, the node, the change and the next step, in this order", async () => {
+  const scene = await operateScene({ ...upgrade, faults: { m2: "never-returns" } });
+
+  expect(await noticeOf(scene, await scene.operate("sync"))).toMatchObject({
+    title: "sync failed on m2 in cluster main",
+    text: expect.stringMatching(
+      /^The cluster still serves, with 3 of 4 nodes Ready\. This can wait until the morning\. Don't reboot another control plane node\. m2 is not back .*v1\.13\.8 → v1\.13\.9/,
+    ),
+    hint: expect.stringContaining("`/talos continue`"),
+  });
+});
+
+interface Trouble {
+  readonly name: string;
+  readonly options?: SceneOptions;
+  readonly before?: (scene: Scene) => void;
+  readonly after?: (scene: Scene) => void;
+  readonly signal?: AbortSignal;
+  readonly says: string;
+}
+
+const unknown = "The cluster may be down: this run couldn't confirm";
+const troubles: readonly Trouble[] = [
+  { name: "Kubernetes doesn't answer", after: ({ world }) => world.unreachable.add("kubernetes"), says: unknown },
+  {
+    name: "only Kubernetes answers",
+    after: ({ world }) => world.unreachable.add("m1").add("m3"),
+    says: unknown,
+  },
+  { name: "the run has no time to look", signal: AbortSignal.abort(), says: unknown },
+  {
+    name: "a second etcd member is silent",
+    after: ({ world }) => world.unreachable.add("m1"),
+    says: "The cluster may be down: too few etcd members",
+  },
+  {
+    name: "the only worker is dead",
+    options: { ...upgrade, faults: { w1: "never-returns" } },
+    says: "Your apps may be down: only 0 of their 1 nodes",
+  },
+  {
+    name: "a node in service keeps a change that has failed",
+    options: { ...syncing({}, { machine: needsNoReboot }), settings: "    operations: { autoRevert: false }\n" },
+    before({ world }) {
+      world.defects = ({ config, node }) =>
+        node.name === "m3" && Buffer.from(config).includes("max_map_count") ? [{ part: "node" }] : [];
+    },
+    says: "Your apps may be down",
+  },
+];
+
+it.each(troubles)(
+  "a notice doesn't say that it can wait if $name",
+  async ({ options, before, after, signal, says }) => {
+    const scene = await operateScene(options ?? { ...upgrade, faults: { m2: "never-returns" } });
+    before?.(scene);
+    const result = await scene.operate("sync");
+    after?.(scene);
+
+    const notice = await noticeOf(scene, result, signal);
+
+    expect(notice?.text).toMatch(new RegExp(`^${says}[^.]*\\. Look at it now\\.`));
+  },
+);
+
+it("a worker that may be off is no reason to get up", async () => {
+  const settings = "    operations: { mayBeOff: [w1] }\n";
+  const scene = await operateScene({ ...upgrade, settings, faults: { w1: "never-returns" } });
+
+  expect((await noticeOf(scene, await scene.operate("sync")))?.text).toMatch(/^The cluster still serves, with 3 of 3/);
+});
