@@ -65,7 +65,7 @@ describe("with a dead control plane node", () => {
 
     expect(commands).toEqual(["abort", expect.stringMatching(/^apply /)]);
     expect(withSysctl(scene)).toEqual(changed);
-    expect(scene.world.log.slice(earlierWrites).join()).not.toMatch(/reboot (m|w)|cordon/);
+    expect(scene.world.log.slice(earlierWrites)).not.toContainEqual(expect.stringMatching(/^(reboot|(un)?cordon) /));
     expect(scene.world.at("m2").cordon).toBeDefined();
   });
 

@@ -60,7 +60,7 @@ const troubles: readonly Trouble[] = [
   {
     name: "the only worker is dead",
     options: { ...upgrade, faults: { w1: "never-returns" } },
-    says: "Your apps may be down: only 0 of their 1 nodes",
+    says: "Your apps may be down: 0 of their 1 node",
   },
   {
     name: "a node in service keeps a change that has failed",

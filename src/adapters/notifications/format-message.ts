@@ -2,6 +2,7 @@
 
 import type { NotificationTarget } from "../../desired/cluster/cluster.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
+import { shorten } from "../../shared/plain-text.ts";
 import type { UrlRequest } from "./secret-url.ts";
 
 type Format = (notice: Notice) => Pick<UrlRequest, "body" | "text" | "query">;
@@ -31,13 +32,20 @@ const ntfy: Format = (notice) => ({
 });
 
 const suppressEmbeds = 1 << 2;
+const maxDiscordLength = 2_000;
 
 /** https://discord.com/developers/docs/resources/webhook#execute-webhook */
 const discord: Format = (notice) => {
   // A push notification shows only the content.
   const url = linkOf(notice);
-  const lines = [`**${escapeDiscord(titleOf(notice))}**`, escapeDiscord(bodyOf(notice)), url && `<${url}>`];
-  const body = { content: lines.filter(Boolean).join("\n"), allowed_mentions: { parse: [] }, flags: suppressEmbeds };
+  const title = `**${escapeDiscord(titleOf(notice))}**`;
+  const ending = [escapeDiscord(notice.hint ?? ""), url && `<${url}>`];
+  const text = shorten(escapeDiscord(notice.text), maxDiscordLength - [title, "…", ...ending].join("\n").length);
+  const body = {
+    content: [title, text, ...ending].filter(Boolean).join("\n"),
+    allowed_mentions: { parse: [] },
+    flags: suppressEmbeds,
+  };
   // Without `wait`, Discord also reports success for a message that it doesn't save.
   return { body, query: { wait: "true" } };
 };

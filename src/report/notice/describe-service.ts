@@ -1,6 +1,7 @@
 /** The first sentences of a notice: whether the cluster still serves, and whether the person has to get up. */
 
 import type { Service } from "../../health/judge-service.ts";
+import { plural } from "../../shared/plain-text.ts";
 
 /** For a failure outside an operation, which says nothing about the cluster. */
 export const notObserved = "This run can't tell whether the cluster serves. If your apps work, this can wait.";
@@ -10,7 +11,7 @@ export function describeService(service: Service, { needsPerson }: { readonly ne
   if (service.kind !== "serves") return `${describeTrouble(service)}${needsPerson ? " Look at it now." : ""}`;
 
   const { ready, total, isAtQuorum } = service;
-  const state = `The cluster ${needsPerson ? "still serves" : "serves"}, with ${ready} of ${total} nodes Ready.`;
+  const state = `The cluster ${needsPerson ? "still serves" : "serves"}, with ${ready} of ${plural(total, "node")} Ready.`;
   const urgency = needsPerson ? "This can wait until the morning." : "You don't need to do anything.";
   return `${state} ${urgency}${isAtQuorum ? " Don't reboot another control plane node." : ""}`;
 }
@@ -24,7 +25,7 @@ function describeTrouble(service: Exclude<Service, { readonly kind: "serves" }>)
     case "no-quorum":
       return "The cluster may be down: too few etcd members are healthy for a quorum.";
     case "lacks-nodes":
-      return `Your apps may be down: only ${service.usable} of their ${service.total} nodes can take pods.`;
+      return `Your apps may be down: ${service.usable} of their ${plural(service.total, "node")} can take pods.`;
     case "harmed":
       return `Your apps may be down: ${service.node} takes pods, and has a change that has failed.`;
     default:
