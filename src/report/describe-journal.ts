@@ -2,7 +2,7 @@
 
 import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
-import { approvalMs } from "../operations/on-merge/read-approval.ts";
+import { approvalDays } from "../desired/settings/check-order.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -25,6 +25,8 @@ export interface JournalSummary {
   /** Plain text without a period, to follow the command and a colon: `approved, starts Saturday 02:00 (Europe/Berlin)`. */
   readonly text: string;
 }
+
+const dayMs = 86_400_000;
 
 const waitsFor: Readonly<Record<string, string>> = {
   held: "an earlier cluster or another upgrader",
@@ -54,7 +56,7 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
 function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
   const { pausedFor = "", approval, nodes } = record;
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
-  const isApproved = approval !== undefined && (window?.opensAt ?? now) - approval.at <= approvalMs;
+  const isApproved = approval !== undefined && (window?.opensAt ?? now) - approval.at <= approvalDays * dayMs;
   const resumesByItself = isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
   if (!resumesByItself) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };

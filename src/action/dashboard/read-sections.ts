@@ -25,7 +25,7 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
   const context = sectionContext(job);
   const request = { cluster, files: repository.filesAt(sha), selectors: [] };
   const openAccess = (nodes: readonly Node[]) => openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
-  const ports = { openAccess, redactor };
+  const ports = { openAccess, redactor, now: Date.now() };
 
   const readNodes = async () => {
     const subject = aboutCluster(cluster);

@@ -5,10 +5,11 @@ import type { Service } from "../../health/judge-service.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { isLateWarning, type OperationProgress } from "../../operations/state/operation.ts";
 import { timeLimitCode } from "../../operations/state/operation-record.ts";
-import { durationText, plural, shorten, shortList, singleLine, visibleText } from "../../shared/plain-text.ts";
+import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { completeHint, type Reader } from "../complete-hint.ts";
+import { describeService, notObserved } from "../describe-service.ts";
 import { canResume, resumesByRerun } from "../operation/progress-events.ts";
-import { describeService, notObserved } from "./describe-service.ts";
+import { shortenHint } from "../shorten-hint.ts";
 
 /** An operation's progress, or the little that is known about one that never had any. */
 export type Ending =
@@ -188,15 +189,4 @@ function describeRequest(ending: Ending): string {
 
   const { requester, startedAt, endedAt } = ending;
   return `Requested by ${requester}.${endedAt === undefined ? "" : ` It took ${durationText(endedAt - startedAt)}.`}`;
-}
-
-const maxHintLength = 500;
-
-/** Cuts a hint to the length of a notice. It keeps whole sentences, because half a command is worse than none. */
-export function shortenHint(hint: string): string | undefined {
-  const line = singleLine(visibleText(hint));
-  if (line.length <= maxHintLength) return line || undefined;
-
-  const end = line.lastIndexOf(". ", maxHintLength);
-  return end < 0 ? undefined : line.slice(0, end + 1);
 }

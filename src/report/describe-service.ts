@@ -1,7 +1,7 @@
 /** The first sentences of a notice: whether the cluster still serves, and whether the person has to get up. */
 
-import type { Service } from "../../health/judge-service.ts";
-import { plural } from "../../shared/plain-text.ts";
+import type { Service } from "../health/judge-service.ts";
+import { plural } from "../shared/plain-text.ts";
 
 /** For a failure outside an operation, which says nothing about the cluster. */
 export const notObserved = "This run can't tell whether the cluster serves. If your apps work, this can wait.";
