@@ -2,7 +2,7 @@
 
 import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import { nextWindow, type WindowOpening } from "../desired/cluster/windows.ts";
-import { approvalMs } from "../operations/on-merge/read-approval.ts";
+import { approvalDays } from "../desired/settings/check-order.ts";
 import {
   awaitsNextRun,
   isScheduled,
@@ -20,11 +20,13 @@ export interface JournalContext {
 }
 
 export interface JournalSummary {
-  /** `waiting`: it goes on without a person. `stopped`: it needs `continue` or `abort`. */
+  /** `waiting`: it goes on without a person. `stopped`: only `continue` resumes it. */
   readonly kind: "running" | "waiting" | "stopped";
   /** Plain text without a period, to follow the command and a colon: `approved, starts Saturday 02:00 (Europe/Berlin)`. */
   readonly text: string;
 }
+
+const dayMs = 86_400_000;
 
 const waitsFor: Readonly<Record<string, string>> = {
   held: "an earlier cluster or another upgrader",
@@ -34,6 +36,8 @@ const waitsFor: Readonly<Record<string, string>> = {
 /** Describes the state of an unfinished operation. The text has node names, so redact it. */
 export function describeJournal(record: OperationRecord, context: JournalContext): JournalSummary {
   if (context.isRunning) return { kind: "running", text: `running${onNodes(record, "changing", "reverting")}` };
+
+  if (record.givenUpBy !== undefined) return { kind: "stopped", text: `given up by ${record.givenUpBy}` };
 
   const openNodes = onNodes(record, "changing", "failed", "reverting");
   if (record.state === "failed") return { kind: "stopped", text: `failed${openNodes}` };
@@ -52,7 +56,7 @@ function onNodes({ nodes }: OperationRecord, ...phases: readonly NodePhase["kind
 function describePause(record: OperationRecord, { cluster, now }: JournalContext): JournalSummary {
   const { pausedFor = "", approval, nodes } = record;
   const window = pausedFor === "outside_window" ? nextWindow(cluster.windows, now) : undefined;
-  const isApproved = approval !== undefined && (window?.opensAt ?? now) - approval.at <= approvalMs;
+  const isApproved = approval !== undefined && (window?.opensAt ?? now) - approval.at <= approvalDays * dayMs;
   const resumesByItself = isApproved && isScheduled(record) && usesSyncWorkflow(cluster);
   if (!resumesByItself) {
     return { kind: "stopped", text: window ? `paused, the next window opens ${openingText(window)}` : "paused" };
