@@ -38,7 +38,7 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
   const readOperations = async () => composeOperations(await readHistory(request, ports, repository), context);
   const readAccess = async () => {
     const certificate = await readClientCertificate(cluster, connector.optionsFor(cluster));
-    return composeAccess({ expires: certificate.expires, isDue: isDueForRenewal(certificate) }, context.now);
+    return composeAccess({ ...certificate, isDue: isDueForRenewal(certificate) }, context.now);
   };
 
   const explain = (error: unknown) => {

@@ -25,7 +25,7 @@ export interface SectionContext extends ReportContext {
 /** Whether the nodes run what the default branch says. Unknown if a node couldn't be compared. */
 export type Drift = "clean" | "drifted" | "unknown";
 
-/** @param waiting the name of a push or merge whose sync hasn't started */
+/** Writes what `status` says. `waiting` names a push or merge whose sync hasn't started. */
 export function composeNodes(
   report: Safe<ClusterReport>,
   { waiting, ...subject }: HintSubject & { readonly waiting?: string },
@@ -48,6 +48,7 @@ export function composeGit(given: SafePlan, drift: Drift, context: SectionContex
 
 const maxOperations = 5;
 
+/** Lists the last operations. */
 export function composeOperations({ operations, unverified }: Safe<HistoryReport>, context: SectionContext): string {
   const latest = operations
     .slice(0, maxOperations)
@@ -64,9 +65,19 @@ export function composeSnapshot(snapshot: Safe<KeptSnapshot>, context: SectionCo
   return pack([paragraph(text, "the snapshot")], "Saved", context);
 }
 
-export function composeAccess({ expires, isDue }: { readonly expires: Date; readonly isDue: boolean }, now: number) {
-  const verb = expires.getTime() < now ? "expired" : "expires";
-  return `${isDue ? "🔴" : "🟢"} The talosconfig of the workflows ${verb} on ${expires.toISOString().slice(0, 10)}.`;
+interface Certificate {
+  readonly expires: Date;
+  readonly shortLived?: boolean;
+  readonly isDue: boolean;
+}
+
+/** Says when the talosconfig expires. */
+export function composeAccess({ expires, shortLived, isDue }: Certificate, now: number): string {
+  const hasExpired = expires.getTime() < now;
+  if (shortLived && !hasExpired) return "🟢 The workflows have a short-lived talosconfig, which is renewed for them.";
+
+  const day = expires.toISOString().slice(0, 10);
+  return `${isDue || hasExpired ? "🔴" : "🟢"} The talosconfig of the workflows ${hasExpired ? "expired" : "expires"} on ${day}.`;
 }
 
 /** Takes the place of a section, so that an old answer doesn't pass for the present one. */

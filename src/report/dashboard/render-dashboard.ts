@@ -10,7 +10,7 @@ import { link, type ReportContext } from "../text/markdown.ts";
 
 const sections = {
   nodes: { title: "Nodes", unread: "Not read yet." },
-  git: { title: "Git", unread: "Not compared yet." },
+  git: { title: "Git", unread: "Not compared yet. The nightly run does that, and so does a `/talos diff` here." },
   operations: { title: "Last operations", unread: "Not read yet." },
   snapshot: { title: "Last etcd snapshot", unread: "No workflow has saved one since this issue was opened." },
   talosconfig: { title: "Access", unread: "Not read yet." },
