@@ -15,7 +15,7 @@ default_permissions:
   contents: read
   # receives the reviews of an environment
   deployments: read
-  # receives comments, adds reactions, and reads who added a label
+  # receives comments, replies on the dashboard, and reads who added a label
   issues: write
   # checks team membership for permission rules
   members: read

@@ -46,7 +46,7 @@ function expectAccessCheck(permission: string) {
 
   const github = interceptHttp("https://api.github.com/repos/acme/home-ops");
   github.get("/git/ref/heads%2Fmain").reply(200, { object: { sha } });
-  github.get("/pulls/7").reply(200, { state: "open", head: branch, base: branch, merged_at: null });
+  github.get("/pulls/7").reply(200, { number: 7, state: "open", head: branch, base: branch, merged_at: null });
   github.get(`/git/trees/${sha}`).query(true).reply(200, { tree: [] });
   github.get("/collaborators/alice/permission").reply(200, { permission, user: alice });
   return github;

@@ -1,7 +1,7 @@
 /** Random merges, pushes, force pushes, kills and window edges, against the real on-merge journey and engine. */
 import fc from "fast-check";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
-import { cancelOpenMerge } from "../../src/operations/on-merge/on-merge.ts";
+import { cancelOpenPush } from "../../src/operations/on-merge/on-merge.ts";
 import { type MergeScene, mergeScene, type Shown, type Values } from "../support/world/merge-scene.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import { firstVersions } from "../support/world/sync-configs.ts";
@@ -153,7 +153,7 @@ async function applyEvent(next: Schedule["events"][number], model: Model): Promi
   model.wasStopped = true;
   model.approvedValues.clear();
   if (kind === "abort") await scene.abort();
-  if (kind === "abort on GitHub") await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+  if (kind === "abort on GitHub") await cancelOpenPush("bob", scene.contextOf(scene.process()));
   await scene.world.time.elapse(kind === "weeks pass" ? 15 * 24 * hourMs : 1000);
 }
 

@@ -1,6 +1,5 @@
 /** The issue that shows a cluster, and pushes to the default branch, through the example workflows and the built bundles. */
 
-import { beforeUpdate } from "../support/renovate-scene.ts";
 import { describe, expect, it } from "vitest";
 import { type ExampleOptions, readExampleWorkflow, runExampleWorkflow } from "../../playground/example-workflow.ts";
 import { letTimePass } from "../../playground/playground-repository.ts";
@@ -9,6 +8,7 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
 import { nightly } from "../support/notice-scene.ts";
+import { beforeUpdate } from "../support/renovate-scene.ts";
 import { startWhole, type WholeOptions } from "../support/whole-scene.ts";
 
 const template = "talos/machineconfig.yaml.j2";
@@ -44,12 +44,13 @@ async function start(settings: string, drift: WholeOptions["drift"] = {}) {
       edit(from, to);
       return run("bot", pushEvent(origin, { branch: "main", before }), options);
     },
-    sayWithoutBot(issue: Issue, body: string, author = "alice") {
+    sayWithoutBot(issue: Issue, body: string, author = "alice", pushedMeanwhile?: Record<string, string>) {
       letTimePass(repository);
       const event = commentEvent(
         { ...origin, sender: world.addUser(author) },
         { issue, comment: world.comment(issue, { author, body }) },
       );
+      if (pushedMeanwhile) world.push(repository, "main", pushedMeanwhile);
       return run("chatops", event);
     },
     nodesWith: (text: string) =>
@@ -92,7 +93,7 @@ describe.concurrent("a push to the default branch", () => {
     );
     expect(scene.cluster.writes()).toEqual([]);
 
-    await scene.sayWithoutBot(dashboard, "/talos sync");
+    await scene.sayWithoutBot(dashboard, "/talos sync", "alice", { "apps/plex.yaml": "A later, unrelated commit" });
     expect([scene.nodesWith("vm.dirty_ratio"), scene.nodesWith("vm.swappiness")]).toEqual([3, 0]);
     expect(statesIn(dashboard.comments.map(({ body }) => body))).toEqual(["done 3/3"]);
   });
@@ -143,6 +144,22 @@ describe.concurrent("the dashboard", () => {
     letTimePass(scene.repository);
     await scene.answered(scene.say("/talos sync", { on: dashboard }));
     expect([scene.nodesWith("vm.swappiness"), dashboard.comments[0]?.body]).toEqual([0, expect.stringContaining("✅")]);
+  });
+
+  it("shows no address in public, and opens another issue for drift if it is locked", async () => {
+    const scene = await start("", { "talos-m02": { edits: [["mtu: 9000", "mtu: 1500"]] } });
+    Object.assign(scene.repository, { isPrivate: false });
+    await scene.bot.stop();
+    await scene.compare();
+    const dashboard = scene.dashboard();
+    await scene.sayWithoutBot(dashboard, "/talos status");
+
+    const texts = [dashboard, ...dashboard.comments].map(({ body }) => body.replaceAll(scene.server.url, ""));
+    expect([texts.length, texts.join().match(/\d+\\?\.\d+\\?\.\d+\\?\.\d+/g)]).toEqual([4, null]);
+
+    dashboard.locked = true;
+    await scene.compare();
+    expect(scene.ours()).toHaveLength(2);
   });
 
   it("takes a command and a second person's approval through the bot, whatever its text says", async () => {

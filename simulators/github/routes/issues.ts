@@ -114,6 +114,7 @@ function postComment(call: Call): Answer {
   mayWriteTo(call, issue);
   const body = limited(requiredText(call, "body", "IssueComment"), "IssueComment");
   const { actor: user, app } = call.token;
+  if (issue.locked && app) throw new Refusal(403, "Unable to create comment because issue is locked.");
   const comment = addComment(call.state, threadOf(call, issue), { user, body, ...(app && { app }) });
   return { status: 201, body: presentComment(placeOf(call), issue, comment) };
 }

@@ -149,7 +149,7 @@ export async function resolveTarget(
     if (predatesMerge && handOver === undefined) throw headMoved(pullRequest);
 
     const target = await defaultBranchTarget(plannedSha, repository);
-    return { ...target, pullRequest, isMerged: true, headRef: target.defaultBranch.name };
+    return { ...target, pullRequest, isMerged: true, isIssue: pull.isIssue, headRef: target.defaultBranch.name };
   }
 
   const defaultBranch = await readDefaultBranch(github, { signal });

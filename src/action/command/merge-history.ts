@@ -1,7 +1,7 @@
 /** Connects the on-merge journey to GitHub. */
 
 import { listCheckRuns, recordCheckRun } from "../../adapters/github/check-run.ts";
-import { awaitDefaultBranch, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
+import { awaitDefaultBranch, isAncestor, listPushers, readBranchHead } from "../../adapters/github/commits.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listPushes } from "../../adapters/github/merges.ts";
 import { actionsLogin } from "../../adapters/github/own-comments.ts";
@@ -18,6 +18,7 @@ import {
   type OnMergeContext,
   type Reviewers,
 } from "../../operations/on-merge/merge-ports.ts";
+import { isCommit } from "../../report/text/markdown.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
@@ -95,11 +96,13 @@ export function openMergeHistory(cluster: Cluster, repository: JobRepository, pu
       const reviews = await listApprovingReviews(github, { number, sha }, { signal });
       return reviews.map(({ by, at }) => ({ by, at: Date.parse(at) }));
     },
-    async mayHavePushed({ id }, { headRef: branch, headSha: sha }) {
-      const pushers = await listPushers(github, { branch, sha }, { signal });
+    async listPushers({ headRef: branch, headSha: sha }) {
+      const pushers = (await listPushers(github, { branch, sha }, { signal })) ?? [null];
       // Any writer can push with a workflow's token.
-      return pushers?.some((pusher) => !pusher || pusher.id === id || pusher.login === actionsLogin) ?? true;
+      return pushers.map((pusher) => (pusher && pusher.login !== actionsLogin ? pusher : undefined));
     },
+    predates: async (commit, { before }) =>
+      before !== undefined && isCommit(commit) && isAncestor(github, { commit, of: before }, { signal }),
     readReviewers: () => readReviewers(cluster, repository, publisher),
     readSettings: (sha) => filesAt(sha).read(repository.settingsPath, { signal }),
     async readHead(number) {

@@ -1,10 +1,10 @@
 /** Posts the notice of a sync: on the merged pull request, or on the dashboard if a push needs a person. */
 
-import { findDashboard, openDashboard } from "../../adapters/github/dashboard-issue.ts";
+import { findDashboard } from "../../adapters/github/dashboard-issue.ts";
 import { readEnvironment } from "../../adapters/github/environment.ts";
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
-import { publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
+import { listOwnIssues, publishStickyIssue } from "../../adapters/github/sticky-issue.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../../desired/cluster/neighbors.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
@@ -22,7 +22,7 @@ import {
 } from "../../report/operation/render-merge-notice.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { writeSummary } from "../job/outputs.ts";
-import { dashboardOf } from "../job/post-problem.ts";
+import { openForComments } from "../job/post-problem.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import { problemOf } from "../job/tell.ts";
@@ -92,19 +92,19 @@ async function postOn(number: number, post: Post, repository: JobRepository, pub
   if (kind === "asked" && problems.length > earlierProblems) throw problems.at(-1);
 }
 
-/** Finds where to tell of a push. Without a dashboard, it opens an issue, which the next success closes. */
+/** Finds where to tell of a push. Without a dashboard, that is an issue, which the next success closes. */
 async function openThread(cluster: Cluster, repository: JobRepository, publisher: Publisher): Promise<number> {
   const { github } = repository;
-  if (cluster.dashboard) return (await openDashboard(github, dashboardOf(cluster, {}, publisher), repository)).number;
+  const dashboard = await openForComments(cluster, github, publisher, repository);
+  if (dashboard !== undefined) return dashboard;
 
-  const subject = {
-    topic: "operation",
-    cluster: cluster.name,
-    title: `The sync of ${cluster.name} needs you`,
-  } as const;
-  const issue = { ...problemOf(subject, [cluster]), body: "The comments have the plan, and take your commands." };
-  const { number = 0 } = await publishStickyIssue(github, issue, repository);
-  return number;
+  const title = `The sync of ${cluster.name} needs you`;
+  const problem = problemOf({ topic: "operation", cluster: cluster.name, title }, [cluster]);
+  const [known] = await listOwnIssues(github, problem.key, repository);
+  if (known?.state === "open") return known.number;
+
+  const body = "The comments have the plan, and take your commands.";
+  return (await publishStickyIssue(github, { ...problem, body }, repository)).number ?? 0;
 }
 
 /**

@@ -3,11 +3,14 @@
 import { awaitComment } from "../../adapters/github/comments.ts";
 import type { DefaultBranch } from "../../adapters/github/commits.ts";
 import { readLastPush } from "../../adapters/github/commits.ts";
+import { listPushes } from "../../adapters/github/merges.ts";
 import type { Command } from "../../chatops/command.ts";
 import { findCommandLines } from "../../chatops/find-command-lines.ts";
 import { formatCommand } from "../../chatops/format-command.ts";
 import { parseCommand } from "../../chatops/parse-command.ts";
 import { commentDeleted, commitDiffers, fromFork, headMoved, retryHint } from "../../chatops/refusals.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CurrentRun, JobRepository, Target } from "../job/repository.ts";
 import type { CommandContext } from "./command-context.ts";
@@ -52,12 +55,12 @@ export function requireNamedCommit({ commit }: Command, { sha, pullRequest }: Ta
 
 /**
  * Refuses a command if its branch was pushed in the same second as its comment, or later. The requester may not
- * have seen that commit.
+ * have seen that commit. On the default branch, only a change to the cluster's files counts.
  *
  * @throws UserError `head_moved`, `comment_changed`
  */
-export async function refuseLaterPush({ event, repository, target }: CommandContext): Promise<void> {
-  const { headRef, sha } = await target();
+export async function refuseLaterPush({ event, repository, target }: CommandContext, cluster: Cluster): Promise<void> {
+  const { headRef, sha, isMerged } = await target();
   if (event.comment === undefined || headRef === undefined) return;
 
   const { github, signal } = repository;
@@ -69,8 +72,23 @@ export async function refuseLaterPush({ event, repository, target }: CommandCont
   if (push === undefined) return;
 
   // If the last listed push isn't the head, its time says nothing about the head.
-  const isHeadOlderThanComment = push.sha === sha && Date.parse(push.at) < Date.parse(comment.createdAt);
-  if (!isHeadOlderThanComment) throw headMoved(event.pullRequest);
+  const commentedAt = Date.parse(comment.createdAt);
+  if (push.sha !== sha) throw headMoved(event.pullRequest);
+  if (Date.parse(push.at) < commentedAt) return;
+
+  const changedAt = isMerged ? await findLastChange({ name: headRef, sha }, cluster, repository) : commentedAt;
+  if (changedAt >= commentedAt) throw headMoved(event.pullRequest);
+}
+
+/** Finds when the default branch last changed the cluster's files, in Unix milliseconds. */
+async function findLastChange(head: Pick<DefaultBranch, "name" | "sha">, cluster: Cluster, repository: JobRepository) {
+  const { github, filesAt, settingsPath } = repository;
+  const paths = await watchedPaths(cluster, filesAt(head.sha), settingsPath);
+
+  let isComplete = true;
+  const search = { ...head, paths, warn: () => (isComplete = false) };
+  for await (const { at } of listPushes(github, search, repository)) return at;
+  return isComplete ? 0 : Number.POSITIVE_INFINITY;
 }
 
 /**

@@ -13,7 +13,7 @@ import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 
-type Noting = Pick<Job, "connector" | "publisher">;
+type Noting = Pick<Job, "publisher">;
 
 /** Notes a live diff of all nodes with the default branch. */
 export function noteDiff(plan: SafePlan, drift: Drift, job: Noting): void {
@@ -38,6 +38,6 @@ function note(cluster: string, sections: Sections, { publisher: { news } }: Noti
   news.set(cluster, { ...news.get(cluster), ...sections });
 }
 
-export function sectionContext({ connector, publisher }: Noting): SectionContext {
-  return { ...publisher.links, isPublished: connector.isPublished, now: Date.now() };
+export function sectionContext({ publisher }: Noting): SectionContext {
+  return { ...publisher.links, isPublished: publisher.isPublished, now: Date.now() };
 }

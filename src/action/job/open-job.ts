@@ -63,7 +63,7 @@ export function openJob({ context, environment }: Runner, options: PublisherOpti
     inputs,
     repository,
     connector,
-    publisher: createPublisher(github, links, { ...options, caretaker, notify }),
+    publisher: createPublisher(github, links, { ...options, caretaker, isPublished, notify }),
   };
 }
 

@@ -18,15 +18,29 @@ export function postProblem({ cluster, ...problem }: Problem, publisher: Pick<Pu
   return async (github: GitHub, abortable: Abortable): Promise<PublishedIssue> => {
     if (!cluster?.dashboard) return publishStickyIssue(github, problem, abortable);
     if (problem.body !== undefined) {
-      const { number } = await openDashboard(github, dashboardOf(cluster, {}, publisher), abortable);
+      const number = await openForComments(cluster, github, publisher, abortable);
+      if (number === undefined) return publishStickyIssue(github, problem, abortable);
       return publishProblem(github, { ...problem, number }, abortable);
     }
 
-    // It has an issue of its own if it began with invalid settings.
+    // It has an issue of its own if it began with invalid settings or a locked dashboard.
     const closed = await publishStickyIssue(github, problem, abortable);
     const number = await findDashboard(github, cluster.name, abortable);
     return number === undefined ? closed : publishProblem(github, { ...problem, number }, abortable);
   };
+}
+
+/** Returns the number of the cluster's dashboard, unless it is off or locked. A workflow can't comment on a locked issue. */
+export async function openForComments(
+  cluster: Cluster,
+  github: GitHub,
+  publisher: Pick<Publisher, "links">,
+  abortable: Abortable,
+) {
+  if (!cluster.dashboard) return undefined;
+
+  const { number, isLocked } = await openDashboard(github, dashboardOf(cluster, {}, publisher), abortable);
+  return isLocked ? undefined : number;
 }
 
 /** Describes a cluster's dashboard with these new sections. */

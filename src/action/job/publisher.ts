@@ -26,6 +26,8 @@ export interface Publisher {
   readonly concluded: Set<number>;
   /** By cluster: the sections of its dashboard that this job has found out. */
   readonly news: Map<string, Sections>;
+  /** Anyone can read what the job posts. */
+  readonly isPublished: boolean;
   /** The login to mention if no person has asked for the work. */
   readonly caretaker: string;
   /** Sends a notice to the clusters' `notifications`. A failure is a warning. */
@@ -56,7 +58,7 @@ export interface PublisherOptions {
   readonly readOnly?: boolean;
 }
 
-type Recipients = Pick<Publisher, "caretaker" | "notify">;
+type Recipients = Pick<Publisher, "caretaker" | "isPublished" | "notify">;
 
 /** Published in place of a text that isn't clean. */
 export const redactionFailed = "> [!CAUTION]\n> Details are omitted because their secrets couldn't be redacted.\n";
@@ -96,6 +98,7 @@ export function createPublisher(
     failures,
     concluded: new Set(),
     news: new Map(),
+    isPublished: options.isPublished,
     caretaker,
     notify,
     post,

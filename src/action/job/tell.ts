@@ -8,6 +8,7 @@ import { type RunJob, readAnnotations } from "../../adapters/github/workflow-run
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
+import { withoutAddresses } from "../../report/dashboard/hide-addresses.ts";
 import { needsPerson } from "../../report/notice/describe-ending.ts";
 import { renderNotice } from "../../report/notice/render-notice.ts";
 import { isPerson } from "../../report/text/markdown.ts";
@@ -70,11 +71,17 @@ function withoutSecrets(notice: Notice, { isClean }: Publisher): Notice {
 async function postNotice(
   { notice, audience, incident, clusters, detailsUrl }: Message,
   github: GitHub,
-  { caretaker, links, log }: Publisher,
+  { caretaker, isPublished, links, log }: Publisher,
   abortable: Abortable,
 ): Promise<{ readonly isNew: boolean; readonly url: string | undefined }> {
   const people = audience.people.some(isPerson) ? audience.people : [caretaker];
-  const body = renderNotice(notice, { people, detailsUrl, docsUrl: links.docsUrl });
+  const { url: runUrl, ...texts } = notice;
+  const shown = withoutAddresses(
+    texts,
+    { isPublished: isPublished && audience.pullRequest === undefined },
+    clusters[0]?.nodes,
+  );
+  const body = renderNotice({ ...shown, url: runUrl }, { people, detailsUrl, docsUrl: links.docsUrl });
 
   if (audience.pullRequest !== undefined) {
     const comment = { number: audience.pullRequest, key: `notice ${incident}`, parts: [body] };

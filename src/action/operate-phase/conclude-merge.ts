@@ -1,26 +1,31 @@
-/** `continue` can finish the sync of a merge. That merge then gets its outcome, as it does from the sync workflow. */
+/** A command can finish the sync of a push or a merge. That then gets its outcome, as it does from the sync workflow. */
 
-import { concludeSync } from "../../operations/on-merge/on-merge.ts";
+import { concludeCommand, concludeSync } from "../../operations/on-merge/on-merge.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { givenReports } from "../command/cluster-reports.ts";
 import { openMergeHistory, withMergeContext } from "../command/merge-history.ts";
 import type { Job } from "../job/open-job.ts";
 import type { OperateOutcome } from "./report-outcome.ts";
 import type { VerifiedOperation } from "./verify-operation.ts";
 
-/** Tells the merged pull request how its sync has ended. If that fails, the next scheduled run does it. */
+/** Records how the sync has ended. If that fails, the next scheduled run does it. */
 export async function concludeMerge(
   { progress, origin }: OperateOutcome,
   { cluster, context }: VerifiedOperation,
   { connector, publisher, repository }: Job,
 ): Promise<void> {
-  if (progress === undefined || origin === undefined || origin.kind === "command") return;
+  const sync = origin && origin.kind !== "command" ? origin : undefined;
+  const mayHaveSynced =
+    progress?.state === "succeeded" && /^sync\b/.test(progress.command) && cluster.onMerge !== "plan";
+  if (progress === undefined || !(sync || mayHaveSynced)) return;
 
   await publisher.post(async () => {
     const history = openMergeHistory(cluster, repository, publisher);
     const { settingsSha: sha } = await context.target();
     const branch = { cluster, history, sha, readReport: givenReports(), signal: repository.signal };
-    await withMergeContext(branch, connector, (opened) =>
-      concludeSync({ origin, resumes: progress.id }, progress, opened),
-    );
+    await withMergeContext(branch, connector, async (opened) => {
+      if (sync) await concludeSync({ origin: sync, resumes: progress.id }, progress, opened);
+      else await concludeCommand(opened).catch(ignoreUserError);
+    });
   });
 }

@@ -1,5 +1,6 @@
 /** The operate phase: verifies one planned operation again, executes it, and reports the outcome. */
 
+import { selectorsOf } from "../../chatops/command-table.ts";
 import type { SecretScope } from "../../diff/redaction/secret-scope.ts";
 import { continueOperation } from "../../operations/continue-operation.ts";
 import type { OperateOptions, OperatePorts } from "../../operations/engine/planning/operation-spec.ts";
@@ -127,7 +128,8 @@ export async function executeCommand(
   const { cluster, command, context, operation } = verified;
   const { connector, publisher } = job;
   const { settingsSha, isMerged, pullRequest } = await context.target();
-  if ((isMerged || pullRequest === undefined) && (command.name === "sync" || command.name === "continue")) {
+  const syncsAll = command.name === "sync" && selectorsOf(command).every((selector) => selector === "all");
+  if ((isMerged || pullRequest === undefined) && (syncsAll || command.name === "continue")) {
     await removeMergeNotice(pullRequest, cluster, publisher);
   }
 

@@ -58,7 +58,7 @@ export async function answerLockCommand(
       return answer("The cluster is locked: no operation starts until `unlock`.");
     }
 
-    await refuseLaterPush(context);
+    await refuseLaterPush(context, cluster);
     const state = await watchLock(lock, watching);
     const line = { number, command: formatCommand(command), cluster: cluster.name, runner: cluster.runner };
     if (command.name === "continue") {
@@ -98,9 +98,9 @@ async function proposeUnlock(
 async function cancelMerge(own: Pick<StoredBranch, "cluster" | "lock">, context: CommandContext, publisher: Publisher) {
   const { settingsSha: sha } = await context.target();
   const { openMergeHistory } = await import("../command/merge-history.ts");
-  const { cancelOpenMerge } = await import("../../operations/on-merge/on-merge.ts");
+  const { cancelOpenPush } = await import("../../operations/on-merge/on-merge.ts");
   const history = openMergeHistory(own.cluster, context.repository, publisher);
-  return cancelOpenMerge(context.event.author.login, { ...own, sha, history, signal: context.repository.signal });
+  return cancelOpenPush(context.event.author.login, { ...own, sha, history, signal: context.repository.signal });
 }
 
 function describeLock(state: LockState): string {

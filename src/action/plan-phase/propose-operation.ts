@@ -117,7 +117,7 @@ async function admit(command: OperationCommand, context: CommandContext) {
   const policy: ApprovalPolicy = command.dryRun ? { kind: "none" } : choosePolicy(cluster, riskOf(command), event);
   if (!command.dryRun) {
     verifyRun(repository.run, target.defaultBranch);
-    await refuseLaterPush(context);
+    await refuseLaterPush(context, cluster);
   }
 
   await refuseOutdated(target, cluster, repository);

@@ -17,6 +17,10 @@ interface Comparison {
   readonly callsPerson: boolean;
 }
 
+/** A diff has addresses, so a public comment only links to it. */
+const driftLead =
+  "The nodes don't run what the default branch says. The run's summary has the diff. Comment `/talos sync` to apply Git, or commit the change.";
+
 /** Shows the diff on the dashboard, and reports drift or its end. What an approved sync is about to change isn't drift. */
 export async function reportDrift(diff: ClusterDiff, { cluster, sha, callsPerson }: Comparison, job: Job) {
   const { publisher, repository } = job;
@@ -38,7 +42,9 @@ export async function reportDrift(diff: ClusterDiff, { cluster, sha, callsPerson
   const { hasOperation, push } = await findWaiting(cluster, sha, job);
   if (hasOperation || push) return publisher.log.info("No drift: the nodes wait for a sync that is under way");
 
-  const posted = await publisher.post(postProblem({ ...problem, body: diff.issue }, publisher));
+  const overview = `${driftLead}\n\n${publisher.news.get(cluster.name)?.git ?? ""}`;
+  const body = publisher.isPublished ? overview : diff.issue;
+  const posted = await publisher.post(postProblem({ ...problem, body }, publisher));
   if (posted?.url) publisher.log.info(`Drift: ${posted.url}`);
 }
 

@@ -121,7 +121,7 @@ export async function readLastPush(github: GitHub, branch: string, options: GitH
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 1 });
   const [last] = (await awaitApi(call, "find the branch's last push", "contents: read")).data;
-  return last && { at: last.timestamp, sha: last.after, isMerge: last.activity_type.endsWith("_merge") };
+  return last && { at: last.timestamp, sha: last.after };
 }
 
 /**

@@ -18,6 +18,7 @@ export interface Dashboard {
 interface OpenIssue {
   readonly number: number;
   readonly body: string;
+  readonly isLocked?: boolean;
 }
 
 const keyOf = ({ cluster }: Pick<Dashboard, "cluster">) => `dashboard ${cluster}`;
@@ -51,7 +52,7 @@ async function findOrOpen(github: GitHub, wanted: Dashboard, options: GitHubCall
     await rest.issues.update({ ...repo, issue_number: number, state: "closed", state_reason: "not_planned" });
   }
   if (oldest.state !== "open") await rest.issues.update({ ...repo, issue_number: oldest.number, state: "open" });
-  return { number: oldest.number, body: oldest.body ?? "" };
+  return { number: oldest.number, body: oldest.body ?? "", isLocked: oldest.locked };
 }
 
 async function create(github: GitHub, wanted: Dashboard, options: GitHubCallOptions): Promise<OpenIssue> {
@@ -66,11 +67,7 @@ async function create(github: GitHub, wanted: Dashboard, options: GitHubCallOpti
 
 /** Returns the number of the cluster's issue. It opens none. */
 export async function findDashboard(github: GitHub, cluster: string, options: GitHubCallOptions) {
-  const [oldest] = await awaitApi(
-    listOwnIssues(github, keyOf({ cluster }), options),
-    "find the dashboard",
-    "issues: read",
-  );
+  const [oldest] = await listOwnIssues(github, keyOf({ cluster }), options);
   return oldest?.number ?? opened.get(github)?.get(keyOf({ cluster }))?.number;
 }
 

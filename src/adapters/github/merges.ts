@@ -26,10 +26,10 @@ export async function* listPushes(github: GitHub, search: Search, options: GitHu
     const commits = page.flatMap(({ sha, before }) => (before === undefined ? [sha] : [sha, before]));
     const contents = await readContents(github, [...new Set(commits)], search.paths, options);
 
-    for (const { isMerge, ...push } of page) {
+    for (const { kind, ...push } of page) {
       if (contents.get(push.sha) === contents.get(push.before ?? "")) continue;
 
-      const found = isMerge ? await withPullRequest(github, push, options) : push;
+      const found = isMerge(kind) ? await withPullRequest(github, push, kind, options) : push;
       if (found === undefined)
         return search.warn("GitHub lists no pull request for a merge yet. Start this workflow again.");
       yield found;
@@ -37,18 +37,22 @@ export async function* listPushes(github: GitHub, search: Search, options: GitHu
   }
 }
 
-type Activity = Push & { readonly isMerge: boolean };
+/** `kind` is GitHub's: `push`, `force_push`, `pr_merge`, `merge_queue_merge` … */
+type Activity = Push & { readonly kind: string };
+
+const isMerge = (kind: string) => kind.endsWith("_merge");
 
 const pageSize = 50;
 /** Every scheduled run reads back to the last change of the cluster's files. */
 const maxPages = 10;
 
 /** Yields the branch's log, from the push of this commit back. It is empty if the first page lacks that push. */
-async function* listActivity(github: GitHub, head: Head, options: GitHubCallOptions) {
+async function* listActivity(github: GitHub, head: Search, options: GitHubCallOptions) {
   const hasHead = ({ pushes }: Page) => pushes.some(({ sha }) => sha === head.sha);
   const read = (after?: string) => readActivity(github, head.name, after, options);
   let page = await awaitVisible(github, read, (first) => hasHead(first) || first.pushes.length === 0, options);
-  if (!hasHead(page)) return;
+  if (page.pushes.length === 0) return;
+  if (!hasHead(page)) return head.warn("GitHub doesn't list the push of the default branch's head yet");
 
   yield page.pushes.slice(page.pushes.findIndex(({ sha }) => sha === head.sha));
   for (let count = 1; page.next !== undefined && count < maxPages; count++) {
@@ -81,7 +85,7 @@ async function readActivity(
       before: /^0+$/.test(before) ? undefined : before,
       by: { login: actor?.login ?? "ghost", id: actor?.id ?? 0 },
       at: Date.parse(timestamp),
-      isMerge: type.endsWith("_merge"),
+      kind: type,
     }));
   const next = /<([^>]+)>; rel="next"/.exec(headers.link ?? "")?.[1];
   return { pushes, next: URL.parse(next ?? "")?.searchParams.get("after") ?? undefined };
@@ -119,14 +123,22 @@ function contentsUnreadable(): UserError {
 }
 
 /** A merge queue pushes in its own name, so the pull request says who has merged. */
-async function withPullRequest(github: GitHub, push: Push, options: GitHubCallOptions): Promise<Push | undefined> {
+async function withPullRequest(
+  github: GitHub,
+  push: Push,
+  kind: string,
+  options: GitHubCallOptions,
+): Promise<Push | undefined> {
   const find = () => findMergedPull(github, push.sha, options);
   const number = await awaitVisible(github, find, (found) => found !== undefined, options);
   if (number === undefined) return undefined;
 
   const read = () => readPullRequest(github, number, options);
   const { headSha, headRef, merged } = await awaitVisible(github, read, ({ open }) => !open, options);
-  return merged && { ...push, by: merged.by, pull: { number, headSha, headRef, isAutomatic: merged.isAutomatic } };
+  if (merged === undefined) return undefined;
+
+  const how = { isAutomatic: merged.isAutomatic, isQueued: kind === "merge_queue_merge" };
+  return { ...push, by: merged.by, pull: { number, headSha, headRef, ...how } };
 }
 
 /** By commit. A merge is final, but a later read can be older than the one that showed it. */
@@ -166,7 +178,7 @@ export async function awaitPush(github: GitHub, { name, sha }: Head, options: Ti
     const { pushes } = await readActivity(github, name, undefined, options);
     const push = pushes.find((one) => one.sha === sha);
     if (push === undefined) return pushes.length === 0;
-    return !push.isMerge || (await findMergedPull(github, sha, options)) !== undefined;
+    return !isMerge(push.kind) || (await findMergedPull(github, sha, options)) !== undefined;
   };
 
   for (const pauseMs of lagPausesMs) {

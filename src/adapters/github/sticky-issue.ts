@@ -64,7 +64,8 @@ async function publish(github: GitHub, wanted: StickyIssue, options: GitHubCallO
 export async function listOwnIssues(github: GitHub, key: string, options: GitHubCallOptions) {
   const { rest, repo, paginate } = await openApi(github, options);
   const identity = await readIdentity(github, options);
-  return (await paginate(rest.issues.listForRepo, { ...repo, labels: issueLabel, state: "all", per_page: 100 }))
+  const call = paginate(rest.issues.listForRepo, { ...repo, labels: issueLabel, state: "all", per_page: 100 });
+  return (await awaitApi(call, "find our issues", "issues: write"))
     .toSorted((a, b) => a.number - b.number)
     .filter(
       ({ body, user, pull_request }) => !pull_request && isAuthor(identity, user) && body?.startsWith(issueMarker(key)),
@@ -74,7 +75,7 @@ export async function listOwnIssues(github: GitHub, key: string, options: GitHub
 async function close(
   github: GitHub,
   number: number,
-  { farewell = "" }: StickyIssue,
+  { farewell = "This is resolved." }: StickyIssue,
   options: GitHubCallOptions,
 ): Promise<PublishedIssue> {
   const { rest, repo, repoWithoutRetry } = await openApi(github, options);

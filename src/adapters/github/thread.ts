@@ -2,7 +2,7 @@
 
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi, ignoreStatus } from "./github-error.ts";
+import { awaitApi, failureStatus, ignoreStatus } from "./github-error.ts";
 import { describePullRequest, type PullRequest, readPullRequest } from "./pull-request.ts";
 
 /** An issue is like a merged pull request, except that its head is that of the default branch, and so moves on. */
@@ -29,11 +29,17 @@ function fromPullRequest({ merged, ...pull }: PullRequest): Thread {
 
 async function readIssue(github: GitHub, number: number, options: GitHubCallOptions): Promise<Thread | undefined> {
   const { rest, repo } = await openApi(github, options);
-  const call = rest.issues.get({ ...repo, issue_number: number }).catch(ignoreStatus(404));
-  const issue = (await awaitApi(call, `read issue ${number}`, "issues: read"))?.data;
-  if (issue === undefined || issue.pull_request) return undefined;
+  // 410: it was deleted. An operation that began there must still be able to resume.
+  const call = rest.issues.get({ ...repo, issue_number: number }).then(
+    ({ data }) => !data.pull_request,
+    (error: unknown) => {
+      if (failureStatus(error) === 410) return true;
+      return ignoreStatus(404)(error);
+    },
+  );
+  if (!(await awaitApi(call, `read issue ${number}`, "issues: read"))) return undefined;
 
   const { name, sha } = await readDefaultBranch(github, options);
   const head = { headRef: name, headSha: sha, baseSha: sha };
-  return { number, ...head, open: false, fork: false, isIssue: true, defaultSince: issue.created_at };
+  return { number, ...head, open: false, fork: false, isIssue: true, defaultSince: new Date(0).toISOString() };
 }

@@ -1,5 +1,6 @@
 import type { JournalApproval } from "../state/operation-record.ts";
 import type { Branch, Push, Recipient } from "./merge-ports.ts";
+import { checkedSha, type MergeHistory } from "./merge-ports.ts";
 
 /** Finds the push that decides, because a sync applies the whole default branch. */
 export async function findLatestPush({ cluster, history, sha }: Branch): Promise<Push | undefined> {
@@ -30,4 +31,9 @@ export function nameOf({ pull, sha }: Pick<Push, "pull" | "sha">): string {
 /** Returns whom to tell about an operation whose push isn't known. */
 export function recipientOf({ requester: by, pullRequest: number }: JournalApproval): Recipient {
   return { by, pull: number === undefined ? undefined : { number } };
+}
+
+/** Lists a push's outcomes. A force push can bring back a commit that still shows those of an earlier time. */
+export async function listOutcomes(push: Push, history: MergeHistory) {
+  return (await history.listOutcomes(checkedSha(push))).filter(({ at }) => push.pull !== undefined || at >= push.at);
 }

@@ -9,7 +9,9 @@ export type MergeNotice =
   /** Workers were left out. `isOpen`: the scheduled runs wait for those that are off. */
   | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
   | { readonly kind: "blocked"; readonly needsConsent?: boolean }
-  | { readonly kind: "waiting" | "held" | "asked" | "outdated"; readonly reason: string }
+  /** `isError`: the run couldn't decide, such as without the Kubernetes API. */
+  | { readonly kind: "waiting"; readonly reason: string; readonly isError?: boolean }
+  | { readonly kind: "held" | "asked" | "outdated"; readonly reason: string }
   | { readonly kind: "superseded" /** The name of the later push. */; readonly by: string }
   | {
       readonly kind: "failed" | "cancelled";

@@ -1,9 +1,11 @@
 /** What the on-merge journey needs from GitHub. */
+
 import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { OperationPlan, PreparePorts } from "../engine/planning/operation-spec.ts";
+import type { AuditTrail } from "../ports/audit-trail.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import type { MergeNotice } from "./merge-notice.ts";
@@ -29,6 +31,8 @@ export interface MergedPull {
   readonly headRef: string;
   /** The person has only turned on auto-merge, and may never have seen the last commit. */
   readonly isAutomatic?: boolean;
+  /** A merge queue has pushed it, perhaps together with the pull requests of others. */
+  readonly isQueued?: boolean;
 }
 
 /** Whom to tell about a sync, and where. Without a pull request, that is the cluster's dashboard. */
@@ -85,12 +89,14 @@ export interface MergeHistory {
   listPlans(pull: MergedPull): Promise<readonly string[]>;
   /** The reviews that approve the last commit. */
   listReviews(pull: MergedPull): Promise<readonly { readonly by: Identity; readonly at: number }[]>;
-  /** False only if GitHub names another person or an App for each push to the branch. Its author says nothing. */
-  mayHavePushed(person: Identity, pull: MergedPull): Promise<boolean>;
+  /** Who has pushed to the branch. Undefined stands for anyone, such as for a workflow's token. Its author says nothing. */
+  listPushers(pull: MergedPull): Promise<readonly (Identity | undefined)[]>;
   /** Undefined if the environment is missing. */
   readReviewers(): Promise<Reviewers | undefined>;
   /** The current head of this pull request if it isn't merged, otherwise of the default branch. Undefined if it was closed. */
   readHead(pullRequest?: number): Promise<string | undefined>;
+  /** Checks whether a revision is a commit of the default branch from before the push. */
+  predates(revision: string, push: Push): Promise<boolean>;
   filesAt(sha: string): RepositoryFiles;
   /** The text of the settings file. */
   readSettings(sha: string): Promise<string | undefined>;
@@ -116,7 +122,7 @@ export interface StoredBranch extends Branch {
 }
 
 export interface OnMergeContext extends StoredBranch {
-  readonly ports: PreparePorts & { readonly clock: Clock };
+  readonly ports: PreparePorts & { readonly clock: Clock; readonly audit?: Pick<AuditTrail, "readHistory"> };
   readonly readReport: ReadReport;
   /** Removes the resolved secrets from an error. */
   readonly redactError?: (error: unknown) => unknown;

@@ -8,16 +8,9 @@ import { type HandledMerges, isAfter, isOpen, withOutcome } from "../state/merge
 import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, keepUnreachable, type SyncDecision } from "./decide-sync.ts";
-import { findLatestPush, findPush, isFor, nameOf, recipientOf } from "./find-push.ts";
+import { findLatestPush, findPush, isFor, listOutcomes, nameOf, recipientOf } from "./find-push.ts";
 import type { MergeNotice } from "./merge-notice.ts";
-import {
-  type Branch,
-  checkedSha,
-  type MergeOutcome,
-  type OnMergeContext,
-  type Push,
-  type StoredBranch,
-} from "./merge-ports.ts";
+import type { Branch, MergeOutcome, OnMergeContext, Push, StoredBranch } from "./merge-ports.ts";
 import { approvalMs, isAborted } from "./read-approval.ts";
 import { withDesired } from "./signatures.ts";
 
@@ -38,7 +31,8 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
   const push = await findOpenPush(context);
   const decision = await decideSync(push, context).catch(async (thrown: unknown) => {
     const error = context.redactError?.(thrown) ?? thrown;
-    if (push && error instanceof UserError) await history.notify(push, { kind: "waiting", reason: error.message });
+    if (push && error instanceof UserError)
+      await history.notify(push, { kind: "waiting", reason: error.message, isError: true });
     throw error;
   });
 
@@ -143,6 +137,15 @@ export async function concludeSync(sync: EndedSync, end: SyncEnd, branch: Stored
   return end.state === "succeeded" && open !== undefined && !waitsForWorkers;
 }
 
+/** Gives the open push its outcome after a command, if that has left nothing to sync. */
+export async function concludeCommand(context: OnMergeContext): Promise<void> {
+  const push = await findOpenPush(context);
+  const decision = push && (await decideSync(push, context));
+  if (push && decision?.kind === "notify" && decision.notice.kind === "unchanged") {
+    await report(push, { kind: "succeeded" }, context);
+  }
+}
+
 /** Chooses the notice for the end of a sync. Undefined if there is nothing to post, or a later run tries again. */
 function noticeOf(
   { origin, resumes }: EndedSync,
@@ -173,7 +176,7 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
  *
  * @returns the name of the latest of them
  */
-export async function cancelOpenMerge(requester: string, branch: StoredBranch): Promise<string | undefined> {
+export async function cancelOpenPush(requester: string, branch: StoredBranch): Promise<string | undefined> {
   const push = await findOpenPush(branch);
   if (push) await report(push, { kind: "cancelled", reason: `${requester} has aborted it`, nodes: [] }, branch);
   return push && nameOf(push);
@@ -248,7 +251,5 @@ async function supersedeEarlier(latest: Push, { history, sha }: Branch): Promise
 
 /** Checks that no check run shows a final outcome. It needs no cluster, and any writer can make it false. */
 export async function seemsOpen(push: Push, history: Branch["history"]): Promise<boolean> {
-  return (await history.listOutcomes(checkedSha(push))).every(
-    ({ outcome }) => outcome === "waiting" || outcome === "outage",
-  );
+  return (await listOutcomes(push, history)).every(({ outcome }) => outcome === "waiting" || outcome === "outage");
 }

@@ -5,8 +5,9 @@ import { approvalDays } from "../../desired/settings/check-order.ts";
 import type { BadChange } from "../state/bad-changes.ts";
 import { type HandledMerges, isOpen } from "../state/merge-state.ts";
 import { isStopped, type JournalApproval, type OperationRecord } from "../state/operation-record.ts";
-import { findApprover, type People, unreviewed } from "./find-approver.ts";
-import { checkedSha, type MergedPull, type OnMergeContext, type Push } from "./merge-ports.ts";
+import { findApprover, needsNoPlan, type People, unreviewed } from "./find-approver.ts";
+import { listOutcomes } from "./find-push.ts";
+import type { MergedPull, OnMergeContext, Push } from "./merge-ports.ts";
 import { type Commit, renderCommit } from "./plan-sync.ts";
 import { openSigner, type Receipt, readReceipt } from "./signatures.ts";
 
@@ -35,12 +36,15 @@ export interface PushApproval extends People {
  * @returns who approved it, or why it isn't an approval now
  */
 export async function readApproval(push: Push, later: Commit, context: SyncContext): Promise<PushApproval | string> {
-  const { cluster, journal } = context;
+  const { journal } = context;
   const ended = findEnd(push.at, context) ?? (await findOutcome(push, context));
   if (ended !== undefined) return ended;
 
-  const needsReview = cluster.approvals.change !== "none";
-  const seen = await (needsReview ? verifyPlan(push, later, context) : verifyCommit(push, later, context));
+  const people = await findApprover(push, 0, context);
+  if (typeof people === "string") return people;
+
+  const verify = (await needsNoPlan(push, context)) ? verifyCommit : verifyPlan;
+  const seen = await verify(push, later, context);
   if (typeof seen === "string") return seen;
 
   const { first, last: receipt } = seen;
@@ -48,8 +52,9 @@ export async function readApproval(push: Push, later: Commit, context: SyncConte
     return `Operation ${journal.id} has stopped since then`;
   }
 
-  const people = await findApprover(push, first?.at ?? 0, context);
-  return typeof people === "string" ? people : { ...people, receipt };
+  // Only a review after the plan counts.
+  const counted = first === undefined ? people : await findApprover(push, first.at, context);
+  return typeof counted === "string" ? counted : { ...counted, receipt };
 }
 
 /** The first and the last plan that showed the desired state. */
@@ -90,7 +95,7 @@ async function listReceipts(pull: MergedPull, { configs }: Commit, { cluster, hi
 
 /** Says why a push's sync is over. A failure or an abort while the Kubernetes API is down leaves only a check run. */
 export async function findOutcome(push: Push, { handled, history }: SyncContext): Promise<string | undefined> {
-  const outcomes = await history.listOutcomes(checkedSha(push));
+  const outcomes = await listOutcomes(push, history);
   const hasStopped = outcomes.some(({ outcome }) => outcome === "failed" || outcome === "cancelled");
   if (hasStopped) return "Its sync has failed or was stopped";
   return handled && !isOpen(push, handled) ? "Its sync has already ended" : undefined;

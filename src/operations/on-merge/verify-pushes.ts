@@ -69,12 +69,29 @@ async function findUnapproved(
     // A plan folds what was pending when it was made, so the reviewer hasn't approved that.
     const planned = approval.receipt?.base ?? before.sha;
     const bases = planned === before.sha ? [before] : [before, await renderCommit(planned, context)];
-    const open = pending.filter(({ node }) => handled === undefined || isOpenFor(node, push, handled));
+    const synced = await listSynced(push, context);
+    const open = pending.filter(({ node }) => !synced.includes(node) && (!handled || isOpenFor(node, push, handled)));
     pending = without(pending, withoutOlder(open, bases, head));
     if (pending.length === 0) break;
     later = before;
   }
   return [{ changes: pending }];
+}
+
+/** Names the nodes that a command or the CLI has synced since the push. If one lacks it now, a person has done that. */
+async function listSynced(push: Push, context: SyncContext): Promise<readonly string[]> {
+  const { handled, history, ports } = context;
+  const { entries = [] } = (handled && (await ports.audit?.readHistory(context))) ?? {};
+  const since = entries.filter(
+    ({ command, state, startedAt }) => /^sync\b/.test(command) && state === "succeeded" && startedAt >= push.at,
+  );
+
+  const names: string[] = [];
+  for (const { revision, changes } of since) {
+    if (await history.predates(revision, push)) continue;
+    names.push(...changes.flatMap(({ nodes, state }) => (state === "done" ? nodes : [])));
+  }
+  return names;
 }
 
 const without = (all: readonly Change[], some: readonly Change[]) => all.filter((change) => !some.includes(change));

@@ -1,6 +1,6 @@
 /** The sections of the dashboard, as Markdown. */
 
-import { redactData, type Safe, type SafeText } from "../../diff/redaction/redact-data.ts";
+import type { Safe, SafeText } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
@@ -14,6 +14,8 @@ import { summarizePlan } from "../plan/summarize-plan.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
+import { withoutAddresses } from "./hide-addresses.ts";
+import { maxSectionLength } from "./render-dashboard.ts";
 
 export interface SectionContext extends ReportContext {
   /** Anyone can read the issue, so it shows no address. */
@@ -89,8 +91,8 @@ export function composeUnread(reason: SafeText, context: SectionContext): string
   );
 }
 
-/** All sections have to fit into the 65,536 characters of an issue. */
-const limits = { maxUnits: 18_000, maxBytes: 72_000, maxParts: 1 };
+/** The rest is for the last lines. */
+const limits = { maxUnits: maxSectionLength - 1000, maxBytes: 4 * maxSectionLength, maxParts: 1 };
 
 /** @param verb leads the line with the time */
 function pack(pieces: readonly Piece[], verb: string | undefined, { now, runUrl }: SectionContext): string {
@@ -98,25 +100,4 @@ function pack(pieces: readonly Piece[], verb: string | undefined, { now, runUrl 
   const time = `${new Date(now).toISOString().slice(0, 16).replace("T", " ")} UTC`;
   const footer = verb === undefined ? "" : `<sub>${verb} on ${link(time, runUrl)}</sub>`;
   return `${parts.join("")}${omissionNotice(omitted, "the answer to a command")}${footer}`;
-}
-
-const addressPatterns = [
-  /\b\w+:\/\/[^\s/]+/g,
-  /\b[\w-]+(\.[\w-]+)+:\d+\b/g,
-  /\b\d{1,3}([.-]\d{1,3}){3}\b/g,
-  /[\da-f]*(:[\da-f]+)*::[\da-f:]*|\b[\da-f]+(:[\da-f]+){5,}/gi,
-];
-
-/** Errors and the names of nodes can have addresses too, so it looks at every text. */
-function withoutAddresses<Value>(
-  value: Value,
-  { isPublished }: SectionContext,
-  nodes: readonly { readonly name: string; readonly address?: string }[] = [],
-): Value {
-  if (!isPublished) return value;
-
-  const hosts = nodes.flatMap(({ name, address }) => (address?.includes(".") && address !== name ? [address] : []));
-  const hide = (text: string) =>
-    [...addressPatterns, ...hosts].reduce<string>((rest, pattern) => rest.replaceAll(pattern, "(address)"), text);
-  return redactData(value, hide as (text: string) => SafeText) as Value; // only texts change, and they were safe
 }

@@ -33,8 +33,13 @@ export function renderDashboard(cluster: Cluster, news: Sections, earlier: strin
   return `${[...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
 }
 
+/** All sections fit into the 65,536 characters of an issue. */
+export const maxSectionLength = 12_000;
+
+/** A longer text isn't ours, and could keep the issue from being saved. */
 function findSection(name: string, body: string): string | undefined {
-  return new RegExp(`<!-- ${name} -->(.*?)<!-- /${name} -->`, "s").exec(body)?.[1];
+  const text = new RegExp(`<!-- ${name} -->(.*?)<!-- /${name} -->`, "s").exec(body)?.[1];
+  return text !== undefined && text.length <= maxSectionLength ? text : undefined;
 }
 
 function explainCommands(cluster: Cluster, { docsUrl }: ReportContext): string {

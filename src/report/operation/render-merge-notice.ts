@@ -67,8 +67,9 @@ const calls: Partial<Record<MergeNotice["kind"], string>> = {
   outdated: "can't go ahead",
 };
 
-/** Checks whether the sync goes no further without a person. */
-export const needsPerson = ({ kind }: MergeNotice): boolean => calls[kind] !== undefined;
+/** Checks whether a person should look at the sync. */
+export const needsPerson = (notice: MergeNotice): boolean =>
+  calls[notice.kind] !== undefined || notice.kind === "partial" || ("isError" in notice && notice.isError === true);
 
 /** Writes the message for the phone of the person who is needed. Undefined if nobody is. */
 export function callPerson(

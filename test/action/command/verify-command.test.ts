@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { openCommand } from "../../../src/action/command/command-context.ts";
+import { type CommandContext, openCommand } from "../../../src/action/command/command-context.ts";
 import { refuseLaterPush } from "../../../src/action/command/verify-command.ts";
 import { startRequestScene } from "../../support/request-scene.ts";
+
+const refuse = async (context: CommandContext) => refuseLaterPush(context, await context.clusterOf({ name: "abort" }));
 
 describe("refuseLaterPush()", () => {
   it("refuses a head whose push GitHub doesn't list yet", async () => {
@@ -12,7 +14,7 @@ describe("refuseLaterPush()", () => {
       pullRequest: issue.number,
       comment: { id: comment.id, position: 1 },
     };
-    const verify = () => refuseLaterPush(openCommand(event, run().repository));
+    const verify = () => refuse(openCommand(event, run().repository));
     for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
     await verify();
     world.push(repository, "change", { "x.yaml": "1" });
@@ -25,7 +27,7 @@ describe("refuseLaterPush()", () => {
     const deleted = { id: comment.id + 1000, position: 1 };
     const event = { author: comment.user, lines: [], pullRequest: issue.number, comment: deleted };
 
-    await expect(refuseLaterPush(openCommand(event, run().repository))).rejects.toMatchObject({
+    await expect(refuse(openCommand(event, run().repository))).rejects.toMatchObject({
       code: "comment_changed",
     });
   });

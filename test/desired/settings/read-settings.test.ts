@@ -38,6 +38,7 @@ describe("readSettings()", () => {
           approvals: { change: "environment", destroy: "environment" },
           permissions: [{ commands: ["destroy"], role: "admin" }, { role: "write" }],
           onMerge: "plan",
+          dashboard: true,
           windows: [],
           snapshots: { recipients: [], beforeControlPlanes: true },
           defaultBranchNodes: [{ name: "m01", address: "192.0.2.1", role: "controlplane", variables: {} }],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { cancelOpenMerge } from "../../../src/operations/on-merge/on-merge.ts";
+import { cancelOpenPush } from "../../../src/operations/on-merge/on-merge.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { fleetScene } from "../../support/world/fleet-scene.ts";
@@ -104,7 +104,7 @@ describe("a merge while a worker is off", () => {
     const scene = await withWorkerOff();
     scene.merge(await scene.open({ sysctl: 2 }));
     await scene.run();
-    await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+    await cancelOpenPush("bob", scene.contextOf(scene.process()));
     scene.expireChecks();
 
     await switchOn(scene);

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { recordedCommand } from "../../../src/operations/continue-operation.ts";
 import { abortOperation } from "../../../src/operations/engine/watch-lock.ts";
-import { cancelOpenMerge, followMerges } from "../../../src/operations/on-merge/on-merge.ts";
+import { cancelOpenPush, followMerges } from "../../../src/operations/on-merge/on-merge.ts";
 import { planSync } from "../../../src/operations/on-merge/plan-sync.ts";
 import { rulesOf } from "../../../src/operations/on-merge/read-approval.ts";
 import { withDesired } from "../../../src/operations/on-merge/signatures.ts";
@@ -147,7 +147,7 @@ describe("a merge", () => {
     scene.world.unreachable.add("m2");
     await scene.run();
     expect(pull.notice).toEqual({ kind: "blocked" });
-    for (const person of aborts) await cancelOpenMerge(person, scene.contextOf(scene.process()));
+    for (const person of aborts) await cancelOpenPush(person, scene.contextOf(scene.process()));
     scene.world.unreachable.clear();
     await scene.run();
     expect(upgraded(scene)).toBe(nodes);
@@ -156,7 +156,7 @@ describe("a merge", () => {
   it("asks after an abort while the Kubernetes API was down", async () => {
     const scene = await mergeScene();
     const pull = scene.merge(await scene.open(upgrade));
-    await duringOutage(scene, () => cancelOpenMerge("bob", scene.contextOf(scene.process())));
+    await duringOutage(scene, () => cancelOpenPush("bob", scene.contextOf(scene.process())));
     await scene.run();
     expect([pull, scene.world.log]).toMatchObject([asked("was stopped"), []]);
   });
@@ -263,7 +263,7 @@ describe.each<[string, (scene: MergeScene, change: Values) => Promise<unknown>]>
     "was aborted on GitHub",
     async (scene, change) => {
       scene.merge(await scene.open(change));
-      await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+      await cancelOpenPush("bob", scene.contextOf(scene.process()));
     },
   ],
   [
@@ -337,16 +337,16 @@ describe("a sync that waits for its window", () => {
     ["a push changes the config", (scene) => scene.push({ sysctl: 2 })],
     ["its approval expires", ({ world }) => world.time.elapse(14 * dayMs)],
     ["only the cluster knows of an abort", (scene) => scene.abort()],
-    ["its merge is aborted on GitHub", (scene) => cancelOpenMerge("bob", scene.contextOf(scene.process()))],
+    ["its merge is aborted on GitHub", (scene) => cancelOpenPush("bob", scene.contextOf(scene.process()))],
     [
       "it is aborted while the Kubernetes API is down",
-      (scene) => duringOutage(scene, () => cancelOpenMerge("bob", scene.contextOf(scene.process()))),
+      (scene) => duringOutage(scene, () => cancelOpenPush("bob", scene.contextOf(scene.process()))),
     ],
     [
       "a writer hides it from such an abort with a forged check run",
       async (scene) => {
         Object.assign(scene.pulls[0] ?? {}, { checks: [{ outcome: "succeeded", at: 0 }] });
-        await cancelOpenMerge("bob", scene.contextOf(scene.process()));
+        await cancelOpenPush("bob", scene.contextOf(scene.process()));
         scene.expireChecks();
       },
     ],

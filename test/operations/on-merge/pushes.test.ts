@@ -1,5 +1,7 @@
 /** A push counts like a merge: it needs the people that `/talos sync` would need. */
+
 import { describe, expect, it } from "vitest";
+import { cancelOpenPush } from "../../../src/operations/on-merge/on-merge.ts";
 import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
 import type { SceneOptions } from "../../support/world/operate-scene.ts";
 
@@ -86,6 +88,53 @@ describe("without a reviewer", () => {
     const push = scene.push({ sysctl: 3 });
     await scene.run();
     expect([push.outcome, scene.world.at("w1").config]).toEqual(["asked", config]);
+  });
+
+  it("asks about a node that a command has synced, and that lacks the push again", async () => {
+    const scene = await solo();
+    const push = scene.push({ sysctl: 2 });
+    const changes = [{ nodes: ["w1"], summary: "", state: "done" } as const];
+    const people = { requester: "alice", approvedBy: [], isResumed: false };
+    const when = { startedAt: scene.world.time.now(), revision: scene.head };
+    scene.history.push({ id: "1", command: "sync w1", state: "succeeded", changes, ...people, ...when });
+
+    await scene.run();
+    expect([push, scene.world.log]).toMatchObject([asked("on w1. That differed"), []]);
+  });
+
+  it("syncs a force push back to a commit whose sync was once stopped", async () => {
+    const scene = await solo();
+    const first = scene.push({ sysctl: 2 });
+    await cancelOpenPush("alice", scene.contextOf(scene.process()));
+    await scene.world.time.elapse(60_000);
+    scene.push({ sysctl: 1 });
+    await scene.run();
+
+    const again = scene.resetTo(first);
+    await scene.run();
+    expect([again.outcome, sysctls(scene)]).toEqual(["succeeded", ["2"]]);
+  });
+
+  it.each([
+    { pusher: "renovate[bot]", outcome: "succeeded" },
+    { pusher: "alice", outcome: "succeeded" },
+    { pusher: "mallory", outcome: "asked" },
+  ])("an auto-merge of what $pusher has pushed ends as $outcome", async ({ pusher, outcome }) => {
+    const scene = await solo();
+    const pull = scene.merge(Object.assign(await scene.open({ sysctl: 2 }), { pusher }), "alice", {
+      isAutomatic: true,
+    });
+    await scene.run();
+    expect(pull.outcome).toBe(outcome);
+  });
+
+  it("doesn't take a review without a plan for the permission of the person who merges", async () => {
+    const scene = await solo();
+    const pull = Object.assign(await scene.open({ sysctl: 2 }), { plans: [] });
+    scene.review(pull, "alice");
+    scene.merge(pull, "mallory");
+    await scene.run();
+    expect([pull, scene.world.log]).toMatchObject([asked("had no plan"), []]);
   });
 
   it.each([

@@ -18,6 +18,7 @@ import { checkedSha, type Recipient } from "../../../src/operations/on-merge/mer
 import { concludeSync, followMerges, syncPorts } from "../../../src/operations/on-merge/on-merge.ts";
 import { formatReceipt, openSigner } from "../../../src/operations/on-merge/signatures.ts";
 import { continueOperation, operate, prepareOperation } from "../../../src/operations/operate.ts";
+import type { HistoryEntry } from "../../../src/operations/state/history.ts";
 import { writeIds } from "../../../src/operations/state/object-change.ts";
 import { planChanges } from "../../../src/plan/plan-changes.ts";
 import { UserError } from "../../../src/shared/errors.ts";
@@ -88,6 +89,8 @@ export class MergeScene {
   readonly pulls: Pull[] = [];
   /** The direct pushes. */
   readonly pushes: Shown[] = [];
+  /** What the cluster has recorded of commands. */
+  readonly history: HistoryEntry[] = [];
   readonly permitted = new Set(["alice"]);
   /** The required reviewers of the environment. */
   readonly reviewers = { logins: ["alice"], preventsSelfReview: false };
@@ -125,6 +128,13 @@ export class MergeScene {
   /** Replaces the last commit. */
   forcePush(change: Values, login = "alice"): Shown {
     const shown = { checks: [], merge: this.#move({ ...this.#commits.at(-2), ...change }, login) };
+    this.pushes.push(shown);
+    return shown;
+  }
+
+  /** Moves the default branch back to the commit of an earlier push, which keeps its check runs. */
+  resetTo({ merge, checks }: Shown): Shown {
+    const shown = { checks, merge: this.#move(this.#commits[Number(merge?.sha)] ?? {}, "alice") };
     this.pushes.push(shown);
     return shown;
   }
@@ -259,7 +269,7 @@ export class MergeScene {
       cluster: this.cluster,
       sha: this.head,
       history: this.#historyOf(process),
-      ports,
+      ports: { ...ports, audit: { readHistory: async () => ({ entries: this.history, unverified: 0 }) } },
       lock: ports.write.lock,
       readReport: this.readReport,
       signal,
@@ -289,7 +299,8 @@ export class MergeScene {
       listOutcomes: async (sha) => all().find(({ merge }) => merge && checkedSha(merge) === sha)?.checks ?? [],
       listPlans: async ({ number }) => pulls[number - 1]?.plans ?? [],
       listReviews: async ({ number }) => pulls[number - 1]?.reviews ?? [],
-      mayHavePushed: async ({ login }, { number }) => login === (pulls[number - 1]?.pusher ?? "carol"),
+      listPushers: async ({ number }) => [personOf(pulls[number - 1]?.pusher ?? "carol")],
+      predates: async (revision, { sha }) => revision < sha,
       readReviewers: async () => ({
         preventsSelfReview: this.reviewers.preventsSelfReview,
         includes: async ({ login }) => this.reviewers.logins.includes(login),
