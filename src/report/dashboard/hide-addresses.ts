@@ -4,7 +4,7 @@ import { redactData, type SafeText } from "../../diff/redaction/redact-data.ts";
 
 const patterns = [
   /\b\w+:\/\/[^\s/]+/g,
-  /(?<![\d.])\d{1,3}(\.\d{1,3}){3}(?!\.?\d)|(?<![\d-])\d{1,3}(-\d{1,3}){3}(?!-?\d)/g,
+  /(?<![\d.])\d{1,3}(\.\d{1,3}){3}(?!\.?\d)|(?<!\d)\d{1,3}(-\d{1,3}){3}(?!-?\d)/g,
   /[\da-f]*(:[\da-f]+)*::[\da-f:]*|\b[\da-f]+(:[\da-f]+){5,}/gi,
   /\b[a-z][\w.-]*:\d{4,5}\b/gi,
   /(?<=(?:ENOTFOUND|EAI_AGAIN|lookup) )[\w.-]+/g,
