@@ -8,6 +8,7 @@ import { shellLine } from "../report/complete-hint.ts";
 import { UserError } from "../shared/errors.ts";
 import { commandGroups } from "./command-groups.ts";
 import { cliCommandTable, globalOptions } from "./command-table.ts";
+import { explainCommand, explainOption, leadingOptions } from "./explain-habit.ts";
 import { type CliCommandSpec, type CommandCall, commandOptions, type OptionSpec } from "./terminal/command.ts";
 
 export type Invocation =
@@ -29,16 +30,12 @@ export function readCommandLine(given: readonly string[], columns: number): Invo
   refuseUnknownName(argv[nameIndex]);
 
   let invocation: Invocation | undefined;
-  let failedCommand: Command | undefined;
   const help: string[] = [];
   const program = buildProgram((found) => {
     invocation = found;
   });
   for (const command of [program, ...program.commands]) {
-    command.exitOverride((error) => {
-      failedCommand = command;
-      throw error;
-    });
+    command.exitOverride();
     command.configureOutput({
       writeOut: (text) => help.push(text),
       writeErr: (text) => help.push(text),
@@ -55,14 +52,15 @@ export function readCommandLine(given: readonly string[], columns: number): Invo
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "help", text: help.join("") };
     if (error.code === "commander.help") return { kind: "usage", text: help.join("") };
-    throw translateError(error, failedCommand?.parent ? `${failedCommand.name()} ` : "");
+    throw translateError(error, findSpec(argv[nameIndex]));
   }
   return invocation ?? { kind: "usage", text: program.helpInformation() };
 }
 
-const takesValue = new Set(
-  globalOptions.filter(({ flags }) => flags.includes("<")).map(({ flags }) => flags.split(" ")[0]),
-);
+const takesValue = new Set([
+  ...globalOptions.filter(({ flags }) => flags.includes("<")).map(({ flags }) => flags.split(" ")[0]),
+  ...leadingOptions,
+]);
 
 const versionOption = new Option("-V, --version", "print the version");
 
@@ -85,8 +83,7 @@ function joinName(argv: readonly string[], nameIndex: number): readonly string[]
 
   const second = argv[nameIndex + 1] ?? "";
   const name = `${argv[nameIndex]} ${second.startsWith("-") ? "" : second}`;
-  if (!group.includes(name))
-    throw usageError(`Unknown command '${name.trim()}'`, name.endsWith(" ") ? group[0] : guess(name));
+  if (!group.includes(name)) throw unknownCommand(name.trim(), name.endsWith(" ") ? group[0] : guess(name));
   return [...argv.slice(0, nameIndex), name, ...argv.slice(nameIndex + 2)];
 }
 
@@ -103,13 +100,20 @@ function refuseRecipe(argv: readonly string[], nameIndex: number): void {
 
 /** Throws before commander can, because it would suggest any similar command, even a destructive one. */
 function refuseUnknownName(name: string | undefined): void {
-  if (name === undefined || cliCommandTable.some((spec) => spec.name === name || spec.aliases?.includes(name))) return;
+  if (name === undefined || findSpec(name)) return;
 
-  const message = `Unknown command '${name}'`;
   const chatCommand = findChatCommand(name);
-  if (chatCommand === undefined) throw usageError(message, guess(name));
-  if (chatCommand.sources.includes("cli")) throw usageError(message, chatCommand.name);
-  throw new UserError(message, { code: "input_invalid", hint: onlyInComments(chatCommand) });
+  if (chatCommand === undefined) throw unknownCommand(name, guess(name));
+  if (chatCommand.sources.includes("cli")) throw unknownCommand(name, chatCommand.name);
+  throw usageError(`Unknown command '${name}'`, onlyInComments(chatCommand));
+}
+
+function findSpec(name = ""): CliCommandSpec | undefined {
+  return cliCommandTable.find((spec) => spec.name === name || spec.aliases?.includes(name));
+}
+
+function unknownCommand(name: string, nearest: string | undefined): UserError {
+  return usageError(`Unknown command '${name}'`, explainCommand(name) ?? suggest(nearest));
 }
 
 function guess(name: string): string | undefined {
@@ -162,10 +166,17 @@ function buildCommand(spec: CliCommandSpec, onCall: (invocation: Invocation) => 
   if (spec.examples.length > 0) command.addHelpText("after", formatExamples(spec));
 
   command.action(() => {
-    const { args } = command;
-    onCall({ kind: "run", command: spec, args, options: commandOptions(command.optsWithGlobals()) });
+    const options = commandOptions(command.optsWithGlobals());
+    refuseFormatAsFile(options.text("output"));
+    onCall({ kind: "run", command: spec, args: command.args, options });
   });
   return command;
+}
+
+/** `render node-1 -o yaml` would write the config to a file named `yaml`, and print nothing. */
+function refuseFormatAsFile(output: string | undefined): void {
+  if (output !== "json" && output !== "yaml") return;
+  throw usageError(`--output takes a path, not the format ${output}`, `Leave it out, or write ./${output} for a path.`);
 }
 
 /** Converts an option for commander. */
@@ -180,14 +191,20 @@ function formatExamples({ examples }: CliCommandSpec): string {
   return `\nExamples:\n${lines.join("\n")}`;
 }
 
-function translateError(error: CommanderError, command: string): UserError {
+function translateError(error: CommanderError, command: CliCommandSpec | undefined): UserError {
   const [message = "", ...rest] = error.message.replace(/^error: /, "").split("\n");
-  const option = /\(Did you mean (.*)\?\)/.exec(rest.join(" "))?.[1];
-  return usageError(message.charAt(0).toUpperCase() + message.slice(1), option, command);
+  const nearest = /\(Did you mean (.*)\?\)/.exec(rest.join(" "))?.[1];
+  const unknown = /^unknown option '(.*)'$/.exec(message)?.[1];
+  const hint = (unknown && explainOption(unknown, command)) ?? suggest(nearest, command);
+  return usageError(message.charAt(0).toUpperCase() + message.slice(1), hint);
 }
 
-function usageError(message: string, nearest: string | undefined, command = ""): UserError {
-  const hint = nearest === undefined ? `Run talos-chatops ${command}--help for usage.` : `Did you mean ${nearest}?`;
+function suggest(nearest: string | undefined, command?: CliCommandSpec): string {
+  if (nearest !== undefined) return `Did you mean ${nearest}?`;
+  return `Run talos-chatops ${command ? `${command.name} ` : ""}--help for usage.`;
+}
+
+function usageError(message: string, hint: string): UserError {
   return new UserError(message, { code: "input_invalid", hint });
 }
 
