@@ -134,7 +134,8 @@ async function runDiff(task: DiffTask, job: Job): Promise<void> {
 async function runPhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<PhaseOutcome> {
   if (job.inputs.phase === "operate") {
     const { runOperatePhase } = await import("./operate-phase/run-operate-phase.ts");
-    return runOperatePhase(event, job, cancel);
+    const { refreshPlan } = await import("./plan-phase/refresh-plan.ts");
+    return runOperatePhase(event, job, cancel, refreshPlan);
   }
 
   const { runPlanPhase } = await import("./plan-phase/run-plan-phase.ts");

@@ -1,6 +1,7 @@
 /** Reports how the operate phase ended: on the pull request, to the workflow and to the bot. */
 
 import { riskOf } from "../../chatops/command-table.ts";
+import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import type { OperationResult } from "../../operations/engine/planning/operation-spec.ts";
 import { type JournalApproval, noNextRunCode, timeLimitCode } from "../../operations/state/operation-record.ts";
 import { completeHints, inComment } from "../../report/complete-hint.ts";
@@ -35,6 +36,8 @@ export interface OperateOutcome {
   readonly origin?: JournalApproval;
   /** The output `result`. */
   readonly json?: string;
+  /** Adds the nodes that still differ from the pull request to the operation's comment. */
+  readonly showRemainingNodes?: (nodes: readonly SafeNodeDiff[]) => Promise<void>;
 }
 
 /** Publishes an operation's final progress, and the new plan if it differs from the approved one. */
@@ -74,6 +77,7 @@ export async function reportResult(
     progress,
     commentUrl: display.url(),
     nextRun: display.nextRun()?.runId,
+    showRemainingNodes: (remaining) => display.amend(progress, { ...notes, remaining }, redactor),
     json: publisher.isClean([json], redactor) ? json : shortJson({ state, omitted: true }),
   };
 }

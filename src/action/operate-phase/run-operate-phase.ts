@@ -56,6 +56,7 @@ import {
 } from "./report-outcome.ts";
 import type { SafeProgress } from "./saved-state.ts";
 import { hasSteps, type ProgressDisplay, showProgress } from "./show-progress.ts";
+import { type RefreshPlan, showRemaining } from "./show-remaining.ts";
 import { tellEnding, tellRefusal } from "./tell-ending.ts";
 import {
   appliesHead,
@@ -70,7 +71,12 @@ import {
  *
  * @throws UserError `input_invalid`
  */
-export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Cancel): Promise<PhaseOutcome> {
+export async function runOperatePhase(
+  event: CommandEvent,
+  job: Job,
+  cancel: Cancel,
+  refreshPlan: RefreshPlan,
+): Promise<PhaseOutcome> {
   const { inputs, publisher, repository } = job;
   const operation = parseOperation(inputs.operation);
   if (operation.digest !== inputs.planDigest) {
@@ -91,6 +97,7 @@ export async function runOperatePhase(event: CommandEvent, job: Job, cancel: Can
     const hasOwnComment = !appliesHead(verified.command) && event.handOver === undefined;
     if (hasOwnComment) await reportLockCommand(outcome, verified, publisher);
     await concludeMerge(outcome, verified, job);
+    await showRemaining(outcome, verified, refreshPlan, job);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     publisher.log.failure(error);

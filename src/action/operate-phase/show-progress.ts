@@ -34,6 +34,8 @@ export interface ProgressDisplay {
   nextRun(): DispatchedRun | undefined;
   /** @returns the final text */
   finish(progress: SafeProgress, extras?: Partial<ProgressContext>, planRedactor?: Redactor): Promise<string>;
+  /** Writes the comment again after `finish`, with what was learned since. */
+  amend(progress: SafeProgress, extras: Partial<ProgressContext>, planRedactor: Redactor): Promise<void>;
   /** @returns the last progress, or undefined if the operation hasn't started */
   fail(error: unknown, state: FinalState): Promise<(SafeProgress & { readonly state: FinalState }) | undefined>;
 }
@@ -92,6 +94,9 @@ export function showProgress(verified: VerifiedOperation, holder: LockHolder, pu
   saveHeld(held);
   return {
     finish,
+    async amend(progress, extras, planRedactor) {
+      await comment.finish(progress.id, render(progress, extras, planRedactor));
+    },
     url: comment.url,
     nextRun: () => nextRun,
     showNextRun(run) {

@@ -3,6 +3,7 @@
 import { listChangedFiles, readDefaultBranch, readMergeBase } from "../../adapters/github/commits.ts";
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { noteOtherBase } from "../../plan/note-other-base.ts";
 import type { PlanResult } from "../../plan/plan-changes.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
@@ -12,6 +13,7 @@ import { UserError } from "../../shared/errors.ts";
 import { findMissingChanges } from "../command/refuse-outdated.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
+import type { CommentPlace } from "../job/publisher.ts";
 import type { JobRepository, PullRequestCommits, Selection, Target } from "../job/repository.ts";
 import { pullRequestTarget } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
@@ -130,37 +132,50 @@ function defaultPlaces(
   return { ...places, comment: { number, key } };
 }
 
-async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
+/** Computes a cluster's diff for its plan comment, and posts nothing. */
+export async function diffForComment(cluster: Cluster, selection: Selection, comment: CommentPlace, job: Job) {
+  const diff = await openDiffs(selection, job);
+  return diff(cluster, { comment }, () => undefined);
+}
+
+/** Reads what the diffs of all clusters share, and returns the function that computes one. */
+async function openDiffs(selection: Selection, job: Job) {
   const { connector, inputs, publisher, repository } = job;
   const changedPaths = await listChanges(selection, repository, publisher.log);
   const notes = selection.isDetected
     ? noteDetectedSettings(selection, repository, publisher.log)
     : noteChangedSettings(changedPaths, repository, publisher.log);
+
+  return async (cluster: Cluster, places: DiffPlaces, onStarted: () => void): Promise<ClusterDiff> => {
+    try {
+      const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
+      const result = await repository.withinBudget(() => diffCluster(request, repository, connector, publisher.log));
+      const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
+      const noted = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
+      const safe = completeHints(noted, aboutCluster(cluster), inComment);
+
+      const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
+      const review = isPlanComment ? await prepareReview(result, request, job) : {};
+      const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
+      if (cluster.onMerge !== "sync" || !isPlanComment) return shown;
+
+      const { addReceipt } = await import("./add-receipt.ts");
+      return addReceipt(shown, selection.target, review.forecast?.writeIds);
+    } catch (error) {
+      repository.signal.throwIfAborted();
+      return presentFailure(error, publisher, cluster.name);
+    }
+  };
+}
+
+async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
+  const { publisher, repository } = job;
+  const diffOf = await openDiffs(selection, job);
   const diffs: ClusterDiff[] = [];
 
   for (const cluster of selection.clusters) {
     const places = placesOf(cluster.name);
-    const diff = async (onStarted: () => void) => {
-      try {
-        const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
-        const result = await repository.withinBudget(() => diffCluster(request, repository, connector, publisher.log));
-        const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
-        const noted = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
-        const safe = completeHints(noted, aboutCluster(cluster), inComment);
-
-        const isPlanComment = places.comment?.key === `plan ${cluster.name}`;
-        const review = isPlanComment ? await prepareReview(result, request, job) : {};
-        const shown = presentDiff({ ...result, safe, review }, inputs, publisher);
-        if (cluster.onMerge !== "sync" || !isPlanComment) return shown;
-
-        const { addReceipt } = await import("./add-receipt.ts");
-        return addReceipt(shown, selection.target, review.forecast?.writeIds);
-      } catch (error) {
-        repository.signal.throwIfAborted();
-        return presentFailure(error, publisher, cluster.name);
-      }
-    };
-
+    const diff = (onStarted: () => void) => diffOf(cluster, places, onStarted);
     const published = await publishDiff(diff, places, repository, publisher);
     diffs.push(published);
 

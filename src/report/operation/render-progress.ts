@@ -1,7 +1,7 @@
 /** The comment that shows an operation's progress. It is updated until the operation ends. */
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
-import type { SafeText } from "../../diff/redaction/redacted.ts";
+import type { SafeNodeDiff, SafeText } from "../../diff/redaction/redacted.ts";
 import type {
   OperationProgress,
   OperationState,
@@ -31,6 +31,7 @@ import { commentLimits, isCutOff, type Piece, paginate } from "../text/pack-piec
 import { logLine } from "../text/terminal.ts";
 import { approvalText, commandTitle, openStates } from "./command-status.ts";
 import { describeOutlook, type PauseOutlook } from "./describe-outlook.ts";
+import { describeRemaining } from "./describe-remaining.ts";
 import { nodeStates } from "./operation-rows.ts";
 import { canResume, completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { composeStageProgress } from "./render-stages.ts";
@@ -48,6 +49,8 @@ export interface ProgressContext extends ReportContext {
   readonly snapshot?: SafeText;
   /** What to commit so that the repository matches the cluster. */
   readonly suggestion?: Safe<SuggestedChange>;
+  /** The nodes that still differ from the pull request. */
+  readonly remaining?: readonly SafeNodeDiff[];
 }
 
 type Progress = Safe<OperationProgress>;
@@ -268,7 +271,9 @@ function composeReasons({ nodes }: Progress): readonly Piece[] {
   ];
 }
 
-function composeNextCommands(progress: Progress): readonly Piece[] {
+function composeNextCommands(progress: Progress, { remaining }: ProgressContext): readonly Piece[] {
+  if (remaining !== undefined) return [paragraph(describeRemaining(remaining, progress), "the next commands")];
+
   const resume = resumeCommand(progress);
   if (resume === undefined && progress.state !== "succeeded" && progress.state !== "failed") return [];
 
@@ -282,7 +287,7 @@ function composeEnd(progress: Progress, context: ProgressContext): readonly Piec
   return [
     ...(context.snapshot === undefined ? [] : [paragraph(`📦 ${escapeMarkdown(context.snapshot)}`, "the snapshot")]),
     ...(context.suggestion ? [paragraph(suggestionText(context.suggestion), "the suggested change")] : []),
-    ...(context.outlook ? [] : composeNextCommands(progress)),
+    ...(context.outlook ? [] : composeNextCommands(progress, context)),
   ];
 }
 
