@@ -5,6 +5,7 @@ import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { installUpgrader, tupprObject } from "../../simulators/kubernetes/install-upgraders.ts";
 import { type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { expectNoSecrets, openPull, shows } from "../support/drive-action.ts";
+import { beforeUpdate } from "../support/renovate-scene.ts";
 
 const path = "talos/machineconfig.yaml.j2";
 
@@ -26,9 +27,9 @@ describe.concurrent("the plan comment", () => {
     });
     const { headline, forecast, own, pending } = await plan(scene);
     expect(headline).toMatch(/: 1 \D+ 3 \D+; \D+$/);
-    expect(forecast).toMatch(/^\*\*[^*]+\*\*: 1 reboot, [^`]*`talos-m02`, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
+    expect(forecast).toMatch(/^\*\*[^*]+\*\*: [^`]*`talos-m02` \(1 reboot, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
     expect(own).toMatch(shows("mtu", 9000, 1400));
-    expect(own).toContain("\n/talos sync\n");
+    expect(own).toContain("`/talos sync`");
     expect(own).not.toMatch(/v1\.11\.4` →|installer|⛔/);
     expect(own).toMatch(/`talos-m02` \|.*\| \*\*yes\*\*/);
     expect(pending).toMatch(/\*\*yes\*\*.*v1\.11\.4` →.*^\+\s*image: /ms);
@@ -59,6 +60,20 @@ describe.concurrent("the plan comment", () => {
     expect(own?.split("\n\n")[1]).toMatch(/`upgrader_conflict`.*v1\.11\.5/s);
   });
 
+  it("is up to date after one node was upgraded, and the result names the other two", async () => {
+    const scene = await startChatops({ drift: beforeUpdate });
+    expect((await plan(scene)).headline).toMatch(/1\.11\.4 → 1\.11\.5, .*3 /);
+    const checks = scene.repository.checkRuns.size;
+
+    await scene.answer(scene.say("/talos upgrade talos-m02"));
+
+    const [comment, , result] = scene.issue.comments.map(({ body }) => body);
+    expect(comment).toMatch(/^## .*1\.11\.4 → 1\.11\.5, .*\b2 \D+$/m);
+    expect(comment).toMatch(/`talos-m02` \|.*\| `v1\.11\.5` \|/);
+    expect(result).toMatch(/\*\* `talos-m01`, `talos-m03` [^`]+```\n\/talos sync\n/);
+    expect(scene.repository.checkRuns.size, "an operation renews no receipt").toBe(checks);
+  });
+
   it("estimates from an earlier operation, and names a lock", async () => {
     const scene = await startChatops();
     await scene.answer(scene.say("/talos apply talos-m02"));
@@ -68,7 +83,7 @@ describe.concurrent("the plan comment", () => {
     const { forecast, own, pending } = await plan(scene, issue);
     expect(forecast).toMatch(/`\/talos sync`.*no reboot.*\d+ min\b.*⛔.*alice/);
     expect(own).toMatch(/^-mtu: <not in Git>\n\+mtu: 1300$/m);
-    expect(own).toContain("\n/talos sync --dry-run\n");
+    expect(own).toContain("`/talos sync --dry-run`");
     expect(pending).toBeUndefined();
   });
 });
@@ -80,7 +95,7 @@ describe.concurrent("the check run of a Kubernetes update on Talos 1.11", () => 
       version: "v1.34.4",
       hasTalosconfig: true,
       conclusion: "success",
-      line: /no reboot, 3 [^⛔⏳⚠]+$/u,
+      line: /no reboot[^⛔⏳⚠]+$/u,
     },
     { version: "v1.35.0", hasTalosconfig: true, conclusion: "failure", line: /⛔.*1\.35/ },
     { version: "v1.35.0", hasTalosconfig: false, conclusion: "failure", line: /^\[Kubernetes [^\]]+\].*#v1350/ },

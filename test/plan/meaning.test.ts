@@ -108,7 +108,7 @@ describe("an upgrade of Talos", () => {
     ]);
     expect(check).toMatchObject({ title: "Talos 1.13.8 → 1.13.9, 3 nodes reboot", conclusion: "success" });
     expect(check.summary).toContain(line);
-    expect(terminal).toContain(`Talos 1.13.8 → 1.13.9: 3 nodes reboot.\n  ${url}`);
+    expect(terminal).toContain(`main: Talos 1.13.8 → 1.13.9, 3 nodes reboot\n\nrelease notes: ${url}`);
     expect(json.nodes[0]?.image).toMatchObject({ upgrade: "version", liveVersion: "v1.13.8" });
     expect(json.reboot).toBe(true);
   });
@@ -122,7 +122,7 @@ describe("an upgrade of Talos", () => {
   test("doesn't pass for the only change if there are others", async () => {
     const { check } = await diff({ ...topf({ talosVersion: "v1.13.9" }), ...patch({ sysctls: { "vm.a": "1" } }) });
 
-    expect(check.title).toBe("Talos 1.13.8 → 1.13.9, 3 of 3 nodes change, 3 nodes reboot");
+    expect(check.title).toBe("Talos 1.13.8 → 1.13.9, 3 of 3 nodes change and reboot");
   });
 
   test("is named in the documents of Talos 1.14", async () => {
@@ -183,7 +183,7 @@ describe("an upgrade of Talos", () => {
   test("names the nodes, if only some get it", async () => {
     const { comment } = await diff(topf({ nodes: [{ ...nodes[0], talosVersion: "v1.13.9" }, ...nodes.slice(1)] }));
 
-    expect(comment).toContain("**Talos 1.13.8 → 1.13.9**: 1 node reboots (`garden-fig-01`).");
+    expect(comment).toContain("**Talos 1.13.8 → 1.13.9**: `garden-fig-01`.");
   });
 });
 

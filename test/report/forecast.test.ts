@@ -37,13 +37,28 @@ it("renderComment() says what a merge starts, and keeps pending changes apart", 
   expectGolden("forecast-pending.md", commentOf(forecast, { base }));
 });
 
+it("renderComment() names a reviewer only if there is one, and below the diff", () => {
+  const base = desire({ sysctls: { a: "1" }, env: { B: "2" } });
+  const [above, below] = commentOf({ onMerge: "sync", approver: "a reviewer of prod" }, { base }).split('+a: "2"');
+
+  expect(above).not.toMatch(/review|approv/);
+  expect(below).toMatch(/unless a reviewer of prod approves.*no earlier merge has approved the pending changes/);
+  expect(commentOf({ onMerge: "sync" }, { base })).not.toMatch(/review|approv/);
+  expect(commentOf({ onMerge: "sync", approver: "a reviewer of prod" })).not.toContain("pending");
+});
+
+it("renderComment() names the reboots of a sync only if the heading has another number", () => {
+  expect(commentOf({ work: { nodes: ["w1"], reboots: 1 } })).toContain(": only `w1`. ");
+  expect(commentOf({ work: { nodes: ["w1"], reboots: 2 } })).toContain(": only `w1` (2 reboots). ");
+});
+
 it("renderComment() names another upgrader first, and promises no sync", () => {
   const message = "tuppr also upgrades Talos on w1";
   const conflicts = [{ code: "upgrader_conflict", severity: "warning", message, evidence: [] }] as const;
   const comment = commentOf({ onMerge: "sync", conflicts });
 
   expect(comment.split("\n\n")[1]).toContain(message);
-  expect(comment).toContain("the sync waits until the other upgrader is turned off");
+  expect(comment).toContain("turn off the other upgrader first**, then comment `/talos sync`");
   expect(comment).not.toContain("Nothing blocks it");
 });
 
@@ -51,7 +66,7 @@ it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; lin
   {
     name: "that nothing blocks the plan",
     forecast: { work: { nodes: ["w1", "w2"], reboots: 0 } },
-    line: "Merging changes no node. **`/talos sync` applies this plan**: no reboot, 2 nodes in the order `w1` → `w2`. Nothing blocks it now.",
+    line: "Merging changes no node. **To apply this plan, comment `/talos sync`**: `w1`, then `w2` (no reboot). Nothing blocks it now.",
   },
   { name: "what blocks it", forecast: { blockers: ["A lock"] }, line: "⛔ **Blocked now:** A lock." },
   { name: "that the branch is behind", forecast: {}, isBehind: true, line: "This branch is behind the default branch" },

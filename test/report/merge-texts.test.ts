@@ -4,7 +4,7 @@ import { it } from "vitest";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeAbsence } from "../../src/health/absent-workers.ts";
 import { renderMergeNotice } from "../../src/report/operation/render-merge-notice.ts";
-import { composeForecast, type SyncForecast } from "../../src/report/plan/compose-forecast.ts";
+import { composeForecast, describeApproval, type SyncForecast } from "../../src/report/plan/compose-forecast.ts";
 import { expectGolden } from "./expect-golden.ts";
 
 const redactor = createRedactor();
@@ -14,7 +14,9 @@ it("composeForecast() says what a merge does", () => {
   const work = { nodes: ["talos-m02", "talos-m01"], reboots: 2 };
   const forecastOf = (changes: Partial<SyncForecast>, branch = {}) => {
     const forecast: SyncForecast = { command: "sync", onMerge: "sync", work, blockers: [], delays: [], ...changes };
-    return composeForecast(redactor.data(forecast), { hasPending: false, ...branch }, { runUrl }).text;
+    const [safe, state] = [redactor.data(forecast), { hasPending: false, ...branch }];
+    const approval = describeApproval(safe, state, { runUrl });
+    return composeForecast(safe, state).text + (approval ? `${approval}\n\n` : "");
   };
 
   const texts = [

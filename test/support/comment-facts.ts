@@ -58,7 +58,7 @@ export function approvalBy(login: string): string {
 /** Returns the product's own words with which a plan says that its merge approves the sync, or only asks for it. */
 export function forecastOf(onMerge: "sync" | "ask"): string {
   const forecast = createRedactor().data({ command: "sync", onMerge, blockers: [], delays: [] });
-  const { text } = composeForecast(forecast, { hasPending: false }, {});
+  const { text } = composeForecast(forecast, { hasPending: false });
 
   return text.slice(0, text.indexOf("**", 2) + 2);
 }

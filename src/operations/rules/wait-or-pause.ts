@@ -94,7 +94,7 @@ function pauseOrStop(reason: Reason, cordoned: readonly Member[], code: ErrorCod
   return { kind: "stop", reason: failure, failed: new Map(cordoned.map(({ name }) => [name, failure])) };
 }
 
-/** Describes a wait in one line: `The check "Ceph" is false (store: status.ceph.health is HEALTH_WARN)`. */
+/** Describes a wait in one line: `The check "Ceph" doesn't pass (store: status.ceph.health is HEALTH_WARN)`. */
 export function describeWait({ message, evidence }: Wait): string {
   return evidence === undefined ? message : `${message} (${evidence})`;
 }

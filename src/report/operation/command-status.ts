@@ -100,14 +100,12 @@ export function approvalText(approvedBy: readonly SafeText[]): string {
   return approvedBy.length === 0 ? "" : `approved by ${approvedBy.map(bold).join(", ")}`;
 }
 
-const copyNote = "This comment is only a copy of the plan, and anyone with write access can edit it.";
-
 /** Tells a reviewer where to read and approve a plan. */
 export function reviewText(environment: string, { runUrl }: ReportContext): string {
-  return `read the plan in ${link("the summary of the workflow run", runUrl)}. There, choose *Review deployments*, select ${codeSpan(environment)} and approve. ${copyNote}`;
+  return `read the plan in ${link("the summary of the workflow run", runUrl)}, where nobody can edit it. There, choose *Review deployments*, select ${codeSpan(environment)} and approve.`;
 }
 
 /** Tells a second person where to read a plan. The line that approves it is only there, so that they go there. */
 export function commentApprovalText(checkUrl: string): string {
-  return `a second person with permission for this command reads the plan in ${link("the bot's check", checkUrl)}, and comments the \`/talos approve\` line from there. ${copyNote}`;
+  return `a second person with permission for this command reads the plan in ${link("the bot's check", checkUrl)}, which only the bot can edit, and comments the \`/talos approve\` line from there.`;
 }

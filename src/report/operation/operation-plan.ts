@@ -181,10 +181,7 @@ function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): strin
 function describeCanaries({ canaries = [], verification }: Pick<UnredactedPlan, "canaries" | "verification">) {
   if (canaries.length === 0 || verification === undefined) return undefined;
 
-  const names = [...Map.groupBy(canaries, ({ role }) => role)].map(
-    ([role, nodes]) => `${nameSome(nodes)} for the ${role === "worker" ? "workers" : "control plane"}`,
-  );
-  return `Changed first: ${names.join(", ")}.`;
+  return `The change is tested on ${nameSome(canaries)} first.`;
 }
 
 function describeRevert(
@@ -202,7 +199,7 @@ function describeRevert(
 /** Each kind of change has its own canary, so there can be many. */
 function nameSome(nodes: readonly Node[]): string {
   const names = nodes.map(({ name }) => name);
-  return names.length > 4 ? `${names.slice(0, 3).join(", ")} and ${names.length - 3} more` : names.join(", ");
+  return names.length > 2 ? `${names.slice(0, 2).join(", ")} and ${names.length - 2} more` : names.join(" and ");
 }
 
 /** Says what is affected: `3 nodes, one at a time; 2 go down`. Undefined if no node changes. */
@@ -220,6 +217,7 @@ export function describeScope({ command, nodes, stages, batches }: OperationPlan
   const workers = changing.filter(({ role }) => role === "worker").length;
   const widest = batches?.list.some((batch) => batch.nodes.length > 1) ? Math.min(batches.maxUnavailable, workers) : 1;
   const pace = widest === 1 ? "one at a time" : `up to ${widest} workers at a time`;
+  if (down === changing.length && widest === 1) return `${down} nodes, which go down ${pace}`;
   return `${changing.length} nodes, ${pace}; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
 }
 

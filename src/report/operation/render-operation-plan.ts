@@ -39,7 +39,8 @@ export function renderOperationPlanSummary(operation: OperationPlanView, context
 function render(operation: OperationPlanView, context: ReportContext, limits: PackLimits): readonly string[] {
   const { command, plan, next, requester } = operation;
   const revision = linkRevision(plan.revision, context);
-  const lead = `Requested by ${bold(requester)} at ${revision}. Affects ${describeScope(operation) ?? "no nodes"}.`;
+  const scope = describeScope(operation);
+  const lead = `Requested by ${bold(requester)} at ${revision}.${scope === undefined ? "" : ` Affects ${scope}.`}`;
   const introduction = [lead, nextText(operation, context), planMarker, consequencesText(operation)].filter(Boolean);
   const findings = splitLead(operation.findings);
 

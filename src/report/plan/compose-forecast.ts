@@ -8,7 +8,7 @@ import type { ObjectChange } from "../../operations/state/object-change.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import { estimateText } from "../describe-time.ts";
 import { codeSpan, escapeMarkdown, htmlText } from "../text/escape-markdown.ts";
-import { bulletList, codeBlock, link, paragraph, type ReportContext } from "../text/markdown.ts";
+import { bulletList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 
 /** The sync of the whole plan, including its pending part. */
@@ -47,49 +47,62 @@ interface BranchState {
   readonly isBehind?: boolean;
   /** The pull request has a new version in one of tuppr's objects. */
   readonly hasTuppr?: boolean;
+  /** The number of reboots that the headline names. */
+  readonly reboots?: number;
 }
 
 const behindText =
   "⛔ **This branch is behind the default branch, and lacks its config changes.** Update the branch to get a plan that can be approved.";
-const pendingText =
-  "The nodes also lack changes from other commits. If no earlier merge has approved those changes, a reviewer has to approve the sync before it starts.";
 
 /** Says what a sync of the pull request would do, and how it starts. */
-export function composeForecast(
-  forecast: Safe<SyncForecast>,
-  { hasPending, isBehind, hasTuppr }: BranchState,
-  { runUrl }: ReportContext,
-): Piece {
-  if (isBehind) return paragraph(behindText, "the forecast");
+export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState): Piece {
+  if (state.isBehind) return paragraph(behindText, "the forecast");
 
-  const { command, onMerge, work, blockers, delays, unknown } = forecast;
-  const hasConflict = (forecast.conflicts ?? []).length > 0;
-  const byCommand = `**${codeSpan(`/talos ${command}`)} applies this plan`;
-  const subjects = {
-    plan: `Merging ${hasTuppr || hasConflict ? "applies no config" : "changes no node"}. ${byCommand}`,
-    ask: "**Merging requests approval to sync this plan",
-    sync: `**Merging ${hasPending ? "starts" : "approves"} a sync of this plan`,
-  };
-  const withConflict = `After a merge, the sync waits until the other upgrader is turned off. ${byCommand}`;
-  const subject = hasConflict && onMerge !== "plan" ? withConflict : subjects[onMerge];
-  const line = [
-    `${subject}${hasPending ? ", including the changes that are already pending" : ""}**${workText(work)}.`,
+  const { work, blockers, delays, unknown } = forecast;
+  const obstacles = [
     ...reasonsText("⛔ **Blocked now:**", blockers),
     ...reasonsText("⏳", delays),
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
-  if (line.length === 1 && !hasConflict) line.push("Nothing blocks it now.");
-  line.push(...orderText(forecast));
-  if (hasPending && onMerge === "sync") line.push(pendingText);
-  const paragraphs = [line.join(" "), approverText(forecast, runUrl), nextText(forecast)];
-  return paragraph(paragraphs.filter(Boolean).join("\n\n"), "the forecast");
+  const sentences = [
+    `${subjectText(forecast, state)}${workText(work, state)}.`,
+    ...(obstacles.length === 0 && !hasConflict(forecast) ? ["Nothing blocks it now."] : obstacles),
+    ...orderText(forecast),
+    ...nextText(forecast),
+  ];
+  return paragraph(sentences.join(" "), "the forecast");
 }
 
-function approverText({ onMerge, approver }: SyncForecast, runUrl: string | undefined): string | undefined {
-  if (onMerge !== "sync" || approver === undefined) return undefined;
+const hasConflict = ({ conflicts = [] }: SyncForecast) => conflicts.length > 0;
 
-  const rule = `The merge counts only if ${escapeMarkdown(approver)} approves or merges this commit.`;
-  return `${rule} Anyone with write access can edit this comment, so compare it with *Files changed* or ${link("the job summary", runUrl)}.`;
+function subjectText(forecast: SyncForecast, { hasPending, hasTuppr }: BranchState): string {
+  const { command, onMerge } = forecast;
+  const what = hasPending ? "this plan and the pending changes" : "this plan";
+  const comment = `comment ${codeSpan(`/talos ${command}`)}`;
+
+  if (hasConflict(forecast)) {
+    const merge = onMerge === "plan" ? "Merging applies no config." : "After a merge, the sync waits.";
+    return `${merge} **To apply ${what}, turn off the other upgrader first**, then ${comment}`;
+  }
+  if (onMerge === "sync") return `**Merging starts a sync of ${what}**`;
+  if (onMerge === "ask") return `**Merging requests approval to sync ${what}**`;
+  return `Merging ${hasTuppr ? "applies no config" : "changes no node"}. **To apply ${what}, ${comment}**`;
+}
+
+/** Says when a merge counts as a reviewer's approval. Undefined if the merge starts no sync, or needs no reviewer. */
+export function describeApproval(
+  forecast: Safe<SyncForecast>,
+  { hasPending, isBehind }: BranchState,
+  { runUrl }: ReportContext,
+): string | undefined {
+  const { onMerge, approver } = forecast;
+  if (onMerge !== "sync" || approver === undefined || isBehind) return undefined;
+
+  return [
+    `The sync asks for approval first, unless ${escapeMarkdown(approver)} approves or merges this commit.`,
+    ...(hasPending ? ["It also asks if no earlier merge has approved the pending changes."] : []),
+    `Before you approve, compare this comment with ${link("the job summary", runUrl)}, which nobody can edit.`,
+  ].join(" ");
 }
 
 /** Writes one line for each finding. The pods are collapsed, because most nodes have some with an emptyDir. */
@@ -100,13 +113,18 @@ export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readon
   });
 }
 
-function workText(work: SyncForecast["work"]): string {
+function workText(work: SyncForecast["work"], state: BranchState): string {
   if (work === undefined || work.nodes.length === 0) return "";
+
   const { nodes, reboots, estimate, runCount } = work;
-  const order = `${nodes.length === 1 ? "only" : `${nodes.length} nodes in the order`} ${shortList(nodes.map(codeSpan), 6, " → ")}`;
-  const time = estimate === undefined ? "" : `, ${estimateText(estimate)}`;
-  const split = runCount === undefined ? "" : `, in about ${runCount} jobs`;
-  return `: ${reboots === 0 ? "no reboot" : plural(reboots, "reboot")}, ${order}${time}${split}`;
+  const isInHeadline = reboots > 0 && reboots === state.reboots;
+  const facts = [
+    !isInHeadline && (reboots === 0 ? "no reboot" : plural(reboots, "reboot")),
+    estimate && estimateText(estimate),
+    runCount && `in about ${runCount} jobs`,
+  ].filter(Boolean);
+  const order = `${nodes.length === 1 ? "only " : ""}${shortList(nodes.map(codeSpan), 6, ", then ")}`;
+  return facts.length === 0 ? `: ${order}` : `: ${order} (${facts.join(", ")})`;
 }
 
 function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[] {
@@ -122,7 +140,10 @@ function reasonsText(label: string, reasons: readonly string[]): readonly string
   return reasons.length === 0 ? [] : [`${label} ${shortList([...new Set(reasons)].map(escapeMarkdown), 2, "; ")}.`];
 }
 
-function nextText({ command, onMerge, blockers, unknown }: SyncForecast): string {
-  if (blockers.length > 0 || unknown) return `For details, comment:\n\n${codeBlock(`/talos ${command} --dry-run`)}`;
-  return `To start it${onMerge === "plan" ? "" : " before the merge"}, comment:\n\n${codeBlock(`/talos ${command}`)}`;
+/** Names the command that helps now, unless the first sentence has it. */
+function nextText(forecast: SyncForecast): readonly string[] {
+  const { command, onMerge, blockers, unknown } = forecast;
+  if (blockers.length > 0 || unknown) return [`For details, comment ${codeSpan(`/talos ${command} --dry-run`)}.`];
+  if (onMerge === "plan" || hasConflict(forecast)) return [];
+  return [`To start it before the merge, comment ${codeSpan(`/talos ${command}`)}.`];
 }

@@ -15,7 +15,7 @@ import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
 import type { Piece } from "../text/pack-pieces.ts";
 import { describeFile } from "./describe-file.ts";
-import { type Highlight, listHighlights } from "./list-highlights.ts";
+import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
 import {
@@ -28,7 +28,6 @@ import {
   type SharedNote,
 } from "./plan-facts.ts";
 import { linkSource } from "./source-lines.ts";
-import { listTopics } from "./summarize-plan.ts";
 
 /** Writes what comes before all else in a diff: its base if that is unusual, and the changes that grant access. */
 export function composeLead(plan: SafePlan, context: ReportContext): readonly Piece[] {
@@ -48,7 +47,7 @@ const isLead = (note: SharedNote["note"]) => isGrant(note) || note.code === "oth
 /**
  * Writes what a diff means, its node table and its remarks.
  *
- * @param options.isBrief leaves out of an offline diff what its diffs repeat, and what is true of every pull request
+ * @param options.isBrief collapses or leaves out what the headline and the diffs repeat, and what is true of every pull request
  */
 export function composeOverview(
   plan: SafePlan,
@@ -59,12 +58,27 @@ export function composeOverview(
   const isShown = ({ note }: SharedNote) =>
     !isHighlight(note) && !isLead(note) && !(isShort && standingCodes.includes(note.code));
   const files = (plan.files ?? []).filter((file) => !isShort || needsLine(file));
+  const table = isShort ? [] : composeTable(plan, pending);
   return [
     ...composeHighlights(plan, context),
-    ...(isShort ? [] : composeTable(plan, pending)),
+    ...(isBrief && changesAlike(plan, pending) ? collapse("Nodes", table) : table),
     ...composeWarnings(plan, collectNotes(plan).filter(isShown), context),
     ...composeFiles(files),
   ];
+}
+
+/** Checks whether the same happens to each node that is affected. The table then only repeats the headline. */
+function changesAlike(plan: SafePlan, pending: SafePlan | undefined): boolean {
+  if (plan.nodes.some(({ kind }) => kind !== "changed" && kind !== "unchanged")) return false;
+
+  const affected = nodeRows(plan, pending).filter(({ isChanged, reboot }) => isChanged || reboot);
+  return new Set(affected.map(({ config, reboot, image }) => JSON.stringify([config, reboot, image]))).size === 1;
+}
+
+/** Puts pieces into a collapsed section. Its title is HTML. */
+export function collapse(title: string, pieces: readonly Piece[]): readonly Piece[] {
+  const details = { open: `<details><summary>${title}</summary>\n\n`, close: "</details>\n\n" };
+  return pieces.map((piece) => ({ ...piece, wrappers: [details, ...piece.wrappers] }));
 }
 
 /** These notes describe the repository, and not the change. */
@@ -74,12 +88,9 @@ const standingCodes = ["layout_gap", "error_in_base", "file_ignored"];
 const needsLine = ({ content, documents }: SafeFileDiff) =>
   documents.length === 0 && content !== "version" && content !== "encrypted";
 
-/** What the headline has already said about the whole cluster isn't said again. Only its details and links follow. */
 function composeHighlights(plan: SafePlan, context: ReportContext): readonly Piece[] {
-  const topics = listTopics(plan);
-  const isSaid = ({ title, nodes }: Highlight) =>
-    topics.includes(title) && [0, plan.nodes.length].includes(nodes.length);
-  const { said = [], others = [] } = Object.groupBy(listHighlights(plan), (one) => (isSaid(one) ? "said" : "others"));
+  const highlights = listHighlights(plan);
+  const { said = [], others = [] } = Object.groupBy(highlights, (one) => (isInHeadline(one, plan) ? "said" : "others"));
 
   const details = said.flatMap((one) => (one.details ? hintText(one.details) : []));
   const links = said.flatMap(({ releaseNotes, locations }) => [
@@ -87,8 +98,9 @@ function composeHighlights(plan: SafePlan, context: ReportContext): readonly Pie
     linkPlaces(locations, plan, context),
   ]);
   const line = [...details, links.filter(Boolean).join(" · ")].filter(Boolean).join(" ");
+  const lines = [line, ...said.flatMap((one) => imageLines(one, plan))].filter(Boolean);
   return [
-    ...(line === "" ? [] : [paragraph(line, "highlights")]),
+    ...(lines.length === 0 ? [] : [paragraph(lines.join("<br>"), "highlights")]),
     ...listItems(
       others.map((one) => highlightText(one, plan, context)),
       "",
@@ -98,17 +110,18 @@ function composeHighlights(plan: SafePlan, context: ReportContext): readonly Pie
 }
 
 function highlightText(highlight: Highlight, plan: SafePlan, context: ReportContext): string {
-  const { title, nodes, effect, details, locations, releaseNotes, image } = highlight;
-  const { short } = nameNodes(nodes, plan, codeSpan);
-  const isNamed =
-    nodes.length < plan.nodes.length && !short.startsWith(`${nodes.length} nodes`) && !effect?.startsWith(short);
-  const who = effect === undefined ? short : `${effect}${isNamed ? ` (${short})` : ""}`;
-
-  const subject = nodes.length === 0 ? bold(title) : `${bold(title)}: ${who}`;
+  const { title, nodes, details, locations, releaseNotes } = highlight;
+  const subject = nodes.length === 0 ? bold(title) : `${bold(title)}: ${nameNodes(nodes, plan, codeSpan).short}`;
   const sentence = `${subject}.${details === undefined ? "" : ` ${hintText(details)}`}`;
   const links = [releaseNotes && link("Release notes", releaseNotes.url), linkPlaces(locations, plan, context)];
-  const target = image === undefined ? "" : `<br>Image: ${codeSpan(image)}`;
-  return `${sentence} ${links.filter(Boolean).join(" · ")}`.trimEnd() + target;
+  return [`${sentence} ${links.filter(Boolean).join(" · ")}`.trimEnd(), ...imageLines(highlight, plan)].join("<br>");
+}
+
+function imageLines({ images }: Highlight, plan: SafePlan): readonly string[] {
+  return images.map(({ image, nodes }) => {
+    const whose = images.length === 1 ? "" : ` for ${nameNodes(nodes, plan, codeSpan).short}`;
+    return `Image${whose}: ${codeSpan(image)}`;
+  });
 }
 
 function linkPlaces(locations: readonly SafeLocation[], plan: SafePlan, context: ReportContext): string {
@@ -177,9 +190,14 @@ function composeWarnings(plan: SafePlan, shared: readonly SharedNote[], context:
       paragraph(alertBlock(kind === "invalid" ? "CAUTION" : "WARNING", text), "a problem"),
     ),
     ...foldedList(plural(folded.length, "more problem"), folded, "a problem"),
-    ...(notes.length === 1 ? notes.map((note) => paragraph(note, "notes")) : listSection("Notes", notes)),
-    ...listSection("Reboots", reboots),
+    ...composeRemarkList("Notes", notes),
+    ...composeRemarkList("Reboots", reboots),
   ];
+}
+
+/** A single remark needs no heading. */
+function composeRemarkList(title: string, items: readonly string[]): readonly Piece[] {
+  return items.length === 1 ? items.map((item) => paragraph(item, title.toLowerCase())) : listSection(title, items);
 }
 
 function groupText({ names, text }: { names: SafeText[]; text: string }, plan: SafePlan): string {

@@ -11,20 +11,19 @@ import type {
 import type { Product } from "../../shared/errors.ts";
 import { shortId } from "../../shared/plain-text.ts";
 import { emptySchematic } from "../../talos/images/image-reference.ts";
-import { collectNotes, isHighlight, nameUpgrade, needsUpgrade, nodesDo } from "./plan-facts.ts";
+import { collectNotes, isHighlight, nameUpgrade, needsUpgrade } from "./plan-facts.ts";
+import { listTopics } from "./summarize-plan.ts";
 
 export interface Highlight {
   /** `Talos 1.13.8 → 1.13.9` */
   readonly title: string;
   /** Empty if only a changed file tells of it. */
   readonly nodes: readonly SafeText[];
-  /** What happens to the nodes: `3 nodes reboot` */
-  readonly effect?: string;
   readonly details?: string;
   readonly locations: readonly SafeLocation[];
   readonly releaseNotes?: { readonly product: Product; readonly url: string };
-  /** The image to install, if the diff may not show it. */
-  readonly image?: string;
+  /** The images to install, because the diff may not show them. */
+  readonly images: readonly { readonly image: string; readonly nodes: readonly SafeText[] }[];
 }
 
 /** Lists the upgrades of Talos and Kubernetes, added and removed nodes, and re-encrypted secrets. */
@@ -34,23 +33,36 @@ export function listHighlights(plan: SafePlan): readonly Highlight[] {
   return [...upgrades, ...notes];
 }
 
+/** Checks whether the headline has already said this about the whole cluster. Only its details and links then follow. */
+export function isInHeadline({ title, nodes }: Highlight, plan: SafePlan): boolean {
+  return listTopics(plan).includes(title) && [0, plan.nodes.length].includes(nodes.length);
+}
+
+type UpgradedNode = SafeNodeDiff & { readonly image: SafeImage };
+
 function listUpgrades(plan: SafePlan): readonly Highlight[] {
-  const describe = ({ image, notes }: SafeNodeDiff & { readonly image: SafeImage }) => ({
+  const describe = ({ image, notes }: UpgradedNode) => ({
     title: nameUpgrade(image),
     details: describeImage(image),
     releaseNotes:
       image.upgrade.startsWith("version") && !notes.some(isForeignInstaller)
         ? findReleaseNotes("Talos", image.desiredVersion)
         : undefined,
-    image: plan.mode === "live" && image.upgrade !== "discard" ? shortImage(image) : undefined,
   });
 
   const groups = Map.groupBy(plan.nodes.filter(needsUpgrade), (node) => JSON.stringify(describe(node)));
   return [...groups.values()].flatMap((members) => {
     const nodes = members.map(({ name }) => name);
-    const effect = nodesDo("reboot", members);
-    return members.slice(0, 1).map((first) => ({ ...describe(first), nodes, effect, locations: [] }));
+    const images = plan.mode === "live" ? listImages(members) : [];
+    return members.slice(0, 1).map((first) => ({ ...describe(first), nodes, images, locations: [] }));
   });
+}
+
+function listImages(nodes: readonly UpgradedNode[]): Highlight["images"] {
+  const installing = nodes.filter(({ image }) => image.upgrade !== "discard");
+  return [...Map.groupBy(installing, ({ image }) => shortImage(image))].flatMap(([image, members]) =>
+    image === undefined ? [] : [{ image, nodes: members.map(({ name }) => name) }],
+  );
 }
 
 /** Shortens the id of a schematic that stays the same. */
@@ -82,6 +94,7 @@ function listNotes(plan: SafePlan): readonly Highlight[] {
       title,
       nodes: plan.nodes.map(({ name }) => name).filter((name) => shared.some(({ nodes }) => nodes.includes(name))),
       details: shared.find(({ note }) => note.hint !== undefined)?.note.hint,
+      images: [],
       locations: shared[0]?.locations ?? [],
       releaseNotes: subject?.kind === "version" ? findReleaseNotes(subject.product, subject.to) : undefined,
     };

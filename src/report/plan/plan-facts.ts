@@ -10,7 +10,6 @@ import type {
   SafeText,
 } from "../../diff/redaction/redacted.ts";
 import { formatLocation } from "../../shared/errors.ts";
-import { plural } from "../../shared/plain-text.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { controllerCode, isRefusedByTalos } from "../../talos/validation/finding.ts";
 import { isLarge, listNames } from "../text/node-tables.ts";
@@ -123,25 +122,34 @@ export function nameNodes(
   return { short: `${nodes.length} nodes`, list: names };
 }
 
-/** Writes `1 node reboots` or `3 nodes reboot`. */
-export function nodesDo(verb: string, nodes: readonly SafeNodeDiff[]): string {
-  return `${plural(nodes.length, "node")} ${verb}${nodes.length === 1 ? "s" : ""}`;
-}
-
 const versionField =
   /^(machine\.(install|kubelet)|cluster\.(apiServer|controllerManager|scheduler|proxy)|Kube\w+|Unattended\w+\.installer)\.image$/;
 
 /** Checks whether a change only sets an image whose new version or schematic a highlight names. */
 export function isExplained(kind: string | undefined, change: SafeChange, node: SafeNodeDiff): boolean {
-  const field = [kind ?? [], change.path].flat().join(".");
+  const field = fieldOf(kind, change);
   if (change.kind !== "changed" || !versionField.test(field)) return false;
   return /install/i.test(field) ? needsUpgrade(node) : node.notes.some(({ code }) => code === "kubernetes_change");
 }
+
+/** Checks whether the node's config gets a new image for a Kubernetes component. */
+export function changesKubernetes(node: SafeNodeDiff): boolean {
+  if (node.kind !== "changed") return false;
+  const fields = node.documents.flatMap(({ id, changes }) => changes.map((change) => fieldOf(id.kind, change)));
+  return fields.some((field) => versionField.test(field) && !/install/i.test(field));
+}
+
+const fieldOf = (kind: string | undefined, { path }: SafeChange) => [kind ?? [], path].flat().join(".");
 
 /** Says why a sync would reboot the node, if it would. */
 export function rebootCause(node: SafeNodeDiff): "upgrade" | "config" | undefined {
   if (needsUpgrade(node)) return "upgrade";
   return needsReboot(node) ? "config" : undefined;
+}
+
+/** Lists the nodes that a sync would reboot. */
+export function listRebooting(nodes: readonly SafeNodeDiff[]): readonly SafeNodeDiff[] {
+  return nodes.filter((node) => rebootCause(node) !== undefined);
 }
 
 /** Names an upgrade in a few words. A headline isn't escaped, so it has no tag that isn't a version. */

@@ -6,11 +6,12 @@ import { composeFindings } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
 import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
-import { commentLimits, isCutOff, type PageLayout, type Piece, paginate, summaryLimits } from "../text/pack-pieces.ts";
+import { commentLimits, isCutOff, type PageLayout, paginate, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
-import { composeForecast, composeLosses, type SyncForecast } from "./compose-forecast.ts";
-import { composeLead, composeOverview } from "./compose-plan.ts";
+import { composeForecast, composeLosses, describeApproval, type SyncForecast } from "./compose-forecast.ts";
+import { collapse, composeLead, composeOverview } from "./compose-plan.ts";
 import { perFileNotice } from "./describe-file.ts";
+import { listRebooting } from "./plan-facts.ts";
 import { splitPlan } from "./split-plan.ts";
 import { summarizePlan } from "./summarize-plan.ts";
 
@@ -65,29 +66,28 @@ function renderPages(
   ];
 
   const hasTuppr = plan.notes.some(({ code }) => code === "tuppr_version");
+  const state = { hasPending: pending !== undefined, isBehind, hasTuppr, reboots: listRebooting(own.nodes).length };
   const pieces = [
     ...composeFindings(forecast?.conflicts ?? []),
     ...composeLead(plan, context),
-    ...(forecast
-      ? [composeForecast(forecast, { hasPending: pending !== undefined, isBehind, hasTuppr }, context)]
-      : []),
+    ...(forecast ? [composeForecast(forecast, state)] : []),
     ...composeLosses(forecast?.losses),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
     ...compose(own),
-    ...(pending ? collapsePending(compose(pending), pending) : []),
+    ...(pending ? collapse(pendingTitle(pending), compose(pending)) : []),
   ];
 
   // A detected name may be a folder's, and only tells clusters apart.
   const name = plan.detected?.isOnlyCluster ? "" : ` for cluster ${codeSpan(plan.cluster)}`;
   const title = `Talos plan${name}: ${summarizePlan(own).headline}${pending ? "; other changes are pending" : ""}`;
-  return paginate(pieces, { ...layout, title, footer: composeFooter(plan, context) });
+  // In the footer, the rules for reviewers are never cut off, and don't push the diff down.
+  const footer = [forecast && describeApproval(forecast, state, context), composeFooter(plan, context)];
+  return paginate(pieces, { ...layout, title, footer: footer.filter(Boolean).join("\n\n") });
 }
 
-function collapsePending(pieces: readonly Piece[], pending: SafePlan): readonly Piece[] {
-  const title = `<b>Already pending on the default branch</b> · ${summarizePlan(pending).headline}`;
-  const details = { open: `<details><summary>${title}</summary>\n\n`, close: "</details>\n\n" };
-  return pieces.map((piece) => ({ ...piece, wrappers: [details, ...piece.wrappers] }));
+function pendingTitle(pending: SafePlan): string {
+  return `<b>Already pending on the default branch</b> · ${summarizePlan(pending).headline}`;
 }
 
 /** Names the plan's revision, command and digest in small print. Nobody approves an offline plan, so it needs no digest. */

@@ -31,7 +31,7 @@ import {
 } from "../text/terminal.ts";
 import { placeOf } from "./compose-diffs.ts";
 import { describeFile, perFileNotice } from "./describe-file.ts";
-import { type Highlight, listHighlights } from "./list-highlights.ts";
+import { type Highlight, isInHeadline, listHighlights } from "./list-highlights.ts";
 import type { ImageChange, NodeRow } from "./node-rows.ts";
 import { nodeRows } from "./node-rows.ts";
 import {
@@ -86,14 +86,17 @@ function listGrants(plan: SafePlan): readonly GrantLine[] {
 }
 
 function highlightText(highlight: Highlight, plan: SafePlan, options: TerminalOptions): string {
-  const { title, nodes, effect, details = "", locations, releaseNotes, image } = highlight;
-  const names = listNodes(nodes, plan);
-  const who = effect === undefined ? names : `${effect}${nodes.length < plan.nodes.length ? ` (${names})` : ""}`;
+  const { title, nodes, details = "", locations, releaseNotes, images } = highlight;
+  const subject = nodes.length === 0 ? logLine(title) : `${logLine(title)}: ${listNodes(nodes, plan)}`;
+  const places = placesText(locations);
+  const text = isInHeadline(highlight, plan) ? logLine(details) + places : `${subject}${places}. ${logLine(details)}`;
 
-  const subject = nodes.length === 0 ? logLine(title) : `${logLine(title)}: ${who}`;
-  const text = wrapText(`${subject}${placesText(locations)}. ${logLine(details)}`.trim(), options.width);
-  const links = [image && `image: ${logLine(image)}`, releaseNotes?.url].filter(Boolean);
-  return [text, ...links].join("\n  ");
+  const imageLines = images.map(({ image, nodes }) => {
+    const whose = images.length === 1 ? "" : ` for ${nameNodes(nodes, plan, logText).short}`;
+    return `image${whose}: ${logLine(image)}`;
+  });
+  const notesLine = releaseNotes && `release notes: ${releaseNotes.url}`;
+  return [wrapText(text.trim(), options.width), ...imageLines, notesLine].filter(Boolean).join("\n");
 }
 
 function warningTexts(plan: SafePlan, notes: readonly SharedNote[], options: TerminalOptions): readonly string[] {

@@ -2,17 +2,27 @@
 
 import type { SafeDocumentDiff, SafeNodeDiff, SafePlan } from "../../diff/redaction/redacted.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
-import { differs, isInvalid } from "./plan-facts.ts";
+import { changesKubernetes, differs, isInvalid } from "./plan-facts.ts";
 
-/** Problems and notes stay in `own`, which is never collapsed. */
+/** Problems and notes stay in `own`, which is never collapsed. Only the note that names a pending version moves. */
 export function splitPlan(plan: SafePlan): { readonly own: SafePlan; readonly pending?: SafePlan } {
   const compared = plan.nodes.filter((node) => "image" in node && !isInvalid(node));
-  const nodes = compared.map((node) => ({ ...partOf(node, true), notes: [] }));
+  const nodes = compared.map((node) => ({ ...partOf(node, true), notes: pendingNotes(node) }));
   if (!nodes.some(differs)) return { own: plan };
+
+  const ownPart = (node: SafeNodeDiff) => {
+    const moved = pendingNotes(node);
+    return { ...partOf(node, false), notes: node.notes.filter((note) => !moved.includes(note)) };
+  };
   return {
-    own: { ...plan, nodes: plan.nodes.map((node) => (compared.includes(node) ? partOf(node, false) : node)) },
+    own: { ...plan, nodes: plan.nodes.map((node) => (compared.includes(node) ? ownPart(node) : node)) },
     pending: { ...plan, nodes, notes: [] },
   };
+}
+
+function pendingNotes(node: SafeNodeDiff): SafeNodeDiff["notes"] {
+  const isPending = changesKubernetes(partOf(node, true)) && !changesKubernetes(partOf(node, false));
+  return isPending ? node.notes.filter(({ code }) => code === "kubernetes_change") : [];
 }
 
 function partOf(whole: SafeNodeDiff, isPending: boolean): SafeNodeDiff {

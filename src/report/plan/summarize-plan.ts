@@ -7,10 +7,9 @@ import {
   differs,
   isExplained,
   isInvalid,
+  listRebooting,
   nameUpgrade,
   needsUpgrade,
-  nodesDo,
-  rebootCause,
   topicCodes,
 } from "./plan-facts.ts";
 
@@ -27,7 +26,7 @@ export interface PlanSummary {
   readonly files: number;
   /** Those of them that the head breaks. */
   readonly invalidFiles: number;
-  /** "2 of 3 nodes change, 1 needs an upgrade" */
+  /** "Talos 1.13.8 → 1.13.9, 3 nodes reboot" */
   readonly headline: string;
 }
 
@@ -83,11 +82,10 @@ const newsCodes = [
   "settings_changed",
 ];
 
-/** Lists what the headline names first: the new versions, and re-encrypted secrets. A live diff of configs counts nodes instead. */
+/** Lists what the headline names first: the new versions, and re-encrypted secrets. */
 export function listTopics(plan: SafePlan): readonly string[] {
-  const namesVersions = plan.mode === "offline" || plan.isVersionsOnly;
-  const upgrades = namesVersions ? plan.nodes.filter(needsUpgrade).map(({ image }) => nameUpgrade(image)) : [];
-  const notes = namesVersions ? collectNotes(plan).map(({ note }) => note) : plan.notes;
+  const upgrades = plan.nodes.filter(needsUpgrade).map(({ image }) => nameUpgrade(image));
+  const notes = collectNotes(plan).map(({ note }) => note);
   return [
     ...new Set([...upgrades, ...notes.filter(({ code }) => topicCodes.includes(code)).map(({ message }) => message)]),
   ].slice(0, 3);
@@ -126,21 +124,17 @@ function subjectOf(plan: SafePlan): string {
   return shortList(topics, 3);
 }
 
-function liveParts(plan: SafePlan, counts: Counts): readonly string[] {
-  if (plan.isVersionsOnly) return rebootParts(plan.nodes);
+function liveParts(plan: SafePlan, { nodes, unchanged }: Counts): readonly string[] {
+  const differing = plan.nodes.filter(differs);
+  if (plan.isVersionsOnly) return describeReboots(differing);
+  if (differing.length > 0) return describeWork(differing, nodes);
 
-  const { nodes, changed, unchanged, upgrades } = counts;
-  const needs = upgrades === 0 ? [] : [`${upgrades} ${upgrades === 1 ? "needs" : "need"} an upgrade`];
-  if (changed > 0) return [changesText(changed, nodes), ...needs];
-  if (unchanged === 0) return needs;
-  if (unchanged < nodes) return [`no changes on ${unchanged} of ${plural(nodes, "node")}`, ...needs];
-  return upgrades > 0 || subjectOf(plan) ? ["no changes to the config", ...needs] : [];
+  if (unchanged === 0) return [];
+  if (unchanged < nodes) return [`no changes on ${unchanged} of ${plural(nodes, "node")}`];
+  return subjectOf(plan) ? ["no changes to the config"] : [];
 }
 
-const changesText = (changed: number, nodes: number) =>
-  `${changed} of ${plural(nodes, "node")} ${changed === 1 ? "changes" : "change"}`;
-
-/** An offline plan has only the pull request's changes. It counts only the nodes that change in more than a version. */
+/** An offline plan has only the pull request's changes. */
 function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
   const { uncompared = 0 } = plan;
   const changed = plan.nodes.filter((node) => node.kind === "changed");
@@ -149,26 +143,40 @@ function offlineParts(plan: SafePlan, { nodes }: Counts): readonly string[] {
     return length === 0 ? [] : [`${plural(length, "node")} ${presence}`];
   });
 
-  const edited = changed.filter(
-    (node) =>
-      node.presence !== "added" &&
-      node.presence !== "removed" &&
-      node.documents.some(({ id, changes }) => changes.some((change) => !isExplained(id.kind, change, node))),
-  );
-  const edits = changesText(edited.length, nodes + uncompared);
+  const kept = changed.filter(({ presence }) => presence !== "added" && presence !== "removed");
   const { length: moved } = plan.nodes.filter(({ notes }) => notes.some(({ code }) => code === "address_changed"));
-  const addresses = moved === 0 ? [] : [`${plural(moved, "node")} with a new address`];
   return [
     ...presences,
-    ...(edited.length === 0 ? addresses : [edits]),
-    ...rebootParts(changed),
+    ...(moved === 0 || kept.some(isEdited) ? [] : [`${plural(moved, "node")} with a new address`]),
+    ...describeWork(kept, nodes + uncompared),
     ...(nodes > 0 && uncompared > 0 ? [`${plural(uncompared, "node")} not compared`] : []),
   ];
 }
 
-function rebootParts(changed: readonly SafeNodeDiff[]): readonly string[] {
-  const rebooting = changed.filter((node) => rebootCause(node) !== undefined);
-  return rebooting.length === 0 ? [] : [nodesDo("reboot", rebooting)];
+/** Counts the nodes that change and reboot. If only versions change, the topics have said so, and the reboots are enough. */
+function describeWork(differing: readonly SafeNodeDiff[], total: number): readonly string[] {
+  if (!differing.some(isEdited)) return describeReboots(differing);
+
+  const { length: changing } = differing.filter((node) => hasChanges(node) || needsUpgrade(node));
+  const { length: reboots } = listRebooting(differing);
+  const changes = `${changing} of ${plural(total, "node")} ${verb("change", changing)}`;
+  if (reboots === changing) return [`${changes} and ${verb("reboot", reboots)}`];
+  return reboots === 0 ? [changes] : [changes, `${reboots} ${verb("reboot", reboots)}`];
+}
+
+function describeReboots(nodes: readonly SafeNodeDiff[]): readonly string[] {
+  const { length } = listRebooting(nodes);
+  return length === 0 ? [] : [`${plural(length, "node")} ${verb("reboot", length)}`];
+}
+
+const verb = (word: string, subjects: number) => (subjects === 1 ? `${word}s` : word);
+
+const hasChanges = (node: SafeNodeDiff) => node.kind === "changed" && node.documents.length > 0;
+
+/** Checks whether a node changes in more than a version. */
+function isEdited(node: SafeNodeDiff): boolean {
+  if (node.kind !== "changed") return false;
+  return node.documents.some(({ id, changes }) => changes.some((change) => !isExplained(id.kind, change, node)));
 }
 
 /** The topics already say what happens in a file that has only a new version or a new ciphertext. */
@@ -178,7 +186,7 @@ function describeFiles({ files = [] }: SafePlan, { invalidFiles, changed }: Coun
     content === "unevaluated" ? "unevaluated" : "compared",
   );
   const count = ({ length }: readonly SafeFileDiff[], noun: string) =>
-    `${plural(length, noun)} ${length === 1 ? "changes" : "change"}`;
+    `${plural(length, noun)} ${verb("change", length)}`;
 
   const [program, ...others] = new Set(unevaluated.map((file) => file.program));
   const noun = program && others.length === 0 ? `${program} file` : `${compared.length > 0 ? "other " : ""}file`;

@@ -101,6 +101,6 @@ describe("pulling images first", () => {
     const { safeguard = "" } = describePreparation(plan, details);
 
     expect(safeguard.includes("Images are pulled on all nodes first")).toBe(isSaid);
-    expect(safeguard.includes("Changed first")).toBe(isSaid);
+    expect(safeguard.includes("is tested on")).toBe(isSaid);
   });
 });

@@ -15,7 +15,7 @@ const target = { version: "v1.13.9", schematicId: "b".repeat(64) };
 const check: GateFinding = {
   code: "check_false",
   severity: "error",
-  message: "The check of CephCluster rook-ceph is false",
+  message: "The check of CephCluster rook-ceph doesn't pass",
   evidence: ["status.ceph.health in ['HEALTH_OK']", "rook-ceph/ceph: status.ceph.health is HEALTH_WARN"],
 };
 

@@ -4,7 +4,7 @@ import { renderTerminalResult } from "../../../src/report/operation/render-termi
 import { expectGolden } from "../expect-golden.ts";
 import { context, minutesIn, progress, progressNode, step } from "./operation-cases.ts";
 
-const isFalse = "The check of every ReplicationSource is false";
+const isFalse = "The ReplicationSource check doesn't pass";
 const message = `${isFalse} (default/media: status.conditions is Synchronizing=True)`;
 const paused = progress({
   state: "paused",

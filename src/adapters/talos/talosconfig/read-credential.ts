@@ -35,7 +35,7 @@ export function readCredential(context: TalosContext, { now }: { readonly now: D
 
   if (expires <= now) {
     throw new UserError(
-      `Cannot sign in with the context ${context.name}: its client certificate expired on ${dateOf(expires)} (days ago: ${daysBetween(expires, now)})`,
+      `Cannot sign in with the context ${context.name}: its client certificate expired on ${dateOf(expires)}`,
       { code: "credential_invalid", hint: renewHint },
     );
   }

@@ -45,7 +45,7 @@ describe("readCredential()", () => {
   test("readCredential() names the day on which the certificate expired", () => {
     const read = () => readCredential(context, { now: new Date("2127-01-15T06:00:00Z") });
     expect(read).toThrow(expect.objectContaining({ code: "credential_invalid" }));
-    expect(read).toThrow(/2127-01-01.*14/);
+    expect(read).toThrow(/expired on 2127-01-01/);
   });
 
   test("readCredential() refuses a certificate from the future", () => {
