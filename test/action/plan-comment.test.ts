@@ -61,7 +61,11 @@ describe.concurrent("the plan comment", () => {
   });
 
   it("is up to date after one node was upgraded, and the result names the other two", async () => {
-    const scene = await startChatops({ drift: beforeUpdate });
+    const scene = await startChatops({
+      drift: beforeUpdate,
+      template: (text) => text.replace(":v1.11.5", ":v1.11.4"),
+      change: (text) => text.replace(":v1.11.4", ":v1.11.5"),
+    });
     expect((await plan(scene)).headline).toMatch(/1\.11\.4 → 1\.11\.5, .*3 /);
     const checks = scene.repository.checkRuns.size;
 
