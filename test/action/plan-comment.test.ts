@@ -65,6 +65,7 @@ describe.concurrent("the plan comment", () => {
       drift: beforeUpdate,
       template: (text) => text.replace(":v1.11.5", ":v1.11.4"),
       change: (text) => text.replace(":v1.11.4", ":v1.11.5"),
+      changedPath: path,
     });
     expect((await plan(scene)).headline).toMatch(/1\.11\.4 → 1\.11\.5, .*3 /);
     const checks = scene.repository.checkRuns.size;

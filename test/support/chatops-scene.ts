@@ -52,6 +52,8 @@ export interface ChatopsOptions extends Pick<WatchOptions, "violations"> {
   readonly template?: (text: string) => string;
   /** The pull request's change. */
   readonly change?: (text: string) => string;
+  /** The file that `change` edits (default: the patch of one node). */
+  readonly changedPath?: string;
   readonly reviewers?: readonly string[];
 }
 
@@ -73,7 +75,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     reviewers: reviewers.map((login) => world.addUser(login)),
     branches: "protected",
   });
-  const issue = openPull(scene, change && { change });
+  const issue = openPull(scene, change && { change, path: options.changedPath });
   // A comment must be newer than the commit that it refers to.
   const earlier = new Date(Date.now() - 60_000).toISOString();
   repository.activity.splice(

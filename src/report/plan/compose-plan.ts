@@ -61,18 +61,19 @@ export function composeOverview(
   const table = isShort ? [] : composeTable(plan, pending);
   return [
     ...composeHighlights(plan, context),
-    ...(isBrief && changesAlike(plan, pending) ? collapse("Nodes", table) : table),
+    ...(isBrief && changesAlike(plan) ? collapse("Nodes", table) : table),
     ...composeWarnings(plan, collectNotes(plan).filter(isShown), context),
     ...composeFiles(files),
   ];
 }
 
 /** Checks whether the same happens to each node that is affected. The table then only repeats the headline. */
-function changesAlike(plan: SafePlan, pending: SafePlan | undefined): boolean {
+function changesAlike(plan: SafePlan): boolean {
   if (plan.nodes.some(({ kind }) => kind !== "changed" && kind !== "unchanged")) return false;
 
-  const affected = nodeRows(plan, pending).filter(({ isChanged, reboot }) => isChanged || reboot);
-  return new Set(affected.map(({ config, reboot, image }) => JSON.stringify([config, reboot, image]))).size === 1;
+  const affected = nodeRows(plan).filter(({ isChanged, reboot }) => isChanged || reboot);
+  const effects = affected.map(({ config, reboot, image }) => [config, reboot, reboot === "upgrade" && image]);
+  return new Set(effects.map((effect) => JSON.stringify(effect))).size === 1;
 }
 
 /** Puts pieces into a collapsed section. Its title is HTML. */
