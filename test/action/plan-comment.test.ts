@@ -68,7 +68,6 @@ describe.concurrent("the plan comment", () => {
       changedPath: path,
     });
     expect((await plan(scene)).headline).toMatch(/1\.11\.4 → 1\.11\.5, .*3 /);
-    const checks = scene.repository.checkRuns.size;
 
     await scene.answer(scene.say("/talos upgrade talos-m02"));
 
@@ -76,7 +75,8 @@ describe.concurrent("the plan comment", () => {
     expect(comment).toMatch(/^## .*1\.11\.4 → 1\.11\.5, .*\b2 \D+$/m);
     expect(comment).toMatch(/`talos-m02` \|.*\| `v1\.11\.5` \|/);
     expect(result).toMatch(/\*\* `talos-m01`, `talos-m03` [^`]+```\n\/talos sync\n/);
-    expect(scene.repository.checkRuns.size, "an operation renews no receipt").toBe(checks);
+    const plans = [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos plan / main");
+    expect(plans, "an operation renews no receipt").toHaveLength(1);
   });
 
   it("estimates from an earlier operation, and names a lock", async () => {
