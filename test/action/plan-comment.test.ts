@@ -27,7 +27,7 @@ describe.concurrent("the plan comment", () => {
     });
     const { headline, forecast, own, pending } = await plan(scene);
     expect(headline).toMatch(/: 1 \D+ 3 \D+; \D+$/);
-    expect(forecast).toMatch(/^\*\*[^*]+\*\*: [^`]*`talos-m02` \(1 reboot, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
+    expect(forecast).toMatch(/^\*\*[^*]+\*\*\. [^`]*`talos-m02` \(1 reboot, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
     expect(own).toMatch(shows("mtu", 9000, 1400));
     expect(own).toContain("`/talos sync`");
     expect(own).not.toMatch(/v1\.11\.4` →|installer|⛔/);

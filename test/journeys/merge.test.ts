@@ -42,7 +42,7 @@ describe.concurrent("Renovate's pull request", () => {
     await pull.plan();
     expect(lastComment()).toMatch(/v1\.11\.4.* → .*v1\.11\.5/);
     expect(lastComment()).toContain(forecastOf("sync"));
-    expect(lastComment()).toMatch(/\*\*: `talos-m02`.*`talos-m01`\D+12 min/);
+    expect(lastComment()).toMatch(/\*\*\. \D+`talos-m02`.*`talos-m01`\D+12 min/);
 
     expect(states(await pull.merge("squash", beforeWindow))).toEqual(["plan done", "operate done"]);
     expect(lastComment()).toContain("`outside_window`");

@@ -43,7 +43,7 @@ describe.concurrent("while the Kubernetes API is down", { timeout: 600_000 }, ()
 
     await pull.plan();
     // If something blocked it, the plan would offer a dry run instead.
-    expect(pull.issue.comments.at(-1)?.body).toMatch(/^\/talos sync$/m);
+    expect(pull.issue.comments.at(-1)?.body).toContain("`/talos sync`");
     expect(pull.issue.comments.at(-1)?.body).not.toContain("⏳");
     await pull.merge("squash");
     expect(statesIn(pull.issue.comments.at(-1)?.body), pull.issue.comments.at(-1)?.body).toEqual(["done 3/3"]);

@@ -48,8 +48,8 @@ it("renderComment() names a reviewer only if there is one, and below the diff", 
 });
 
 it("renderComment() names the reboots of a sync only if the heading has another number", () => {
-  expect(commentOf({ work: { nodes: ["w1"], reboots: 1 } })).toContain(": only `w1`. ");
-  expect(commentOf({ work: { nodes: ["w1"], reboots: 2 } })).toContain(": only `w1` (2 reboots). ");
+  expect(commentOf({ work: { nodes: ["w1"], reboots: 1 } })).toContain("It changes only `w1`. ");
+  expect(commentOf({ work: { nodes: ["w1"], reboots: 2 } })).toContain("It changes only `w1` (2 reboots). ");
 });
 
 it("renderComment() names another upgrader first, and promises no sync", () => {
@@ -66,7 +66,7 @@ it.each<{ name: string; forecast: Partial<SyncForecast>; isBehind?: boolean; lin
   {
     name: "that nothing blocks the plan",
     forecast: { work: { nodes: ["w1", "w2"], reboots: 0 } },
-    line: "Merging changes no node. **To apply this plan, comment `/talos sync`**: `w1`, then `w2` (no reboot). Nothing blocks it now.",
+    line: "Merging changes no node. **To apply this plan, comment `/talos sync`**. It changes `w1`, then `w2` (no reboot). Nothing blocks it now.",
   },
   { name: "what blocks it", forecast: { blockers: ["A lock"] }, line: "⛔ **Blocked now:** A lock." },
   { name: "that the branch is behind", forecast: {}, isBehind: true, line: "This branch is behind the default branch" },

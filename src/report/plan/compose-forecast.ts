@@ -65,7 +65,8 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
     ...reasonsText("⚠️ The built-in checks couldn't run:", unknown ? [unknown] : []),
   ];
   const sentences = [
-    `${subjectText(forecast, state)}${workText(work, state)}.`,
+    `${subjectText(forecast, state)}.`,
+    ...workText(work, state),
     ...(obstacles.length === 0 && !hasConflict(forecast) ? ["Nothing blocks it now."] : obstacles),
     ...orderText(forecast),
     ...nextText(forecast),
@@ -113,8 +114,8 @@ export function composeLosses(losses: readonly Safe<GateFinding>[] = []): readon
   });
 }
 
-function workText(work: SyncForecast["work"], state: BranchState): string {
-  if (work === undefined || work.nodes.length === 0) return "";
+function workText(work: SyncForecast["work"], state: BranchState): readonly string[] {
+  if (work === undefined || work.nodes.length === 0) return [];
 
   const { nodes, reboots, estimate, runCount } = work;
   const isInHeadline = reboots > 0 && reboots === state.reboots;
@@ -124,7 +125,7 @@ function workText(work: SyncForecast["work"], state: BranchState): string {
     runCount && `in about ${runCount} jobs`,
   ].filter(Boolean);
   const order = `${nodes.length === 1 ? "only " : ""}${shortList(nodes.map(codeSpan), 6, ", then ")}`;
-  return facts.length === 0 ? `: ${order}` : `: ${order} (${facts.join(", ")})`;
+  return [`It changes ${order}${facts.length === 0 ? "" : ` (${facts.join(", ")})`}.`];
 }
 
 function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[] {
