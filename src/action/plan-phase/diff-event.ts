@@ -169,7 +169,7 @@ async function openDiffs(selection: Selection, job: Job) {
 }
 
 async function diffClusters(selection: Selection, placesOf: (cluster: string) => DiffPlaces, job: Job) {
-  const { publisher, repository } = job;
+  const { connector, publisher, repository } = job;
   const diffOf = await openDiffs(selection, job);
   const diffs: ClusterDiff[] = [];
 
