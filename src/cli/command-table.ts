@@ -34,25 +34,20 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     name: "setup",
     summary: "set up a repository: settings, workflows, environment and secrets",
     description:
-      "Shows what is missing or out of date, and changes it after you confirm. Opens a pull request, then runs doctor.",
+      "Asks who approves, and whether the nodes follow the default branch. After you confirm, it opens a pull request and runs doctor.",
     options: [
       {
-        flags: "--mode <mode>",
-        description: "diff, approval or solo (default: the current one, else diff)",
-        choices: ["diff", "approval", "solo"],
-      },
-      {
         flags: "--runner <label>",
-        description: "runner label or scale set name (default: the current one, else talos)",
+        description:
+          "runner label, scale set name, or none for diffs only (default: the one that you have, else talos)",
       },
       {
         flags: "--reviewers <names>",
-        description: "logins and teams that approve, separated by commas (default: you)",
+        description: "who approves: none, me, comment, or logins and teams (default: the current ones, else none)",
       },
-      { flags: "--protect-branch", description: "require a code owner's review in the mode solo too" },
       {
         flags: "--on-merge <action>",
-        description: "plan, ask or sync (default: the current one)",
+        description: "sync lets the nodes follow the default branch; or ask, plan (default: the current one)",
         choices: ["plan", "ask", "sync"],
       },
       {
@@ -65,12 +60,12 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
       { flags: "--action <owner/name@ref>", description: "the talos-chatops that workflows use (default: this one)" },
       { flags: "--no-secrets", description: "create no secrets, because you add them yourself" },
       ...githubOptions,
-      { flags: "--dry-run", description: "show the steps without changing anything" },
+      { flags: "--dry-run", description: "show the steps and the diff, without changing anything" },
       { flags: "-y, --yes", description: "accept the defaults, and don't ask for confirmation" },
     ],
     examples: [
       { line: "setup", does: "answer a few questions" },
-      { line: "setup --mode approval --reviewers ann,bob --yes", does: "without questions" },
+      { line: "setup --reviewers ann,bob --yes", does: "without questions" },
     ],
     load: () => import("./commands/setup.ts"),
   },

@@ -178,7 +178,7 @@ async function withOwnAuthority(reader: Reader): Promise<void> {
   await writeFile(reader.path(base), config);
 
   const { world, repository } = await onGitHub(reader, { ...reader.files, [base]: config });
-  await runFirst(reader, "setup --mode solo --backups none");
+  await runFirst(reader, "setup --reviewers none --backups none");
   for (const pull of repository.issues.values()) world.mergePullRequest(pull, "ann");
 }
 

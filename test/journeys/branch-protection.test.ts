@@ -43,7 +43,7 @@ async function automerge(day: FirstDay) {
 }
 
 test("solo mode leaves the default branch alone, and says once what that means", async () => {
-  const { day, setup, doctor } = await setUp("--mode solo");
+  const { day, setup, doctor } = await setUp("--reviewers none");
 
   expect([setup.code, doctor.code, day.repository.rulesets]).toEqual([0, 0, []]);
   for (const { text } of [setup, doctor]) expect(text.split(pushersAreAdmins("main").message)).toHaveLength(2);
@@ -55,7 +55,7 @@ test("solo mode leaves the default branch alone, and says once what that means",
 });
 
 test("approval mode lets an app's update through, and says what it stops", async () => {
-  const { day, setup, doctor } = await setUp("--mode approval --reviewers bob");
+  const { day, setup, doctor } = await setUp("--reviewers bob");
 
   expect([setup.code, doctor.code]).toEqual([0, 0]);
   // Both come before the first change.
@@ -71,7 +71,7 @@ test("approval mode lets an app's update through, and says what it stops", async
 });
 
 test("in approval mode, a writer with a second account merges nothing that reaches the cluster", async () => {
-  const { day } = await setUp("--mode approval --reviewers bob");
+  const { day } = await setUp("--reviewers bob");
   const { world, repository } = day;
   const blocked = "Waiting on code owner review";
   world.setRole(repository, "carol-2", "write");

@@ -82,7 +82,7 @@ const everything = { secrets: ["TALOSCONFIG", ...Object.keys(storeEnvironment)],
 
 test.each([false, true])("diff mode stores nothing to steal, private: %s", async (isPrivate) => {
   const day = await startFirstDay({ isPrivate, plan: "free" });
-  await setUp(day, "--mode diff");
+  await setUp(day, "--runner none");
 
   const issue = openPull(day);
   expect(await day.check(issue)).toEqual(["diff done"]);
@@ -131,7 +131,7 @@ test.each([
 test("the live diff replaces the offline one, a merge syncs it, and the night brings a backup", async () => {
   const day = await startFirstDay({ drift: {} });
   const { world, repository, from } = day;
-  await setUp(day, "--mode solo --on-merge sync");
+  await setUp(day, "--reviewers none --on-merge sync");
 
   const issue = openPull(day);
   expect(await day.check(issue)).toEqual(["diff done", "admit done", "plan done talos-chatops", "watch done"]);
@@ -149,7 +149,7 @@ test("the live diff replaces the offline one, a merge syncs it, and the night br
 
 test("forks, strangers and mentions of Talos start no job on the self-hosted runner", async () => {
   const day = await startFirstDay();
-  await setUp(day, "--mode solo");
+  await setUp(day, "--reviewers none");
   const before = calls(day);
 
   const issue = openPull(day, { head: day.world.fork(day.repository, "mallory") });
@@ -167,7 +167,7 @@ test("forks, strangers and mentions of Talos start no job on the self-hosted run
 test("a stranger's pull request from our own branch gets no live diff, but an App's does", async () => {
   const day = await startFirstDay();
   const { world, from } = day;
-  await setUp(day, "--mode solo");
+  await setUp(day, "--reviewers none");
   const issue = openPull(day);
 
   const byStranger = workflowRunEvent({ ...from, sender: world.addUser("mallory") }, issue);

@@ -58,7 +58,7 @@ describe.concurrent.each(seeds)("while GitHub lags (seed %i)", (seed) => {
   it("setup works, and then both diffs and a command without the bot", async () => {
     const day = await startFirstDay({ drift: {} });
     lag(day, seed);
-    await day.setup("--mode approval --reviewers bob --backups none --yes", storeEnvironment);
+    await day.setup("--reviewers bob --backups none --yes", storeEnvironment);
     day.merge();
 
     const issue = openPull(day);

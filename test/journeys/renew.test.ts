@@ -65,7 +65,7 @@ async function startAged(days: number, authority?: Authority) {
   await storeAuthority(scene, authority ?? scene.cluster.authority);
   const clone = await cloneForSetup(scene);
   await clone.write(".talos/config", scene.cluster.talosconfig);
-  await clone.setup("--mode approval --backups none --reviewers alice --yes", storeEnvironment);
+  await clone.setup("--backups none --reviewers alice --yes", storeEnvironment);
   clone.merge();
 
   const old = withDaysLeft(scene, days);
@@ -152,7 +152,7 @@ describe.concurrent("renew", () => {
   test("covers the topf and talhelper clusters that the checkout and a forgotten pull request lack", async () => {
     const { scene, old, cli, stored, write, setup } = await startAged(3);
     const { world, repository } = scene;
-    await setup("--mode solo --yes", storeEnvironment);
+    await setup("--reviewers none --yes", storeEnvironment);
     expect([...repository.issues.values()].filter(({ state }) => state === "open")).toHaveLength(1);
 
     const edge = await startAnother("edge", readFolder("examples/topf"), { topf: "edge/talos/topf.yaml" });

@@ -53,8 +53,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
   world.setRole(repository, "bob", "read");
   const { root, environment, write, merge, setup } = await cloneForSetup(scene);
   await write(".talos/config", cluster.talosconfig);
-  const args =
-    "setup --mode approval --backups none --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
+  const args = "setup --backups none --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
   const run = await runCli(args, {
     directory: root,
     environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
@@ -83,7 +82,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
     );
   expect(await say("/talos apply talos-m02")).toEqual(["plan done", "operate waiting"]);
 
-  await setup("--mode solo --yes");
+  await setup("--reviewers none --yes");
   merge();
   world.setRole(repository, "alice", "admin");
   await say("/talos reset talos-m02 --confirm talos-m02");

@@ -52,7 +52,7 @@ test("after an upgrade from a comment, a drift issue and a backup, only what it 
   const issue = openPull(day);
   const before = stateOf(day);
 
-  await setUp(day, "--mode approval --reviewers bob");
+  await setUp(day, "--reviewers bob");
   await day.trigger(scheduleEvent(from, "17 5 * * *"));
   await day.trigger(scheduleEvent(from, "43 2 * * *"));
   expect(await day.say(issue, "/talos upgrade talos-m02")).toContain("operate done talos-main");
@@ -105,7 +105,7 @@ test("with the bot, it names the Apps and Compose, and deletes each key after it
   const before = stateOf(day);
   const known = new Set(world.state.apps.keys());
 
-  await setUp(day, "--mode solo --bot new --compose --backups none");
+  await setUp(day, "--reviewers none --bot new --compose --backups none");
   expect((await cli(day, "upgrade talos-m02 --yes")).code).toBe(0);
   world.addLabel(issue, "talos/diff", "alice");
 
@@ -154,7 +154,7 @@ test("it keeps the owner's things that have our names, and names each", async ()
   world.openIssue(repository, { author: "carol", title: "Copied", body: "<!-- talos-chatops drift main -->" });
   const before = stateOf(day);
 
-  await setUp(day, "--mode solo --backups none");
+  await setUp(day, "--reviewers none --backups none");
   const stderr = expect.stringMatching(/warning: .*talos-chatops-history/);
   expect(await cli(day, "upgrade talos-m02 --yes")).toMatchObject({ code: 0, stderr });
   const text = await day.uninstall();
@@ -179,7 +179,7 @@ test("it keeps the owner's things that have our names, and names each", async ()
 test("it refuses while the cluster is locked or an operation is unfinished, and each hint leads on", async () => {
   const day = await startFirstDay();
   const { kubernetes } = day.cluster;
-  await setUp(day, "--mode solo");
+  await setUp(day, "--reviewers none");
   const { length: writes } = day.writes();
 
   await cli(day, "lock");

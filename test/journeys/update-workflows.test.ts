@@ -10,7 +10,7 @@ const commands = ".github/workflows/talos-chatops.yaml";
 test("an outdated workflow starts nothing, and setup updates it without losing the owner's edits", async () => {
   const day = await startFirstDay();
   const { world, repository, from } = day;
-  await day.setup("--mode solo --on-merge sync --yes", storeEnvironment);
+  await day.setup("--reviewers none --on-merge sync --yes", storeEnvironment);
 
   const workflows = Object.entries(day.merge()).filter(([path]) => path.startsWith(".github/workflows/"));
   const edit = (text: string) =>

@@ -38,7 +38,7 @@ test("a Terraform repository gets its updates with nothing but a talosconfig", {
 
 async function setUp(day: FirstDay): Promise<void> {
   const { repository } = day;
-  const text = await day.setup(`--mode approval --reviewers bob --bot ${day.app.id} --on-merge sync --yes`);
+  const text = await day.setup(`--reviewers bob --bot ${day.app.id} --on-merge sync --yes`);
   expect(severitiesIn(text), text).not.toContain("error");
   expect(day.merge()).toHaveProperty([settings]);
 

@@ -53,7 +53,7 @@ async function startLab(trial: Trial): Promise<void> {
 
 /** `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner. */
 function setUp(trial: Trial): Promise<void> {
-  return mergeSetup(trial, ["--mode=approval", `--reviewers=${trial.login}`, "--on-merge=sync", "--backups=artifact"]);
+  return mergeSetup(trial, [`--reviewers=${trial.login}`, "--on-merge=sync", "--backups=artifact"]);
 }
 
 async function mergeSetup(trial: Trial, flags: readonly string[]): Promise<void> {

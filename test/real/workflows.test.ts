@@ -44,7 +44,7 @@ describe("under act, the workflows that setup writes", () => {
   it("post the offline diff, replace it with the live one, and sync the merge", async () => {
     const day = await startFirstDay({ runner: runWithAct, drift: {} });
     const { world, repository, from, cluster } = day;
-    await setUp(day, "--mode solo --on-merge sync");
+    await setUp(day, "--reviewers none --on-merge sync");
 
     const issue = openPull(day);
     expect(await day.check(issue), logOf(day)).toEqual(["diff done", ...admitted]);
@@ -68,7 +68,7 @@ describe("under act, the workflows that setup writes", () => {
   it("start no job on the self-hosted runner for a fork or a stranger", async () => {
     const day = await startFirstDay({ runner: runWithAct });
     const { world, repository, from } = day;
-    await setUp(day, "--mode solo");
+    await setUp(day, "--reviewers none");
     const before = calls(day);
 
     const fromFork = openPull(day, { head: world.fork(repository, "mallory") });
@@ -85,7 +85,7 @@ describe("under act, the workflows that setup writes", () => {
 
   it("close a plan that the reviewer rejects, and execute one that is approved", async () => {
     const day = await startFirstDay({ runner: runWithAct });
-    await setUp(day, "--mode approval --reviewers bob");
+    await setUp(day, "--reviewers bob");
     const issue = openPull(day);
 
     const rejected = await day.say(issue, upgrade, "alice", {
@@ -106,7 +106,7 @@ describe("under act, the workflows that setup writes", () => {
 
   it("execute a dispatched command, on a GitHub plan without environments", async () => {
     const day = await startFirstDay({ runner: runWithAct, isPrivate: true, plan: "free", drift: {} });
-    await setUp(day, "--mode solo");
+    await setUp(day, "--reviewers none");
     const issue = openPull(day);
 
     const inputs = { command: "apply talos-m02", "pull-request": String(issue.number) };
@@ -119,7 +119,7 @@ describe("under act, the workflows that setup writes", () => {
   it("execute the request that the bot dispatches, and the bot reads the outcome", async () => {
     const day = await startFirstDay({ runner: runWithAct });
     const { repository, app } = day;
-    await setUp(day, `--mode approval --reviewers bob --bot ${app.id}`);
+    await setUp(day, `--reviewers bob --bot ${app.id}`);
     const issue = openPull(day);
     await day.startBotAlone();
 
@@ -139,7 +139,7 @@ describe("under act, the workflows that setup writes", () => {
     const day = await startFirstDay({ runner: runWithAct });
     const { repository, from } = day;
     const snapshots = () => [...repository.artifacts.values()].filter(({ name }) => name.endsWith(".db.age"));
-    await setUp(day, "--mode solo");
+    await setUp(day, "--reviewers none");
 
     expect(await day.trigger(scheduleEvent(from, "17 5 * * *")), logOf(day)).toEqual(["drift done talos-chatops"]);
     expect([...repository.issues.values()].at(-1)).toMatchObject({

@@ -48,9 +48,13 @@ test("our workflows and the action have only the intended finding", async () => 
 });
 
 test.each([
-  { flags: "--mode diff", plan: "team", findings: [] },
-  { flags: "--mode solo --on-merge sync", plan: "free", findings: [liveDiff, ...Array(16).fill(withoutEnvironment)] },
-  { flags: "--mode approval --bot APP", plan: "team", findings: [liveDiff] },
+  { flags: "--runner none", plan: "team", findings: [] },
+  {
+    flags: "--reviewers none --on-merge sync",
+    plan: "free",
+    findings: [liveDiff, ...Array(16).fill(withoutEnvironment)],
+  },
+  { flags: "--reviewers me --bot APP", plan: "team", findings: [liveDiff] },
 ])("the workflows of setup $flags have only the intended findings", async ({ flags, plan, findings }) => {
   const day = await startFirstDay({ isPrivate: true, plan });
   await day.setup(`${flags.replace("APP", String(day.app.id))} --yes`, storeEnvironment);

@@ -133,7 +133,7 @@ describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
     const github = await startTestGitHub({ files: readFolder("examples/topf") });
     const { root, environment, merge } = await cloneForSetup(github);
     const { GITHUB_API_URL, GITHUB_TOKEN } = environment;
-    const line = "setup --mode diff --yes --action tools/talos-chatops@main";
+    const line = "setup --runner none --yes --action tools/talos-chatops@main";
     expect(await cli(line, root, { GITHUB_API_URL, GITHUB_TOKEN })).toMatchObject({ code: 0 });
     expect(merge()[".github/workflows/talos-diff.yaml"]).toContain("uses: tools/talos-chatops@");
   });

@@ -12,8 +12,15 @@ export type BranchRules =
   /**
    * `classic` lists what the classic protection lacks, if the branch has one. It is `unknown` if the token can't tell.
    * `hasRuleset` is set if a ruleset requires pull requests, but is too weak.
+   * A rule that is too weak can still ask for a review of all files, or of those with a code owner.
    */
-  | { readonly kind: "open"; readonly classic?: readonly string[] | "unknown"; readonly hasRuleset?: boolean }
+  | {
+      readonly kind: "open";
+      readonly classic?: readonly string[] | "unknown";
+      readonly hasRuleset?: boolean;
+      readonly reviewsAll?: boolean;
+      readonly reviewsOwned?: boolean;
+    }
   /** A private repository on GitHub Free, which has no environments either. */
   | { readonly kind: "unavailable" };
 
@@ -45,7 +52,15 @@ export async function readBranchRules(
   }
 
   const classic = await readClassicProtection(github, branch, options);
-  return classic.kind === "open" ? { ...classic, hasRuleset: reviews.length > 0 } : classic;
+  if (classic.kind !== "open") return classic;
+
+  const reviewsOwned = reviews.some(({ parameters }) => parameters?.require_code_owner_review);
+  return {
+    ...classic,
+    hasRuleset: reviews.length > 0,
+    reviewsAll: reviewsAll || classic.reviewsAll,
+    reviewsOwned: reviewsOwned || classic.reviewsOwned,
+  };
 }
 
 /** "Require approval of the most recent reviewable push" needs one approval, even if the required number is 0. */
@@ -71,7 +86,9 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
     "a ban on force pushes": !forcePushes?.enabled,
   };
   const lacking = Object.entries(guarantees).flatMap(([name, isGiven]) => (isGiven ? [] : [name]));
-  if (lacking.length > 0) return { kind: "open", classic: lacking };
+  const reviewsAll = requiresAnyReview(review);
+  if (lacking.length > 0)
+    return { kind: "open", classic: lacking, reviewsAll, reviewsOwned: review?.require_code_owner_reviews };
 
   const { users = [], teams = [], apps = [] } = review?.bypass_pull_request_allowances ?? {};
   const exempt = [
@@ -79,7 +96,7 @@ async function readClassicProtection(github: GitHub, branch: string, options: Gi
     ...teams.map(({ slug }) => `team ${slug}`),
     ...apps.map((app) => `App ${app?.slug}`),
   ];
-  return { kind: "reviewed", exempt, reviewsAll: requiresAnyReview(review) };
+  return { kind: "reviewed", exempt, reviewsAll };
 }
 
 /**

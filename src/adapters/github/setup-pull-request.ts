@@ -38,6 +38,14 @@ export async function findSetupBranch(
   return pull && { name: pull.head.ref, sha: pull.head.sha, pullRequest: pull.html_url };
 }
 
+/** Finds who has opened the latest pull request from a branch of this repository whose name starts with the prefix. */
+export async function findLatestAuthor(github: GitHub, prefix: string, options: GitHubCallOptions) {
+  const { rest, repo } = await openApi(github, options);
+  const call = rest.pulls.list({ ...repo, state: "all", per_page: 100 });
+  const { data } = await awaitApi(call, "list the pull requests", "pull-requests: read");
+  return data.find(({ head, base }) => head.ref.startsWith(prefix) && head.repo?.id === base.repo.id)?.user?.login;
+}
+
 /** Adds a commit to the open pull request, or opens one. Returns its URL. */
 export async function proposeFiles(
   github: GitHub,

@@ -213,6 +213,11 @@ export async function readRemote(folder: string): Promise<Remote | undefined> {
   return parseRemote(url?.trim() ?? "");
 }
 
+/** Reads the name of the repository `origin`, without its owner. */
+export async function readRepositoryName(folder: string): Promise<string | undefined> {
+  return (await readRemote(folder))?.repository.split("/")[1];
+}
+
 /**
  * Reads the host and repository from a remote's address, such as
  * `https://github.com/owner/name.git`, `git@github.com:owner/name.git`, `ssh://git@github.com/owner/name`.

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import pMap from "p-map";
+import { readRepositoryName } from "../../adapters/workspace/git.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
@@ -21,7 +22,10 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { root, files } = repository;
   const path = settingsPath(call, root);
   const context = await openRenderContext(await onlyTracked(root, files), { signal });
-  const start = await proposeSettings(context, () => readLiveCluster(call, repository), files);
+  const start = await proposeSettings(context, () => readLiveCluster(call, repository), {
+    workTree: files,
+    repositoryName: await readRepositoryName(root),
+  });
   const { text, newFiles, alternative } = start;
   const warnings = await findUpgraders(context.files, signal);
   const clusters = await readProposed(text, files);

@@ -2,10 +2,9 @@
 
 import { awaitVisible } from "../../adapters/github/await-visible.ts";
 import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
-import { applySteps, formatSteps, showFiles, withUserTokenHint } from "../setup/run-steps.ts";
+import { applySteps, confirmSteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
-import { confirm } from "../terminal/confirm.ts";
 import { formatCommandLine } from "../uninstall/format-command-line.ts";
 import { openClusters } from "../uninstall/open-clusters.ts";
 import { planUninstall, type UninstallPlan } from "../uninstall/plan-uninstall.ts";
@@ -27,12 +26,11 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 }
 
 async function uninstall(call: CommandCall, state: UninstallState, plan: UninstallPlan): Promise<ExitCode> {
-  const { output, options } = call;
+  const { output } = call;
   const { kept, unread } = plan;
   const { changes = [], todo = [] } = Object.groupBy(plan.steps, ({ apply }) => (apply ? "changes" : "todo"));
 
-  showFiles(call, changes);
-  if (state.remote) output.say(`\nRepository  ${state.clients.repository}, as ${state.remote.login}\n`);
+  if (state.remote) output.say(`Repository  ${state.clients.repository}, as ${state.remote.login}\n`);
   const sections = [
     formatSteps(call, "uninstall will:", changes) || "uninstall has found nothing to remove.\n",
     formatSteps(call, "It keeps:", kept),
@@ -40,9 +38,8 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
   ];
   output.say(sections.filter(Boolean).join("\n"));
 
-  const applies = changes.length > 0 && !options.flag("dryRun");
+  const applies = await confirmSteps(call, changes);
   if (applies) {
-    if (!options.flag("yes")) await confirm(call, {});
     await plan.underLocks(() => applySteps(call, "uninstall", changes));
     output.say("");
   }

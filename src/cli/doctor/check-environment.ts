@@ -15,7 +15,7 @@ export interface EnvironmentFacts {
 export function checkEnvironment(cluster: Cluster, environment: string, facts: EnvironmentFacts): readonly Finding[] {
   const { lookup } = facts;
   if (lookup.kind === "missing") {
-    const message = `There is no environment ${environment} for ${cluster.name}. The first job would create it without protection`;
+    const message = `There is no environment ${environment} for the cluster ${cluster.name}. The first job would create it without protection`;
     return [error("environment_missing", message, `${settingsPage}, New environment: ${environment}.`)];
   }
   if (lookup.kind === "forbidden") {
@@ -43,16 +43,16 @@ function checkReviewers(
   if (reviewers.length > 0) {
     const found = ok(
       "approval_environment",
-      `${name} is approved by reviewers of ${environment}: ${reviewers.join(", ")}`,
+      `Changes to the cluster ${name} need approval in ${environment} by: ${reviewers.join(", ")}`,
     );
     if (reviewers.length > 1 || !preventsSelfReview) return [found];
     const message = `${environment} has only one reviewer, who can't approve their own requests`;
     return [found, warning("reviewer_single", message, `${page}, and add a second reviewer.`)];
   }
 
-  const message = `Nobody can approve changes to ${name}: ${environment} has no required reviewers`;
+  const message = `Nobody can approve changes to the cluster ${name}: ${environment} has no required reviewers`;
   if (!isPrivate) return [error("reviewers_missing", message, `${page}, and add at least two required reviewers.`)];
-  const fix = "Set `approvals: { change: comment, destroy: comment }` for the cluster to approve through the bot.";
+  const fix = "Run talos-chatops setup with --reviewers none, or with --reviewers comment to approve through the bot.";
   return [error("reviewers_unavailable", `${message}. Private repositories need GitHub Enterprise for them`, fix)];
 }
 
@@ -79,7 +79,7 @@ export function checkBranches(
   if (branches.length === 0) {
     return [unknown("branches_unknown", `Cannot tell which branches can use ${environment}`, fix)];
   }
-  return [ok("branches_limited", `Only ${defaultBranch} can use ${environment}`)];
+  return [ok("branches_limited", `Only the branch ${defaultBranch} can use the environment ${environment}`)];
 }
 
 function checkBypass(environment: string, { adminsBypass }: EnvironmentRules): readonly Finding[] {

@@ -13,10 +13,7 @@ const clusterAdmin = /^roleRef:(.|\n )*\bname: *["']?cluster-admin\b/m;
 
 /** Warns of each runner with a talosconfig or the role cluster-admin, because any branch can start a job on it. */
 export async function checkRunnerAccess(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Finding[]> {
-  const paths = (await files.list("", { signal })).filter((path) => isCandidate(path) && /\.ya?ml(\.j2)?$/.test(path));
-  const manifests = [...(await readTexts({ files, signal }, paths))].flatMap(([path, text]) =>
-    text.split(/^---/m).map((document): Manifest => [path, withoutComments(document)]),
-  );
+  const manifests = await readManifests(files, signal);
   const bindings = manifests.filter(([, text]) => clusterAdmin.test(text));
 
   return manifests.flatMap(([path, text]) => {
@@ -30,6 +27,14 @@ export async function checkRunnerAccess(files: RepositoryFiles, signal: AbortSig
     const hint = "Remove that access from the runner. talos-chatops gets its talosconfig from an environment.";
     return [findingsOf("runners").warning("runner_privileged", message, hint)];
   });
+}
+
+/** Reads each YAML document of the repository, without its comments. */
+export async function readManifests(files: RepositoryFiles, signal: AbortSignal): Promise<readonly Manifest[]> {
+  const paths = (await files.list("", { signal })).filter((path) => isCandidate(path) && /\.ya?ml(\.j2)?$/.test(path));
+  return [...(await readTexts({ files, signal }, paths))].flatMap(([path, text]) =>
+    text.split(/^---/m).map((document): Manifest => [path, withoutComments(document)]),
+  );
 }
 
 /** The name of a runner's ServiceAccount is often an alias or a template, so a binding in its folder counts too. */

@@ -1,3 +1,4 @@
+import { type PermissionRule, ruleMatches } from "../../chatops/permission.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { type Findings, findingsOf } from "./finding.ts";
@@ -14,7 +15,7 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
 
   for (const [environment, group] of Map.groupBy(clusters, (cluster) => cluster.environment)) {
     if (environment === undefined || group.length === 1) continue;
-    const message = `${group.map(({ name }) => name).join(" and ")} share the secrets and reviewers of the environment ${environment}`;
+    const message = `The clusters ${group.map(({ name }) => name).join(" and ")} share the secrets and reviewers of the environment ${environment}`;
     yield warning("environment_shared", message, "Give each cluster its own environment.");
   }
 }
@@ -22,6 +23,19 @@ export function* checkSettings({ path, clusters, bot }: Settings): Findings {
 /** Returns the environment whose reviewers approve the cluster's commands, if they do. */
 export function reviewedEnvironment({ approvals, environment }: Cluster): string | undefined {
   return Object.values(approvals).includes("environment") ? environment : undefined;
+}
+
+/** Finds the permission rule that decides who may sync all nodes. */
+export function ruleForSync({ permissions }: Cluster): PermissionRule | undefined {
+  return permissions.find((rule) => ruleMatches(rule, { name: "sync", risk: "change" }, "controlplane"));
+}
+
+/** Tells whether the login is that of a GitHub App. */
+export const isBot = (login: string): boolean => login.endsWith("[bot]");
+
+/** Lists the Apps, such as Renovate, that may sync the cluster. */
+export function botsThatSync(cluster: Cluster): readonly string[] {
+  return ruleForSync(cluster)?.users?.filter(isBot) ?? [];
 }
 
 /** Tells whether the cluster's snapshots outlive the job that takes them. */
@@ -37,17 +51,28 @@ function* checkApprovals({ name, approvals, environment }: Cluster, hasBot: bool
   const modes = Object.values(approvals);
   if (modes.includes("environment") && environment === undefined) {
     const fix = `Add \`environment: talos-${name}\` to the cluster, or set its \`approvals\` to \`comment\`.`;
-    yield error("environment_unnamed", `${name} needs approval by environment reviewers, but has no environment`, fix);
+    yield error(
+      "environment_unnamed",
+      `The cluster ${name} needs approval by environment reviewers, but has no environment`,
+      fix,
+    );
   }
   if (modes.includes("comment") && !hasBot) {
     const fix = "Add `bot: { appId: <App ID> }`, or set `approvals` to `environment`.";
-    yield error("comment_without_bot", `${name} needs approval by comment, but the settings have no bot`, fix);
+    yield error(
+      "comment_without_bot",
+      `The cluster ${name} needs approval by comment, but the settings have no bot`,
+      fix,
+    );
   }
   if (isSolo({ approvals })) {
-    yield ok("approval_solo", `Changes to ${name} need no second person. Destructive commands run only from the CLI`);
+    yield ok(
+      "approval_solo",
+      `Changes to the cluster ${name} need no approval. Destructive commands run only from the CLI`,
+    );
   } else if (approvals.change === "none") {
     const fix = "Set `approvals.change` to `environment` or `comment`.";
-    yield warning("approval_none", `Changes to ${name} need no approval`, fix);
+    yield warning("approval_none", `Changes to the cluster ${name} need no approval`, fix);
   }
 }
 
@@ -75,6 +100,6 @@ export function* checkPeople(named: readonly NamedPeople[]): Findings {
 /** Warns if the local settings differ from those on the default branch. */
 export function* checkBranchSettings(local: string | undefined, remote: string, branch: string): Findings {
   if (local === undefined || local === remote) return;
-  const message = `Your local settings differ from those on ${branch}. GitHub and these checks use ${branch}`;
+  const message = `Your local settings differ from those on the branch ${branch}, which GitHub and these checks use`;
   yield warning("settings_differ", message, `Merge your changes into ${branch}.`);
 }

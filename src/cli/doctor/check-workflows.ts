@@ -29,7 +29,7 @@ export function checkWorkflows(
 
   const paths = (botWorkflow ? [botWorkflow] : ours).map(({ path }) => path);
   if (paths.length === 0 || problems.some(({ severity }) => severity === "error")) return problems;
-  return [ok("workflow_ok", `Set up correctly on ${branch}: ${paths.join(", ")}`), ...problems];
+  return [ok("workflow_ok", `Set up correctly on the branch ${branch}: ${paths.join(", ")}`), ...problems];
 }
 
 export const diffsOnly = ok(
@@ -50,10 +50,14 @@ export function workflowPath({ workflow }: BotSettings): string {
 
 function missingWorkflow(bot: BotSettings | undefined, branch: string): Finding {
   if (bot === undefined) {
-    return warning("workflow_missing", `No workflow on ${branch} uses talos-chatops`, runSetup);
+    return warning("workflow_missing", `No workflow on the branch ${branch} uses talos-chatops`, runSetup);
   }
   const fix = `Copy ${botExample} there, or set \`bot.workflow\` to another file.`;
-  return error("workflow_missing", `The bot's workflow ${workflowPath(bot)} is missing or invalid on ${branch}`, fix);
+  return error(
+    "workflow_missing",
+    `The bot's workflow ${workflowPath(bot)} is missing or invalid on the branch ${branch}`,
+    fix,
+  );
 }
 
 /** `inputs.request-id` or `inputs['request-id']` */

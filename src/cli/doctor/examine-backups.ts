@@ -34,7 +34,7 @@ export async function examineBackups(
   const unchecked = (reason: string) => [
     unknown(
       "backup_unknown",
-      `The backups of ${cluster.name} were not checked. ${reason}`,
+      `The backups of the cluster ${cluster.name} were not checked. ${reason}`,
       "Comment /talos etcd snapshots.",
     ),
   ];
@@ -67,19 +67,24 @@ export function checkStored(
   const hint = "Check the runs of the schedule workflow, and who can delete snapshots. Run it with the mode snapshot.";
 
   const [newest] = times;
-  if (newest === undefined) return warning("backup_empty", `${name} has no signed snapshot to restore`, hint);
+  if (newest === undefined)
+    return warning("backup_empty", `The cluster ${name} has no signed snapshot to restore`, hint);
   if (now - newest > maxBackupGapMs) {
-    return warning("backup_old", `The newest snapshot of ${name} is from ${timeText(newest)}`, hint);
+    return warning("backup_old", `The newest snapshot of the cluster ${name} is from ${timeText(newest)}`, hint);
   }
 
   let later = newest;
   for (const earlier of times) {
     if (now - later <= recentMs && later - earlier > maxBackupGapMs) {
-      return warning("backup_gap", `${name} has no snapshot between ${timeText(earlier)} and ${timeText(later)}`, hint);
+      return warning(
+        "backup_gap",
+        `The cluster ${name} has no snapshot between ${timeText(earlier)} and ${timeText(later)}`,
+        hint,
+      );
     }
     later = earlier;
   }
-  return ok("backup_recent", `The newest snapshot of ${name} is from ${timeText(newest)}`);
+  return ok("backup_recent", `The newest snapshot of the cluster ${name} is from ${timeText(newest)}`);
 }
 
 const timeText = (time: number): string => `${new Date(time).toISOString().slice(0, 16).replace("T", " ")} UTC`;

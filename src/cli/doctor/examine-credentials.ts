@@ -1,4 +1,5 @@
 /** Checks that only workflows of the default branch get the cluster's credentials, and who can change them. */
+
 import { type BranchRules, readBranchRules } from "../../adapters/github/branch-rules.ts";
 import { listEnvironmentSecrets, listSecretNames } from "../../adapters/github/configure-repository.ts";
 import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
@@ -7,9 +8,18 @@ import type { Lookup } from "../../adapters/github/github-error.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { Abortable } from "../../health/probes.ts";
+import { checkBotMerges } from "./check-bot-merges.ts";
 import { checkBranches } from "./check-environment.ts";
 import { reviewedEnvironment } from "./check-settings.ts";
-import { checkOwners, needsApproval, ownsEverything, readOwnership } from "./examine-owners.ts";
+import {
+  checkOwners,
+  needsApproval,
+  needsSecondPerson,
+  ownsEverything,
+  type Review,
+  type Reviews,
+  readOwnership,
+} from "./examine-owners.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
 
@@ -29,15 +39,15 @@ export const writersAreAdmins = {
   hint: "Give write access only to people and Apps that may own the cluster. Or upgrade to GitHub Pro or Team, and run setup again.",
 };
 
-/** What `setup` and `doctor` say about a default branch without a rule, if no command needs an approval. */
+/** What `setup` and `doctor` say about a default branch without a rule, if no command needs a second person. */
 export function pushersAreAdmins(branch: string): Finding {
-  const message = `Anyone who can push to ${branch} is a cluster admin, as they already are through Flux or Argo CD`;
+  const message = `Anyone who can push to the branch ${branch} is a cluster admin, as they already are through Flux or Argo CD`;
   return ok("pushers_are_admins", message);
 }
 
 /** Says what the rule for a branch stops. */
 export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
-  const stops = `The rule stops direct pushes to ${branch}`;
+  const stops = `The rule stops direct pushes to the branch ${branch}`;
   if (reviewsAll) return `${stops} and all of Renovate's automerge, because every pull request needs a review`;
   return `${stops}, so Renovate needs automergeType "pr" instead of "branch". Pull requests that change no file with a code owner need no review`;
 }
@@ -75,38 +85,46 @@ async function examineBranch(
   subject: Subject,
   options: Abortable,
 ): Promise<Findings> {
-  const { defaultBranch: branch, clusters, files } = subject;
-  if (rules.kind === "open")
-    return [needsApproval(subject) ? explainOpenBranch(rules, branch) : pushersAreAdmins(branch)];
+  const { defaultBranch: branch, files } = subject;
+  const reviews = await readReviews(github, subject, options);
+  if (!needsSecondPerson(subject, reviews)) {
+    const open = rules.kind === "open" ? [pushersAreAdmins(branch)] : [];
+    return [...open, ...(await checkBotMerges(rules, subject, options))];
+  }
+  if (rules.kind === "open") return [explainOpenBranch(rules, branch)];
 
-  const reviewers = new Map<string, readonly string[]>();
+  const ownership = await readOwnership(github, { settings: subject, files, reviews }, options);
+  const stops = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
+  const bots = await checkBotMerges(rules, subject, options);
+  return [checkExempt(rules, branch), ok("rule_stops", stops), ...checkOwners(ownership), ...bots];
+}
+
+async function readReviews(github: GitHub, { clusters }: Settings, options: Abortable): Promise<Reviews> {
+  const reviews = new Map<string, Review>();
   for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
     const found = await readEnvironmentRules(github, name, options);
-    reviewers.set(name, found.kind === "found" ? found.value.reviewers : []);
+    reviews.set(name, found.kind === "found" ? found.value : { reviewers: [], preventsSelfReview: false });
   }
-
-  const ownership = await readOwnership(github, { settings: subject, files, reviewers }, options);
-  const stops = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
-  return [checkExempt(rules, branch), ok("rule_stops", stops), ...checkOwners(ownership, subject)];
+  return reviews;
 }
 
 function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: string): Finding {
   const page = "Check the bypass list in Settings, Rules, Rulesets, or in Settings, Branches.";
   if (rules.exempt === undefined)
-    return unknown("exempt_unknown", `The token can't see who may bypass the review of ${branch}`, page);
+    return unknown("exempt_unknown", `The token can't see who may bypass the review on the branch ${branch}`, page);
   if (rules.exempt.length > 0) {
     return warning(
       "branch_exempt",
-      `These can change ${branch} alone, so they are cluster admins: ${rules.exempt.join(", ")}`,
+      `These can change the branch ${branch} alone, so they are cluster admins: ${rules.exempt.join(", ")}`,
       page,
     );
   }
 
-  return ok("branch_protected", `Only admins can skip the review by code owners on ${branch}`);
+  return ok("branch_protected", `Only admins can skip the review by code owners on the branch ${branch}`);
 }
 
 function explainOpenBranch({ classic }: Extract<BranchRules, { kind: "open" }>, branch: string): Finding {
-  const risk = `so writers can add a workflow to ${branch} that reads the credentials`;
+  const risk = `so writers can add a workflow to the branch ${branch} that reads the credentials`;
   if (classic !== undefined && classic !== "unknown") {
     const message = `The branch protection lacks ${classic.join(", ")}, ${risk}`;
     return error("branch_unprotected", message, `${runSetup} Or add that in Settings, Branches.`);

@@ -20,12 +20,12 @@ export async function examineNotifications(
   const sends = call.options.flag("notify");
   if (notifications.length === 0) {
     const hint = "Add notifications to the settings. See docs/guides/notifications.md.";
-    return sends ? [error("notification_missing", `${name} has no target for a test message`, hint)] : [];
+    return sends ? [error("notification_missing", `The cluster ${name} has no target for a test message`, hint)] : [];
   }
 
   if (sends) return (await sendTest(call, cluster, repository)).map((delivery) => toFinding(delivery, call));
   const hint = "To send a test message, run `talos-chatops doctor --notify`.";
-  return [unknown("notification_untested", `The notifications of ${name} were not tested`, hint)];
+  return [unknown("notification_untested", `The notifications of the cluster ${name} were not tested`, hint)];
 }
 
 async function sendTest(

@@ -3,14 +3,15 @@
  *
  * A required number of reviews wouldn't do, because a writer can approve the pull request of their second account.
  */
+
 import { listRejectedOwners } from "../../adapters/github/branch-rules.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
+import type { EnvironmentRules } from "../../adapters/github/environment.ts";
 import { findUserId, readRole } from "../../adapters/github/people.ts";
-import { ruleMatches } from "../../chatops/permission.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { reviewedEnvironment } from "./check-settings.ts";
+import { reviewedEnvironment, ruleForSync } from "./check-settings.ts";
 import { covers, ownersOf, parseOwnerRules, readCodeOwners } from "./code-owners.ts";
 import { type Findings, findingsOf } from "./finding.ts";
 import { trustedPaths } from "./trusted-paths.ts";
@@ -19,9 +20,13 @@ export interface OwnersSubject {
   readonly settings: Settings;
   /** Of a commit on GitHub. */
   readonly files: RepositoryFiles;
-  /** Logins and `organization/team`, by environment. */
-  readonly reviewers: ReadonlyMap<string, readonly string[]>;
+  readonly reviews: Reviews;
 }
+
+export type Review = Pick<EnvironmentRules, "reviewers" | "preventsSelfReview">;
+
+/** By the name of the environment. */
+export type Reviews = ReadonlyMap<string, Review>;
 
 export type Ownership = Awaited<ReturnType<typeof readOwnership>>;
 
@@ -32,14 +37,28 @@ export function needsApproval({ clusters }: Settings): boolean {
   return clusters.some(({ approvals }) => approvals.change !== "none" || approvals.destroy !== "cli");
 }
 
+/**
+ * Tells whether a second person approves any command. Only then does the default branch need a rule.
+ *
+ * An environment that couldn't be read counts as a second person.
+ */
+export function needsSecondPerson({ clusters }: Settings, reviews: Reviews): boolean {
+  const isOwnReview = (review?: Review) => review && !review.preventsSelfReview && isOnePerson(review.reviewers);
+  return clusters.some((cluster) => {
+    const methods = Object.values(cluster.approvals);
+    if (methods.includes("comment")) return true;
+    return methods.includes("environment") && !isOwnReview(reviews.get(cluster.environment ?? ""));
+  });
+}
+
 /** Reads CODEOWNERS, the paths that it has to cover, and who may approve. */
-export async function readOwnership(github: GitHub, { settings, files, reviewers }: OwnersSubject, options: Abortable) {
+export async function readOwnership(github: GitHub, { settings, files, reviews }: OwnersSubject, options: Abortable) {
   const { path, text, paths: alsoTrusted } = await readCodeOwners(files, options);
   const needed = await trustedPaths(settings, { files, alsoTrusted }, options);
   const rejected = await listRejectedOwners(github, files.revision, options);
   const rules = parseOwnerRules(text, rejected);
 
-  const approvers = settings.clusters.map((cluster) => approversOf(cluster, reviewers)).filter(({ length }) => length);
+  const approvers = settings.clusters.map((cluster) => approversOf(cluster, reviews)).filter(({ length }) => length);
   const owners = [...new Set(needed.flatMap((each) => ownersOf(each, rules).flat()))];
   const outsiders: string[] = [];
   for (const owner of approvers.length > 0 ? owners : []) {
@@ -49,9 +68,12 @@ export async function readOwnership(github: GitHub, { settings, files, reviewers
 }
 
 /** Lists the people and teams that may approve a cluster's changes. It is empty if only a role is required. */
-function approversOf(cluster: Cluster, reviewers: OwnersSubject["reviewers"]): readonly string[] {
-  const rule = cluster.permissions.find((each) => ruleMatches(each, { name: "sync", risk: "change" }, "controlplane"));
-  const names = reviewers.get(reviewedEnvironment(cluster) ?? "") ?? [...(rule?.users ?? []), ...(rule?.teams ?? [])];
+function approversOf(cluster: Cluster, reviews: Reviews): readonly string[] {
+  const rule = ruleForSync(cluster);
+  const names = reviews.get(reviewedEnvironment(cluster) ?? "")?.reviewers ?? [
+    ...(rule?.users ?? []),
+    ...(rule?.teams ?? []),
+  ];
   return names.map((name) => name.toLowerCase());
 }
 
@@ -67,7 +89,7 @@ export function ownsEverything({ rules }: Ownership): boolean {
 }
 
 /** Reports the paths that a writer can change without a person who may approve. */
-export function* checkOwners(ownership: Ownership, settings: Settings): Findings {
+export function* checkOwners(ownership: Ownership): Findings {
   const { path, rules, rejected, needed, owners, outsiders } = ownership;
   const fix = `Run talos-chatops setup, or name the approvers at the end of ${path}.`;
 
@@ -75,8 +97,7 @@ export function* checkOwners(ownership: Ownership, settings: Settings): Findings
   if (unowned.length > 0) {
     const message = `Any writer can become a cluster admin through files without a code owner in ${unowned.join(", ")}`;
     const rejection = `GitHub rejects line ${rejected.join(", ")} of ${path}. Check that each owner has write access.`;
-    const report = needsApproval(settings) ? error : warning;
-    return yield report("owners_missing", message, rejected.length > 0 ? rejection : fix);
+    return yield error("owners_missing", message, rejected.length > 0 ? rejection : fix);
   }
 
   yield ok("owners_named", `The workflows and the cluster's files have code owners: ${owners.join(", ")}`);
@@ -87,7 +108,7 @@ export function* checkOwners(ownership: Ownership, settings: Settings): Findings
 
   // GitHub doesn't document this. It asks for no review if the author is the only owner of the changed files.
   const [alone] = needed.flatMap((each) => ownersOf(each, rules)).find(isOnePerson) ?? [];
-  if (alone !== undefined && needsApproval(settings)) {
+  if (alone !== undefined) {
     const message = `${alone} is the only code owner of some files, so a writer can push to a pull request of ${alone} and merge it without a review`;
     yield warning("owner_alone", message, `Name a second owner in ${path}.`);
   }

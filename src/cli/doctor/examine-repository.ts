@@ -134,14 +134,14 @@ export async function examineRepository(
 function checkBackups(cluster: Cluster): readonly Finding[] {
   const { warning } = findingsOf("settings");
   if (cluster.snapshots.artifact) {
-    const message = `Anyone with write access can delete all backups of ${cluster.name}: they are workflow artifacts`;
+    const message = `Anyone with write access can delete all backups of the cluster ${cluster.name}: they are workflow artifacts`;
     return [
       warning("backup_deletable", message, "Replace `snapshots.artifact` with `s3` or `directory` in the settings."),
     ];
   }
   if (hasBackups(cluster)) return [];
 
-  const message = `${cluster.name} has no backup: its etcd snapshots go away with the job`;
+  const message = `The cluster ${cluster.name} has no backup: its etcd snapshots go away with the job`;
   return [
     warning("backup_missing", message, "Run talos-chatops setup --backups with a bucket's URL, or with artifact."),
   ];
@@ -150,7 +150,7 @@ function checkBackups(cluster: Cluster): readonly Finding[] {
 function checkPublicSnapshots({ name, snapshots }: Cluster): readonly Finding[] {
   if (!snapshots.beforeControlPlanes || snapshots.recipients.length > 0) return [];
 
-  const message = `Control plane nodes of ${name} can't be rebooted or upgraded: their snapshot would be unencrypted in a public repository`;
+  const message = `Control plane nodes of the cluster ${name} can't be rebooted or upgraded: their snapshot would be unencrypted in a public repository`;
   const hint = "Run talos-chatops setup, or add age recipients to `snapshots.recipients` in the settings.";
   return [findingsOf("settings").warning("snapshot_unencrypted", message, hint)];
 }

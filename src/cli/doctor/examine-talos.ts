@@ -97,11 +97,12 @@ export interface ProbeResult {
 export function checkReachability({ name }: Cluster, answers: readonly ProbeResult[]): readonly Finding[] {
   const unreachable = answers.filter(({ problem }) => problem !== undefined);
   if (answers.length === 0) return [];
-  if (unreachable.length === 0) return [ok("nodes_reachable", `All ${answers.length} nodes of ${name} are reachable`)];
+  if (unreachable.length === 0)
+    return [ok("nodes_reachable", `All ${answers.length} nodes of the cluster ${name} are reachable`)];
 
   const list = unreachable.map(({ node, problem }) => `${node} (${problem})`).join(", ");
   const hint = "Run doctor on the runner: only its network access matters. To skip this check, use --offline.";
   if (unreachable.length === answers.length)
-    return [error("nodes_unreachable", `No node of ${name} is reachable from here: ${list}`, hint)];
-  return [warning("node_unreachable", `Some nodes of ${name} are unreachable from here: ${list}`, hint)];
+    return [error("nodes_unreachable", `No node of the cluster ${name} is reachable from here: ${list}`, hint)];
+  return [warning("node_unreachable", `Some nodes of the cluster ${name} are unreachable from here: ${list}`, hint)];
 }

@@ -3,6 +3,7 @@
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { namePattern } from "../../desired/cluster/settings-schema.ts";
 import type { RenderContext } from "../../desired/config/open-render-context.ts";
 import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
@@ -32,21 +33,27 @@ export interface Start extends ProposedSettings {
   readonly alternative?: ProposedSettings;
 }
 
+interface Surroundings {
+  /** It also has the files that Git doesn't track. A new file must not replace one of them. */
+  readonly workTree?: RepositoryFiles;
+  readonly repositoryName?: string;
+}
+
 /**
  * Proposes the settings that work now: with configs if a node's config can be built, else with versions only.
  *
  * @param readLive asks the cluster. It is called only if the settings will have no configs.
- * @param workTree also has the files that Git doesn't track. A new file must not replace one of them.
  */
 export async function proposeSettings(
   context: RenderContext,
   readLive: () => Promise<LiveCluster | undefined>,
-  workTree = context.files,
+  { workTree = context.files, repositoryName }: Surroundings = {},
 ): Promise<Start> {
   const paths = await context.files.list("", context);
   const texts = await readTexts(context, paths.filter(isCandidate));
   const drafts = await proposeDrafts(texts, context);
-  const withConfigs = drafts.length === 0 ? undefined : { text: formatSettings(drafts), newFiles: [] };
+  const withConfigs =
+    drafts.length === 0 ? undefined : { text: formatSettings(renameMain(drafts, [repositoryName])), newFiles: [] };
 
   const tried = await pMap(drafts, (draft) => tryDraft(draft, context));
   const hasConfigs = tried.some(({ isBuilt }) => isBuilt);
@@ -66,13 +73,31 @@ export async function proposeSettings(
     const { proposal, ...rest } = proposeVersions({ ...cluster, live, newFile, mentions });
     return { ...rest, proposal: withSafeguards(proposal, own) };
   });
+  // Without a draft, the nodes are those of the talosconfig, whose context is named after their cluster.
+  const otherNames = [drafts.length === 0 ? live?.context : undefined, repositoryName];
   const versionsOnly = {
-    text: formatSettings(proposals.map(({ proposal }) => proposal)),
+    text: formatSettings(
+      renameMain(
+        proposals.map(({ proposal }) => proposal),
+        otherNames,
+      ),
+    ),
     newFiles: proposals.flatMap(({ newFile }) => newFile ?? []),
   };
 
   if (hasConfigs && withConfigs) return { ...withConfigs, hasConfigs, alternative: versionsOnly };
   return { ...versionsOnly, hasConfigs, alternative: withConfigs };
+}
+
+/**
+ * Gives a cluster that has no name, or is called `main`, the first usable one of the other names.
+ *
+ * Messages name both the cluster and the branch, and "changes to main" could mean either.
+ */
+function renameMain(proposals: readonly Proposal[], others: readonly (string | undefined)[]): readonly Proposal[] {
+  const taken = proposals.map(({ name }) => name);
+  const name = others.find((other) => other !== undefined && namePattern.test(other) && !taken.includes(other));
+  return proposals.map((proposal) => (proposal.name === "main" && name ? { ...proposal, name } : proposal));
 }
 
 /** Returns a view of the files that also has the new ones. */

@@ -1,40 +1,20 @@
-/** Each choice comes from its flag, else from a question, else from what the repository already has. */
+/** The questions of `setup`. Each answer comes from its flag, else from a question, else from what the repository already has. */
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { defaultRunner } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { ask } from "../terminal/confirm.ts";
+import { ask, canAsk } from "../terminal/confirm.ts";
 import type { SetupState } from "./setup-state.ts";
 
-const modes = ["diff", "approval", "solo"] as const;
+/** Who approves a cluster's changes. Reviewers are logins and `organization/team`. */
+export type Approvers =
+  | { readonly kind: "none" }
+  | { readonly kind: "comment" }
+  | { readonly kind: "reviewers"; readonly names: readonly string[] };
 
-export type Mode = (typeof modes)[number];
-
-const modeMenu = `
-  diff      Show diffs only. Needs no secret and no self-hosted runner.
-  approval  With approval: a reviewer approves each change. Private repositories need the bot or GitHub Enterprise.
-  solo      I work alone: changes need no second person. Destructive commands run only from the CLI.
-`;
-
-/** Infers the repository's mode from its workflows and approval settings. */
-export function currentMode({ workflows }: SetupState, clusters: readonly Cluster[]): Mode {
-  if (workflows.every(({ isOffline }) => isOffline)) return "diff";
-  return clusters.every(({ approvals }) => approvals.change === "none") ? "solo" : "approval";
-}
-
-/** Chooses whether the repository only shows diffs, or changes clusters with or without approval. */
-export function chooseMode(call: CommandCall, current: Mode): Promise<Mode> {
-  const needsCommands = call.options.text("bot") === "new" || call.options.flag("compose");
-  const preset = needsCommands && current === "diff" ? "approval" : current;
-  const parse = (text: string) => modes.find((mode) => mode === text);
-  return choose(call, {
-    flag: "mode",
-    menu: modeMenu,
-    label: "Mode",
-    preset,
-    parse,
-    hint: "Use diff, approval or solo.",
-  });
+/** Tells whether a workflow reaches the nodes already. Otherwise there is no workflow, or only the one for diffs. */
+export function hasRunner({ workflows }: SetupState): boolean {
+  return workflows.some(({ isOffline }) => !isOffline);
 }
 
 /** Returns the last label of the first runner that the workflows reach the nodes from, or the default label. */
@@ -42,62 +22,103 @@ export function currentRunner({ workflows }: SetupState): string {
   return workflows.map(({ nodeRunner }) => nodeRunner).find(Boolean) ?? defaultRunner;
 }
 
-/** Chooses the runner's label, or the name of its scale set. */
-export function chooseRunner(call: CommandCall, preset: string): Promise<string> {
-  return choose(call, {
+/** Chooses the runner's label, or the name of its scale set. Returns undefined for diffs only. */
+export async function chooseRunner(call: CommandCall, state: SetupState, scaleSets: readonly string[]) {
+  const answer = await choose(call, {
     flag: "runner",
-    label: "Label of your runner, or name of your scale set",
-    preset,
+    question: "Which runner reaches your nodes?",
+    menu: [
+      ...scaleSets.map((name) => [name, "The scale set in this repository."] as const),
+      [defaultRunner, "A runner that you start yourself. Any other label works too."],
+      ["none", "No runner and no secret. Pull requests only get a diff."],
+    ],
+    label: "Runner",
+    preset: presetRunner(call, state, scaleSets),
     parse: (text) => /^\w[\w.-]*$/.exec(text)?.[0],
-    hint: "Use one label, such as talos.",
+    hint: "Use one label, such as talos, or none.",
+  });
+  return answer === "none" ? undefined : answer;
+}
+
+function presetRunner({ options }: CommandCall, state: SetupState, [scaleSet]: readonly string[]): string {
+  if (hasRunner(state)) return currentRunner(state);
+  if (options.flag("compose")) return defaultRunner;
+
+  // An update of a repository that only shows diffs must not put credentials there.
+  const needsRunner = ["reviewers", "onMerge", "backups", "bot"].some((name) => options.text(name) !== undefined);
+  return state.workflows.length > 0 && !needsRunner ? "none" : (scaleSet ?? defaultRunner);
+}
+
+/** Stands for you in a list of reviewers. */
+export const you = "me";
+
+/** Chooses who approves a cluster's changes. */
+export function chooseApprovers(call: CommandCall, cluster: string, preset: string): Promise<Approvers> {
+  return choose(call, {
+    flag: "reviewers",
+    question: `Who approves changes to the cluster ${cluster}?`,
+    menu: [
+      ["none", "Nobody: you work alone. Destructive commands run only from the CLI."],
+      [you, "You, with a click on GitHub after you have read the plan."],
+      ["ann,bob", "One of these people or teams. They also review changes to the cluster's files."],
+      ["comment", "A second person, by comment. It needs the bot, and works in private repositories."],
+    ],
+    label: "Reviewers",
+    preset,
+    parse: parseApprovers,
+    hint: "Use none, me, comment, or one to six logins or teams, such as ann,acme/platform.",
   });
 }
 
-const mergeMenu = `
-  plan  A merge changes nothing. You comment /talos sync.
-  ask   A merge plans a sync, and asks for approval.
-  sync  A merge approves the plan in its pull request.
-`;
+function parseApprovers(text: string): Approvers | undefined {
+  if (text === "none" || text === "comment") return { kind: text };
 
-/** Chooses what a merge does. */
-export function chooseOnMerge(call: CommandCall, preset: Cluster["onMerge"]): Promise<string> {
-  const parse = (text: string) => /^(plan|ask|sync)$/.exec(text)?.[0];
+  const names = [...new Set(text.match(/[^\s,@]+/g))];
+  const areValid = names.length > 0 && names.length <= 6 && names.every((name) => /^[\w-]+(\/[\w.-]+)?$/.test(name));
+  return areValid ? { kind: "reviewers", names } : undefined;
+}
+
+const mergeAnswers = { sync: "yes", ask: "ask", plan: "no" } as const;
+
+/** Chooses whether the nodes follow the default branch. It takes the answers of the menu, and the values of `onMerge`. */
+export function chooseOnMerge(call: CommandCall, branch: string, preset: Cluster["onMerge"]) {
   return choose(call, {
     flag: "on-merge",
-    menu: mergeMenu,
-    label: "On merge",
-    preset,
-    parse,
-    hint: "Use plan, ask or sync.",
+    question: `Should the nodes follow the branch ${branch}?`,
+    menu: [
+      ["yes", "A merge changes the nodes, and reboots them if it has to."],
+      ["ask", "A merge posts a plan, and waits for approval."],
+      ["no", "Only a command such as /talos sync changes the nodes."],
+    ],
+    label: "Follow",
+    preset: mergeAnswers[preset],
+    parse: (text) =>
+      (["sync", "ask", "plan"] as const).find((value) => [value, mergeAnswers[value]].some((word) => word === text)),
+    hint: "Use yes, ask or no.",
   });
 }
-
-const backupMenu = `
-  https://… Recommended: save etcd every night, encrypted, in the S3-compatible bucket at this URL.
-  artifact  Save it as a workflow artifact. Needs no bucket, but anyone with write access can delete all backups.
-  none      No backup: if you lose the control plane, there is nothing to restore.
-`;
 
 /** Chooses the backups for clusters without any: a bucket's URL, `artifact` or `none`. */
 export function chooseBackups(call: CommandCall, preset: "artifact" | "none"): Promise<string> {
-  const parse = (text: string) => /^(artifact|none|https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?)$/.exec(text)?.[0];
-  const hint = "Use a bucket's URL such as https://s3.example.com/backups, artifact or none.";
-  return choose(call, { flag: "backups", menu: backupMenu, label: "Backups", preset, parse, hint });
+  return choose(call, {
+    flag: "backups",
+    question: "Where should the nightly, encrypted backup of etcd go?",
+    menu: [
+      ["https://…", "Recommended: to the S3-compatible bucket at this URL."],
+      ["artifact", "To a workflow artifact. Anyone with write access can delete all backups."],
+      ["none", "Nowhere. If you lose the control plane, there is nothing to restore."],
+    ],
+    label: "Backups",
+    preset,
+    parse: (text) => /^(artifact|none|https?:\/\/[\w.:[\]-]+(\/[\w.-]+)?\/?)$/.exec(text)?.[0],
+    hint: "Use a bucket's URL such as https://s3.example.com/backups, artifact or none.",
+  });
 }
 
-const botMenu = `
-  The bot is optional. It adds labels as commands, and approval by comment. See docs/guides/bot.md.
-  new       Register a GitHub App for it in your browser.
-  123456    Use the App with this ID.
-  none      No bot.
-`;
-
-/** Chooses the bot's App ID, `new` for an App that `setup` registers, or undefined for no bot. */
-export async function chooseBot(call: CommandCall, preset: number | undefined): Promise<number | "new" | undefined> {
+/** Chooses the bot's App ID, `new` for an App that `setup` registers, or undefined for no bot. It asks no question. */
+export async function chooseBot(call: CommandCall, preset: number | "new" | undefined) {
   const answer = await choose(call, {
     flag: "bot",
-    menu: botMenu,
-    label: "Bot",
     preset: String(preset ?? "none"),
     parse: (text) => /^(new|none|[1-9]\d{0,14})$/.exec(text)?.[0],
     hint: "Use new, the ID of your App, or none.",
@@ -106,38 +127,24 @@ export async function chooseBot(call: CommandCall, preset: number | undefined): 
   return answer === "new" ? answer : Number(answer);
 }
 
-/** Chooses one to six logins or teams as the reviewers of an environment. */
-export function chooseReviewers(call: CommandCall, environment: string, preset: string): Promise<readonly string[]> {
-  return choose(call, {
-    flag: "reviewers",
-    label: `Reviewers of ${environment}`,
-    preset,
-    parse(text) {
-      const names = [...new Set(text.match(/[^\s,@]+/g))];
-      if (names.length === 0 || names.length > 6) return undefined;
-
-      const areValid = names.every((name) => /^[\w-]+(\/[\w.-]+)?$/.test(name));
-      return areValid ? names : undefined;
-    },
-    hint: "List one to six logins or teams, such as ann,acme/platform.",
-  });
-}
-
 interface Choice<Value> {
   readonly flag: string;
-  readonly menu?: string;
-  readonly label: string;
+  /** Without it, only the flag chooses. */
+  readonly question?: string;
+  readonly menu?: readonly (readonly [answer: string, meaning: string])[];
+  readonly label?: string;
   readonly preset: string;
   readonly hint: string;
   parse(text: string): Value | undefined;
 }
 
 /** Takes the flag's value, or asks until the answer is valid. Takes the preset with `--yes` or without a terminal. */
-async function choose<Value>(call: CommandCall, { flag, menu, label, preset, hint, parse }: Choice<Value>) {
+async function choose<Value>(call: CommandCall, choice: Choice<Value>): Promise<Value> {
+  const { flag, question, label, preset, hint, parse } = choice;
   const { options, output } = call;
   const given = options.text(flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()));
-  const asks = given === undefined && !options.flag("yes") && output.isLive && call.stdin.isTTY;
-  if (asks && menu) output.say(menu);
+  const asks = question !== undefined && given === undefined && !options.flag("yes") && canAsk(call);
+  if (asks) output.say(formatMenu(choice));
 
   for (;;) {
     let text = given ?? preset;
@@ -151,4 +158,9 @@ async function choose<Value>(call: CommandCall, { flag, menu, label, preset, hin
     if (!asks) throw new UserError(`Invalid --${flag} ${JSON.stringify(text)}`, { code: "input_invalid", hint });
     output.say(hint);
   }
+}
+
+function formatMenu({ question, menu = [] }: Choice<unknown>): string {
+  const width = Math.max(...menu.map(([answer]) => answer.length));
+  return ["", question, ...menu.map(([answer, meaning]) => `  ${answer.padEnd(width)}  ${meaning}`)].join("\n");
 }

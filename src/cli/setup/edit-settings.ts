@@ -1,20 +1,26 @@
-/** Asks for the features, and writes them into the settings. Comments and other keys stay. */
+/** Asks what you want, and writes it into the settings. Comments and other keys stay. */
 import { type Document, parseDocument } from "yaml";
-import { readEnvironment } from "../../adapters/github/environment.ts";
+import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { chooseBackups, chooseOnMerge, currentMode, type Mode } from "./choose.ts";
+import { type Approvers, chooseApprovers, chooseBackups, chooseOnMerge, hasRunner, you } from "./choose.ts";
+import { editPermissions } from "./edit-permissions.ts";
 import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
 
-interface EditedSettings {
+export interface EditedSettings {
   readonly text: string;
+  /** The chosen reviewers, by the name of the cluster. */
+  readonly reviewers: ReadonlyMap<string, readonly string[]>;
   /** Set if the settings name a new recipient. */
   readonly snapshotKey?: SnapshotKey;
   readonly bot?: BotPlan;
+  /** What is left to you. */
+  readonly steps: readonly SetupStep[];
 }
 
 interface Editing {
@@ -24,41 +30,65 @@ interface Editing {
   readonly document: Document;
 }
 
-/** Returns the settings for the mode. If nothing changes, the text keeps its formatting. */
+/** Returns the settings for your answers. If nothing changes, the text keeps its formatting. */
 export async function editSettings(
   call: CommandCall,
   state: SetupState,
   { text, clusters }: SetupLayout,
-  mode: Mode,
 ): Promise<EditedSettings> {
-  if (mode === "diff") return { text };
-
   const document = parseDocument(text);
   const format = () => document.toString({ lineWidth: 0, nullStr: "" });
   const before = format();
   const editing = { call, state, clusters, document };
 
+  const reviewers = new Map<string, readonly string[]>();
+  for (const cluster of clusters) {
+    const approvers = await chooseApprovers(call, cluster.name, await findApprovers(cluster, editing));
+    editApprovals(cluster, approvers, document);
+    if (approvers.kind === "reviewers") reviewers.set(cluster.name, approvers.names);
+  }
   await editOnMerge(editing);
+  const steps = await editPermissions(call, state, { clusters, document });
   const snapshotKey = await editSnapshots(editing);
   const bot = await editBot(editing);
-  for (const cluster of clusters) await editApprovals(cluster, mode, editing);
 
-  return { text: format() === before ? text : format(), snapshotKey, bot };
+  return { text: format() === before ? text : format(), reviewers, snapshotKey, bot, steps };
+}
+
+/** Returns who approves today, as an answer to the question. Until you have chosen, that is nobody. */
+async function findApprovers({ name, approvals, environment }: Cluster, { call, state, document }: Editing) {
+  if (approvals.change !== "environment") return approvals.change;
+
+  const found = state.remote && environment && (await readEnvironmentRules(state.remote.github, environment, call));
+  if (found && found.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
+
+  const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
+  return isChosen ? you : "none";
+}
+
+function editApprovals({ name, approvals, environment }: Cluster, { kind }: Approvers, document: Document): void {
+  const change = kind === "reviewers" ? "environment" : kind;
+  // `cli` is the owner's own choice only where there was an approval.
+  const isCliOnly = change === "none" || (approvals.destroy === "cli" && approvals.change !== "none");
+
+  if (change !== approvals.change)
+    setKey(document, [name, "approvals"], { change, destroy: isCliOnly ? "cli" : change });
+  if (change === "environment" && environment === undefined) setKey(document, [name, "environment"], `talos-${name}`);
 }
 
 /** Sets what a merge does. Clusters that differ keep their values, unless the flag is given. */
-async function editOnMerge({ call, clusters, document }: Editing): Promise<void> {
+async function editOnMerge({ call, state, clusters, document }: Editing): Promise<void> {
   const [current = "plan", other] = new Set(clusters.map(({ onMerge }) => onMerge));
   if (other !== undefined && call.options.text("onMerge") === undefined) return;
 
-  const chosen = await chooseOnMerge(call, current);
+  const chosen = await chooseOnMerge(call, state.defaultBranch, current);
   for (const { name, onMerge } of clusters) if (onMerge !== chosen) setKey(document, [name, "onMerge"], chosen);
 }
 
 /** Offers backups to clusters without any. Returns a key if snapshots need a recipient. */
 async function editSnapshots({ call, state, clusters, document }: Editing): Promise<SnapshotKey | undefined> {
   const lacking = clusters.filter((cluster) => !hasBackups(cluster));
-  const preset = currentMode(state, clusters) === "diff" ? "artifact" : "none";
+  const preset = hasRunner(state) ? "none" : "artifact";
   const place = lacking.length > 0 ? await chooseBackups(call, preset) : "none";
   const added = place === "none" ? [] : lacking;
   for (const { name, snapshots } of added) {
@@ -82,42 +112,15 @@ function bucketAt(url: string) {
   return { url, region: /\bs3\.([a-z0-9-]+)\.amazonaws\.com/.exec(url)?.[1] };
 }
 
-async function editBot({ call, state, document }: Editing): Promise<BotPlan> {
-  const bot = await planBot(call, state, Number(document.getIn(["bot", "appId"])) || undefined);
+/** Only the bot takes approvals by comment, so those get a new App if there is none. */
+async function editBot({ call, state, clusters, document }: Editing): Promise<BotPlan> {
+  const needsBot = clusters.some(({ name }) => document.getIn(["clusters", name, "approvals", "change"]) === "comment");
+  const current = Number(document.getIn(["bot", "appId"])) || undefined;
+  const bot = await planBot(call, state, current ?? (needsBot ? "new" : undefined));
 
   if (bot.appId === undefined) document.delete("bot");
   else document.setIn(["bot", "appId"], bot.appId);
   return bot;
-}
-
-async function editApprovals(cluster: Cluster, mode: Mode, editing: Editing): Promise<void> {
-  const { state, clusters, document } = editing;
-  const { name, approvals, environment } = cluster;
-  const isNewMode = mode !== currentMode(state, clusters);
-  if (mode === "solo" && isNewMode) setKey(document, [name, "approvals"], { change: "none", destroy: "cli" });
-  if (mode === "solo" || (approvals.change === "none" && !isNewMode)) return;
-
-  const method = await findApprovalMethod(cluster, editing);
-  const keepsCli = approvals.destroy === "cli" && approvals.change !== "none";
-  if (method !== approvals.change)
-    setKey(document, [name, "approvals"], { change: method, destroy: keepsCli ? "cli" : method });
-  if (method === "environment" && environment === undefined) setKey(document, [name, "environment"], `talos-${name}`);
-}
-
-/**
- * Chooses between approval in an environment and by comment.
- *
- * Most plans have no reviewers for private repositories. There the bot takes approvals, unless you name reviewers.
- */
-async function findApprovalMethod({ approvals, environment }: Cluster, { call, state: { remote }, document }: Editing) {
-  if (!document.has("bot") || call.options.text("reviewers") !== undefined) return "environment";
-  if (approvals.change === "comment") return "comment";
-  if (remote === undefined || remote.branch.isPublic) return "environment";
-  if (environment === undefined) return "comment";
-
-  const found = await readEnvironment(remote.github, environment, call);
-  const hasNoReviewers = found.kind === "missing" || (found.kind === "found" && found.reviewers === 0);
-  return hasNoReviewers ? "comment" : "environment";
 }
 
 function setKey(document: Document, path: readonly string[], value: unknown): void {

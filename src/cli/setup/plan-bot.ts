@@ -18,9 +18,13 @@ export interface BotPlan {
 /** Stands in the settings until GitHub has given the new App its ID. */
 const pendingAppId = 999_999_999;
 
-/** Asks for the bot, and plans what its App lacks. The answer `new` reuses an App that an earlier run registered. */
-export async function planBot(call: CommandCall, state: SetupState, current: number | undefined): Promise<BotPlan> {
-  const chosen = await chooseBot(call, current);
+/** Plans what the bot's App lacks. `--bot new` reuses an App that an earlier run registered. */
+export async function planBot(
+  call: CommandCall,
+  state: SetupState,
+  preset: number | "new" | undefined,
+): Promise<BotPlan> {
+  const chosen = await chooseBot(call, preset);
   const webhookUrl = readWebhookUrl(call);
   if (chosen !== "new" && !(await hasKey(call, state, chosen))) {
     if (webhookUrl === undefined) return { appId: chosen };

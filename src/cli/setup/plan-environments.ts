@@ -6,34 +6,48 @@ import { findTeam, findUserId } from "../../adapters/github/people.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { reviewedEnvironment } from "../doctor/check-settings.ts";
+import type { Review } from "../doctor/examine-owners.ts";
 import { secretsEnvironment } from "../doctor/read-workflow.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { chooseReviewers } from "./choose.ts";
+import { you } from "./choose.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 
-type Rules = Pick<EnvironmentRules, "reviewers" | "branches">;
+type Rules = Review & Pick<EnvironmentRules, "branches">;
+
+const unprotected: Rules = { reviewers: [], preventsSelfReview: false, branches: "all" };
 
 /** Lists the environments that jobs use. Those with reviewers come first, because GitHub may refuse them. */
 export function environmentsOf({ clusters }: Pick<Settings, "clusters">): readonly string[] {
   return [...new Set([...clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []), secretsEnvironment])];
 }
 
-/** Plans each environment and its branch rule. Also returns the reviewers that each environment will have. */
-export async function planEnvironments(call: CommandCall, state: SetupState, settings: Settings) {
+/**
+ * Plans each environment and its branch rule. Also returns the review that each environment will have.
+ *
+ * @param chosen the reviewers, by the name of the cluster
+ */
+export async function planEnvironments(
+  call: CommandCall,
+  state: SetupState,
+  settings: Settings,
+  chosen: ReadonlyMap<string, readonly string[]>,
+) {
   const steps: SetupStep[] = [];
-  const reviewers = new Map<string, readonly string[]>();
+  const reviews = new Map<string, Review>();
   for (const name of environmentsOf(settings)) {
     if (hasEnvironments(state)) {
-      const planned = await planEnvironment(call, state, name);
+      const cluster = settings.clusters.find((each) => reviewedEnvironment(each) === name);
+      const planned = await planEnvironment(call, state, name, cluster && chosen.get(cluster.name));
       steps.push(...planned.steps);
-      reviewers.set(name, planned.reviewers);
+      reviews.set(name, planned.review);
     } else if (name !== secretsEnvironment) throw reviewersUnavailable(name);
   }
-  return { steps, reviewers };
+  return { steps, reviews };
 }
 
-async function planEnvironment(call: CommandCall, { remote, defaultBranch }: SetupState, name: string) {
+async function planEnvironment(call: CommandCall, state: SetupState, name: string, chosen?: readonly string[]) {
+  const { remote, defaultBranch } = state;
   const isReviewed = name !== secretsEnvironment;
   const manual = "Open Settings, Environments.";
   const create = {
@@ -43,25 +57,45 @@ async function planEnvironment(call: CommandCall, { remote, defaultBranch }: Set
   const limit = { title: `Limit ${name} to the branch ${defaultBranch}`, manual };
 
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
-  if (remote === undefined || found?.kind === "forbidden") return { steps: [create, limit], reviewers: [] };
+  if (remote === undefined || found?.kind === "forbidden") {
+    return { steps: [create, limit], review: reviewBy(chosen ?? [you], remote?.login) };
+  }
 
-  const { reviewers, branches }: Rules = found?.kind === "found" ? found.value : { reviewers: [], branches: "all" };
-  refuseOtherBranches(name, { reviewers, branches }, defaultBranch);
-  if (reviewers.length > 0 && call.options.text("reviewers"))
-    call.output.say(`note: ${name} keeps its reviewers: ${reviewers.join(", ")}`);
+  const rules: Rules = found?.kind === "found" ? found.value : unprotected;
+  refuseOtherBranches(name, rules, defaultBranch);
 
-  const isOpen = typeof branches === "string";
+  const review = isReviewed ? chooseReview(rules, chosen, remote.login) : rules;
+  const isOpen = typeof rules.branches === "string";
   const creates = found?.kind === "missing" ? [`environment ${name}` as const] : [];
   const steps: SetupStep[] = [];
-  const chosen = isReviewed && reviewers.length === 0 ? await chooseReviewers(call, name, remote.login) : undefined;
-  if (chosen) steps.push({ ...create, creates, ...(await planReviewers(call, remote, name, chosen)) });
-  else if (isOpen) {
+  if (review !== rules) {
+    const title = found?.kind === "missing" ? create.title : `Set the reviewers of the environment ${name}`;
+    steps.push({ title, manual, creates, ...(await planReviewers(call, remote, name, review)) });
+  } else if (isOpen) {
     const protection = { name, reviewers: [], preventsSelfReview: false };
     steps.push({ ...create, creates, apply: () => protectEnvironment(remote.github, protection, call) });
   }
-  if (isOpen || branches.length === 0)
+  if (isOpen || rules.branches.length === 0)
     steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
-  return { steps, reviewers: chosen ?? reviewers };
+  return { steps, review };
+}
+
+/** Returns `current` itself if it has the chosen reviewers, or if it has some and none were chosen. */
+function chooseReview(current: Review, chosen: readonly string[] | undefined, login: string): Review {
+  const desired = reviewBy(chosen ?? [you], login);
+  const keyOf = ({ reviewers }: Review) =>
+    reviewers
+      .map((name) => name.toLowerCase())
+      .sort()
+      .join();
+  const stays = chosen === undefined ? current.reviewers.length > 0 : keyOf(current) === keyOf(desired);
+  return stays ? current : desired;
+}
+
+/** You can approve your own commands only if you are the only reviewer. */
+function reviewBy(names: readonly string[], login = you): Review {
+  const reviewers = [...new Set(names.map((name) => (name === you ? login : name)))];
+  return { reviewers, preventsSelfReview: reviewers.join().toLowerCase() !== login.toLowerCase() };
 }
 
 /**
@@ -80,9 +114,9 @@ function refuseOtherBranches(name: string, { reviewers, branches }: Rules, defau
   });
 }
 
-async function planReviewers(call: CommandCall, remote: RemoteState, name: string, names: readonly string[]) {
+async function planReviewers(call: CommandCall, remote: RemoteState, name: string, review: Review) {
+  const { reviewers: names, preventsSelfReview } = review;
   const reviewers = await Promise.all(names.map((reviewer) => findReviewer(call, remote, reviewer)));
-  const preventsSelfReview = names.join().toLowerCase() !== remote.login.toLowerCase();
   const rule = preventsSelfReview ? "Nobody can approve their own command." : "You approve your own changes.";
 
   const apply = async () => {
@@ -117,7 +151,7 @@ async function findReviewer(call: CommandCall, { github }: RemoteState, name: st
 function reviewersUnavailable(name: string): UserError {
   return new UserError(`Cannot set the reviewers of ${name}: a private repository needs GitHub Enterprise for them`, {
     code: "approval_unavailable",
-    hint: "Use --mode solo. Or approve by comment: pass --bot new (docs/guides/bot.md), and no --reviewers.",
+    hint: "If you work alone, use --reviewers none. For a second person, use --reviewers comment (docs/guides/bot.md).",
   });
 }
 

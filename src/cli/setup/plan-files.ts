@@ -50,7 +50,7 @@ export async function planFiles(
     return [
       { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
       {
-        title: `Merge the files into ${defaultBranch}`,
+        title: `Merge the files into the branch ${defaultBranch}`,
         manual: "Commit .github on a new branch, and open a pull request.",
       },
     ];

@@ -1,9 +1,9 @@
 /** The ruleset and the code owners. Together they require a review of the cluster's files, and of nothing else. */
 import { protectDefaultBranch, rulesetName } from "../../adapters/github/branch-rules.ts";
 import { covers, ownersOf } from "../doctor/code-owners.ts";
-import { describeStops, pushersAreAdmins } from "../doctor/examine-credentials.ts";
+import { describeStops } from "../doctor/examine-credentials.ts";
 import {
-  needsApproval,
+  needsSecondPerson,
   type Ownership,
   type OwnersSubject,
   ownsEverything,
@@ -16,7 +16,7 @@ import type { SetupStep } from "./setup-step.ts";
 
 export interface ProtectionPlan {
   readonly steps: readonly SetupStep[];
-  readonly files: readonly (readonly [path: string, text: string])[];
+  readonly files: readonly (readonly [path: string, text: string | undefined])[];
 }
 
 const heading = "# talos-chatops runs or applies these files. Keep these lines last, because the last match wins.";
@@ -24,7 +24,7 @@ const heading = "# talos-chatops runs or applies these files. Keep these lines l
 const addedMark = " # added by talos-chatops";
 const disabledMark = "# turned off by talos-chatops: ";
 
-/** Plans the protection of the default branch. Without approvals, it does so only if you ask, or have such a rule. */
+/** Plans the protection of the default branch. Only a second person needs it: a lone owner has nobody to ask. */
 export async function planProtection(
   call: CommandCall,
   state: SetupState,
@@ -32,13 +32,9 @@ export async function planProtection(
 ): Promise<ProtectionPlan> {
   const { remote, defaultBranch, files } = state;
   const isProtected = remote?.rules.kind === "reviewed";
-  if (!hasEnvironments(state)) return { steps: [], files: [] };
-  if (!isProtected && !needsApproval(subject.settings) && !call.options.flag("protectBranch")) {
-    call.output.say(`note: ${pushersAreAdmins(defaultBranch).message}. To require reviews, use --protect-branch.`);
-    return { steps: [], files: [] };
-  }
+  if (!hasEnvironments(state) || !needsSecondPerson(subject.settings, subject.reviews)) return { steps: [], files: [] };
 
-  const title = `Require a code owner's review for changes to the workflows and the cluster's files on ${defaultBranch}`;
+  const title = `Require a code owner's review on the branch ${defaultBranch}`;
   const manual = "See docs/guides/action.md#3-protect-the-default-branch.";
   if (remote === undefined) return { steps: [{ title, manual }], files: [] };
 
@@ -48,8 +44,8 @@ export async function planProtection(
 
   const details = [
     `${describeStops(defaultBranch, { reviewsAll: found.needed.includes("/") || ownsEverything(ownership) })}.`,
-    'Admins can still push. To merge without a review, they tick "Merge without waiting for requirements to be met (bypass rules)".',
-    `New code owners count only after you merge ${found.path}, so merge it soon.`,
+    `Renovate can't merge changes to these by itself: ${found.needed.join(", ")}`,
+    `Admins can bypass the rule. New code owners count only after you merge ${found.path}.`,
   ];
   if (ownership.text !== found.text)
     details.push(`The line for all files in ${found.path} becomes a comment, because it would stop all automerge.`);

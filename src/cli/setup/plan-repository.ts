@@ -5,6 +5,7 @@ import { createLabel, findLabel, requireForkApproval } from "../../adapters/gith
 import type { Settings } from "../../desired/cluster/cluster.ts";
 import { issueLabel } from "../../shared/issue-label.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
+import type { Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { planEnvironments } from "./plan-environments.ts";
 import { type ProtectionPlan, planProtection } from "./plan-protection.ts";
@@ -13,18 +14,29 @@ import type { SetupStep } from "./setup-step.ts";
 
 type Steps = Promise<readonly SetupStep[]>;
 
-/** Plans fork approval, environments, the ruleset with its code owners, labels and the runner. */
+export interface DesiredRepository {
+  readonly settings: Settings;
+  /** By the name of the cluster. */
+  readonly reviewers: ReadonlyMap<string, readonly string[]>;
+  /** The label of a runner that you start yourself. */
+  readonly ownRunner: string | undefined;
+}
+
+export interface RepositoryPlan extends ProtectionPlan {
+  readonly reviews: Reviews;
+}
+
+/** Plans fork approval, environments, labels and the runner, and for a second person the ruleset with its code owners. */
 export async function planRepository(
   call: CommandCall,
   state: SetupState,
-  settings: Settings,
-  runner: string,
-): Promise<ProtectionPlan> {
+  { settings, reviewers, ownRunner }: DesiredRepository,
+): Promise<RepositoryPlan> {
   const forks = await planForks(call, state);
-  const { steps, reviewers } = await planEnvironments(call, state, settings);
-  const protection = await planProtection(call, state, { settings, reviewers });
-  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, runner))];
-  return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files };
+  const { steps, reviews } = await planEnvironments(call, state, settings, reviewers);
+  const protection = await planProtection(call, state, { settings, reviews });
+  const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, ownRunner))];
+  return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files, reviews };
 }
 
 async function planForks(call: CommandCall, { remote }: SetupState): Steps {
@@ -34,9 +46,7 @@ async function planForks(call: CommandCall, { remote }: SetupState): Steps {
 
   const step = {
     title: 'Turn on "Require approval for all external contributors"',
-    details: [
-      "In a public repository, a fork can add a workflow that uses your runner. Read it before you approve it.",
-    ],
+    details: ["A fork can add a workflow that uses your runner, so read it before you approve it."],
     manual: "Open Settings, Actions, General.",
   };
   if (remote === undefined || policy?.kind !== "found") return [step];
@@ -63,8 +73,8 @@ async function planLabels(call: CommandCall, { remote }: SetupState, { bot }: Se
     }));
 }
 
-async function planRunner(call: CommandCall, { remote }: SetupState, label: string): Steps {
-  if (call.options.flag("compose")) return [];
+async function planRunner(call: CommandCall, { remote }: SetupState, label: string | undefined): Steps {
+  if (label === undefined || call.options.flag("compose")) return [];
 
   const found = remote && (await listRunners(remote.github, call));
   if (found?.kind === "found" && found.value.runners.some((runner) => hasLabel(runner, label))) return [];

@@ -219,7 +219,9 @@ async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster
   const answers = await withTalos((talos) => probeNodes(talos, nodes, call));
   const node = nodes.find((_, index) => answers[index]?.problem === undefined);
   if (node === undefined)
-    throw new UserError(`No control plane node of ${cluster.name} is reachable from here`, { code: "unreachable" });
+    throw new UserError(`No control plane node of the cluster ${cluster.name} is reachable from here`, {
+      code: "unreachable",
+    });
 
   return async () => {
     const { text } = await withTalos((talos) => talos.issueTalosconfig(node, workflowAccess, call));

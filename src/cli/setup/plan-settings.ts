@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { readRepositoryName } from "../../adapters/workspace/git.ts";
 import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
@@ -21,7 +22,7 @@ export interface SetupLayout extends ProposedSettings {
   readonly usesSops: boolean;
 }
 
-/** Uses the settings on GitHub, else the local ones, else new ones. Shows whether each node renders. */
+/** Uses the settings on GitHub, else the local ones, else new ones. Shows the nodes only if one has a problem. */
 export async function findSetupLayout(call: CommandCall, { files, local }: SetupState): Promise<SetupLayout> {
   const { output } = call;
   const localText = await local.files.read(defaultSettingsPath, call);
@@ -40,8 +41,10 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   const used = new Map<string, string | undefined>();
   for (const cluster of clusters) {
     const finding = await checkCluster(call, cluster, { ...local, files: recordReads(planned, used) });
+    if (describeFinding(finding).nodes.every(({ ok }) => ok)) continue;
+
     output.say(formatFinding(finding, output.color.stderr).trimEnd());
-    if (existing === undefined && !describeFinding(finding).nodes.every(({ ok }) => ok)) throw incomplete();
+    if (existing === undefined) throw incomplete();
   }
 
   // topf also reads patch folders that don't exist yet.
@@ -58,7 +61,10 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
 
 async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {
   const context = await openRenderContext(await onlyTracked(local.root, local.files), { signal: call.signal });
-  const { text, newFiles } = await proposeSettings(context, () => readLiveCluster(call, local), local.files);
+  const { text, newFiles } = await proposeSettings(context, () => readLiveCluster(call, local), {
+    workTree: local.files,
+    repositoryName: await readRepositoryName(local.root),
+  });
   return { text, newFiles };
 }
 

@@ -22,24 +22,36 @@ export function writeReceipt(call: CommandCall, { github }: RemoteState, lines: 
   return writeVariable(github, { name: receiptVariable, value: lines.join("\n") }, call);
 }
 
-/** Plans to note what the steps create. This step must run before them, so that an interruption loses no line. */
-export async function planReceipt(
+/**
+ * Puts the receipt's steps around the others: it notes what they create, and forgets what they remove.
+ *
+ * The one comes first and the other last, so that an interruption loses no line.
+ * @param known undefined if the token can't read the receipt
+ */
+export function withReceipt(
   call: CommandCall,
   { remote }: SetupState,
   steps: readonly SetupStep[],
-): Promise<readonly SetupStep[]> {
+  { known, removed }: { readonly known: readonly string[] | undefined; readonly removed: readonly string[] },
+): readonly SetupStep[] {
   const created = steps.flatMap(({ creates = [], apply }) => (apply ? creates : []));
-  if (remote === undefined || created.length === 0) return [];
-
-  const known = await readReceipt(call, remote);
+  if (remote === undefined) return steps;
   if (known === undefined) {
-    call.output.say("note: The token can't read variables, so uninstall won't know what setup creates now.");
-    return [];
+    const note = "note: The token can't read variables, so uninstall won't know what setup creates now.";
+    if (created.length > 0) call.output.say(note);
+    return steps;
   }
 
-  const added = created.filter((line) => !known.includes(line));
-  if (added.length === 0) return [];
-
-  const title = `List what setup creates in the variable ${receiptVariable}, for uninstall`;
-  return [{ title, manual: "You can leave this out.", apply: () => writeReceipt(call, remote, [...known, ...added]) }];
+  const write = (title: string, lines: readonly string[]): SetupStep => ({
+    title,
+    manual: "You can leave this out.",
+    apply: () => writeReceipt(call, remote, lines),
+  });
+  const all = [...known, ...created.filter((line) => !known.includes(line))];
+  const note = write(`List what setup creates in the variable ${receiptVariable}, for uninstall`, all);
+  const forget = write(
+    `Update the variable ${receiptVariable}`,
+    all.filter((line) => !removed.includes(line)),
+  );
+  return [...(all.length > known.length ? [note] : []), ...steps, ...(removed.length > 0 ? [forget] : [])];
 }

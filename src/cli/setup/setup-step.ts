@@ -6,8 +6,7 @@ export interface SetupStep {
   readonly title: string;
   /** What you should know before you confirm. */
   readonly details?: readonly string[];
-  /** The files that it writes, shown in full before you confirm. */
-  readonly files?: readonly { readonly path: string; readonly text: string | undefined }[];
+  readonly files?: readonly FileChange[];
   /** How to do it by hand. */
   readonly manual: string;
   /** For you to copy. It is never wrapped. */
@@ -16,4 +15,12 @@ export interface SetupStep {
   readonly creates?: readonly Creation[];
   /** Undefined if only you can do it. */
   readonly apply?: () => Promise<unknown>;
+}
+
+export interface FileChange {
+  readonly path: string;
+  /** Undefined for a new file. */
+  readonly old: string | undefined;
+  /** Undefined for a file that is deleted. */
+  readonly text: string | undefined;
 }

@@ -8,6 +8,8 @@ export interface Question {
   readonly name?: string;
   /** How to answer without a terminal. Default: with `--yes`. */
   readonly hint?: string;
+  /** Prints the changes to the files. With it, the question also takes the answer "diff", and then asks again. */
+  readonly showDiff?: () => void;
 }
 
 /**
@@ -15,17 +17,28 @@ export interface Question {
  *
  * @throws UserError `confirmation_missing` for any other answer, or without a terminal
  */
-export async function confirm(call: CommandCall, { name, hint }: Question): Promise<void> {
-  if (!call.stdin.isTTY || !call.output.isLive) {
+export async function confirm(call: CommandCall, { name, hint, showDiff }: Question): Promise<void> {
+  if (!canAsk(call)) {
     throw new UserError("Nothing was changed: there is no terminal to confirm on", {
       code: "confirmation_missing",
       hint: hint ?? (name === undefined ? "Add --yes." : `Add --yes --confirm ${name}.`),
     });
   }
 
-  const answer = await ask(call, `Type ${name ?? "yes"} to continue: `);
+  const question = `Type ${name ?? "yes"} to continue${showDiff ? ", or diff to see the files" : ""}: `;
+  let answer = await ask(call, question);
+  while (showDiff && answer.trim() === "diff") {
+    showDiff();
+    answer = await ask(call, question);
+  }
+
   const isYes = name === undefined ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === name;
   if (!isYes) throw notConfirmed();
+}
+
+/** Tells whether there is a terminal on which a person can answer. */
+export function canAsk({ stdin, output }: CommandCall): boolean {
+  return stdin.isTTY && output.isLive;
 }
 
 function notConfirmed(): UserError {

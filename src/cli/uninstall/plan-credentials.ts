@@ -14,7 +14,7 @@ import type { RemoteState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { isMaintained, isOnlyOurs, usesAction } from "./plan-workflows.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
-import { type UninstallState, validSettings } from "./uninstall-state.ts";
+import { type RemovalState, validSettings } from "./uninstall-state.ts";
 
 export interface CredentialsRemoval extends Removal {
   /** GitHub has an admin's talosconfig, whether it stays or not. */
@@ -41,7 +41,7 @@ const snapshotKey = "TALOS_SNAPSHOT_KEY";
 /** Plans the secrets of the repository, and the environments with theirs. */
 export async function planCredentials(
   call: CommandCall,
-  state: UninstallState,
+  state: RemovalState,
   remote: RemoteState,
 ): Promise<CredentialsRemoval> {
   const { receipt, activeWorkflows } = state;
@@ -65,7 +65,7 @@ export async function planCredentials(
 }
 
 /** Reads the environments that the settings or the receipt name. */
-async function readEnvironments(call: CommandCall, state: UninstallState, { github }: RemoteState) {
+async function readEnvironments(call: CommandCall, state: RemovalState, { github }: RemoteState) {
   const noted = state.receipt.flatMap((line) => /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1] ?? []);
   const environments: Environment[] = [];
   for (const name of new Set([...environmentsOf(validSettings(state) ?? { clusters: [] }), ...noted])) {

@@ -10,7 +10,7 @@ import type { CommandCall } from "../terminal/command.ts";
 import { planCredentials } from "./plan-credentials.ts";
 import { planFileRemoval } from "./plan-file-removal.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
-import { type UninstallState, validSettings } from "./uninstall-state.ts";
+import { type RemovalState, type UninstallState, validSettings } from "./uninstall-state.ts";
 
 /** Plans the repository's side. Without a token, it plans only the files in the working tree. */
 export async function planGitHub(call: CommandCall, state: UninstallState): Promise<Removal> {
@@ -44,9 +44,10 @@ const certificate = {
     "If setup issued it, it expires after one year. If anyone may have a copy, replace the CA with talosctl rotate-ca.",
 };
 
-async function planRuleset(
+/** Plans to delete the ruleset of `setup`, unless the owner has changed it, or it protects a secret that stays. */
+export async function planRuleset(
   call: CommandCall,
-  { receipt }: UninstallState,
+  { receipt }: RemovalState,
   { github }: RemoteState,
   environmentInUse: string | undefined,
 ): Promise<Removal> {
@@ -74,7 +75,8 @@ async function planIssues(call: CommandCall, { github, login }: RemoteState): Pr
   return { steps };
 }
 
-async function planLabels(call: CommandCall, state: UninstallState, { github }: RemoteState): Promise<Removal> {
+/** Plans to delete the labels that the receipt lists. */
+export async function planLabels(call: CommandCall, state: RemovalState, { github }: RemoteState): Promise<Removal> {
   const created = state.receipt.flatMap((line) => /^label (.+)$/.exec(line)?.[1] ?? []);
   const parts: Removal[] = [];
   for (const name of new Set([...created, ...labelsOf(validSettings(state)?.bot)])) {

@@ -68,7 +68,7 @@ function planBackups(cluster: Cluster): Removal {
   return {
     kept: [
       {
-        title: `The etcd backups of ${cluster.name} in ${places}`,
+        title: `The etcd backups of the cluster ${cluster.name} in ${places}`,
         details,
         manual: "talos-chatops takes no new backups.",
       },

@@ -41,8 +41,11 @@ export async function readUninstallState(call: CommandCall): Promise<UninstallSt
   return { ...state, activeWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
 }
 
+/** What the removal of things on GitHub needs to know. It removes only what the receipt lists. */
+export type RemovalState = Pick<UninstallState, "receipt" | "activeWorkflows" | "settings">;
+
 /** Returns the settings if they are valid. */
-export function validSettings({ settings }: UninstallState): Settings | undefined {
+export function validSettings({ settings }: RemovalState): Settings | undefined {
   return settings instanceof UserError ? undefined : settings;
 }
 

@@ -41,7 +41,7 @@ describe("talos-chatops setup --bot new", () => {
   test("creates nothing in a dry run, or without a confirmation", async () => {
     const { setup, apps, path, writes } = await start();
     expect(await setup("--bot new --dry-run")).toContain("Register the bot's GitHub App");
-    await expect(setup("--mode solo", {}, ["", "", "", "new", "no"])).rejects.toMatchObject({
+    await expect(setup("--reviewers none", {}, ["", "", "", "new", "no"])).rejects.toMatchObject({
       code: "confirmation_missing",
     });
     expect([apps(), writes(), existsSync(path)]).toEqual([[], [], false]);
@@ -90,7 +90,7 @@ describe("talos-chatops setup --bot new", () => {
   test.each([
     { line: "--bot new --bot-url http://bot.example.com" },
     { line: "--bot new --bot-url https://me@bot.example.com/" },
-    { line: "--mode solo --bot 7 --bot-url https://bot.example.com" },
+    { line: "--reviewers none --bot 7 --bot-url https://bot.example.com" },
     { line: "--bot new", variables: { GITHUB_TOKEN: "" } },
   ])("changes nothing: $line $variables", async ({ line, variables }) => {
     const { setup, writes } = await start();

@@ -12,7 +12,7 @@ export const files = Object.fromEntries(
 );
 
 /** alice is an admin. bob and carol can write, and dave can read. */
-export async function setUp(more: Record<string, string> = {}, flags = "--mode approval --reviewers bob") {
+export async function setUp(more: Record<string, string> = {}, flags = "--reviewers bob") {
   const github = await startTestGitHub();
   const { world } = github;
   const repository = world.addRepository("acme/lab", { files: { ...files, ...more } });

@@ -6,9 +6,9 @@ describe("the code owners", () => {
   const comments = "    approvals: { change: comment, destroy: cli }\n    permissions: [{ users: [carol] }]\n";
 
   test.each([
-    { flags: "--mode approval --reviewers bob,dave", more: "", names: "@bob @alice" },
-    { flags: "--mode approval --bot 7", more: comments, names: "@carol @alice" },
-    { flags: "--mode solo --protect-branch", more: "", names: "@alice" },
+    { flags: "--reviewers bob,dave", more: "", names: "@bob @alice" },
+    { flags: "--reviewers me --bot 7", more: comments, names: "@carol @alice" },
+    { flags: "--reviewers none --protect-branch", more: "", names: "@alice" },
   ])("are $names after setup $flags", async ({ flags, more, names }) => {
     const { text } = await setUp({ [settings]: files[settings] + more }, flags);
     expect(text).toContain(`\n/talos/ ${names} # added by talos-chatops\n`);
@@ -46,7 +46,7 @@ describe("the code owners", () => {
 });
 
 test("setup keeps an owner of all files if a rule of yours may depend on that line", async () => {
-  const { repository, setup, merge } = await setUp({ [owners]: "* @bob @alice\n" }, "--mode solo");
+  const { repository, setup, merge } = await setUp({ [owners]: "* @bob @alice\n" }, "--reviewers none");
   const parameters = {
     required_approving_review_count: 0,
     require_code_owner_review: true,
@@ -62,7 +62,7 @@ test("setup keeps an owner of all files if a rule of yours may depend on that li
     bypass_actors: [{ actor_type: "RepositoryRole", actor_id: 5 }],
   });
 
-  expect(await setup("--mode approval --reviewers bob --yes")).toMatch(/setup will:.*every\s+pull\s+request.*done:/s);
+  expect(await setup("--reviewers bob --yes")).toMatch(/setup will:.*every\s+pull\s+request.*done:/s);
   expect(merge()[owners]).toBe("* @bob @alice\n");
 });
 
@@ -91,6 +91,6 @@ test.each<{ more: Record<string, string>; access?: string }>([
   { more: { [runnerRelease]: plain, "rbac/all.yaml": binding.replaceAll("home-ops-runner", "flux") } },
   { more: { [runnerRelease]: plain, [runnerRoles]: binding.replace("cluster-admin", "view") } },
 ])("doctor finds a runner's access to the cluster: $access", async ({ more, access }) => {
-  const { doctor } = await setUp(more, "--mode solo");
+  const { doctor } = await setUp(more, "--reviewers none");
   expect(/The runner in \S+ has (.*?)\. A workflow/.exec(await doctor())?.[1]).toBe(access);
 });

@@ -42,12 +42,12 @@ describe("talos-chatops setup", () => {
   });
 
   test.each([
-    { line: "--mode solo", code: "confirmation_missing" },
-    { line: "--mode solo", answers: ["", "", "", "", "no"], code: "confirmation_missing" },
+    { line: "--reviewers none", code: "confirmation_missing" },
+    { line: "--reviewers none", answers: ["", "", "", "", "no"], code: "confirmation_missing" },
     { line: "", answers: [], code: "confirmation_missing" },
     { line: "--yes --mode all", code: "input_invalid" },
-    { line: "--yes --mode solo --runner a,b", code: "input_invalid" },
-    { line: "--yes --mode approval --reviewers nobody", code: "input_invalid" },
+    { line: "--yes --reviewers none --runner a,b", code: "input_invalid" },
+    { line: "--yes --reviewers nobody", code: "input_invalid" },
     { line: "--yes --action tools/talos-chatops@unpushed", code: "input_invalid" },
     { line: "--yes --action OWNER/talos-chatops@main", code: "input_invalid" },
     { line: "--yes", more: { [diff]: "jobs: { other: {} }" }, code: "input_invalid" },
@@ -68,16 +68,16 @@ describe("talos-chatops setup", () => {
 
   test("warns of another controller that upgrades nodes, unless it sets up only diffs", async () => {
     const { setup } = await start({ "apps/plan.yaml": "apiVersion: upgrade.cattle.io/v1\nkind: Plan\n" });
-    expect(await setup("--mode solo --yes --dry-run")).toContain("system-upgrade-controller also upgrades nodes");
-    expect(await setup("--mode diff --yes --dry-run")).not.toContain("also upgrades nodes");
+    expect(await setup("--reviewers none --yes --dry-run")).toContain("system-upgrade-controller also upgrades nodes");
+    expect(await setup("--runner none --yes --dry-run")).not.toContain("also upgrades nodes");
   });
 
   test("changes only what is out of date", async () => {
     const { setup, merge, writes, world, action, repository } = await start();
-    await setup("--mode solo --yes --dry-run");
+    await setup("--reviewers none --yes --dry-run");
     expect(writes()).toEqual([]);
     await setup("--yes");
-    await setup("--mode approval --runner nas --yes");
+    await setup("--reviewers me --runner nas --yes");
     expect(repository.issues.size).toBe(1);
     const { length } = writes();
     await setup("");
@@ -99,14 +99,14 @@ describe("talos-chatops setup", () => {
     const { setup, merge, repository } = await start({
       [copied]: readFileSync("examples/workflows/diff-only.yaml", "utf8"),
     });
-    await setup("--mode solo --yes");
+    await setup("--reviewers none --yes");
     expect(workflowsIn(merge())).toEqual([copied, chatops, schedule]);
     expect(merge()[copied]).not.toContain('"**"');
     expect(merge()[settings]).toMatch(/^# yaml-language-server.*approvals: \{ change: none, destroy: cli \}/s);
     expect([...repository.environments.keys()]).toEqual(["talos-chatops"]);
-    await setup("--mode approval --yes");
+    await setup("--reviewers me --yes");
     expect(merge()[settings]).toContain("approvals: { change: environment, destroy: environment }");
-    await setup("--mode diff --yes");
+    await setup("--runner none --yes");
     expect(workflowsIn(merge())).toEqual([copied]);
   });
 
@@ -127,7 +127,7 @@ describe("talos-chatops setup", () => {
     "writes three workflows with only the jobs, schedules and secrets in use: $line",
     async ({ line, more, crons }) => {
       const { setup, merge } = await start({ [settings]: files[settings] + more });
-      await setup(`--mode approval --yes ${line}`);
+      await setup(`--reviewers me --yes ${line}`);
 
       const texts = merge();
       const { on, jobs } = parse(texts[schedule] ?? "");
@@ -146,13 +146,13 @@ describe("talos-chatops setup", () => {
 
   test("warns that writers can delete the default backups", async () => {
     const { setup } = await start();
-    expect(await setup("--mode solo --yes")).toContain("(backup_deletable)");
+    expect(await setup("--reviewers none --yes")).toContain("(backup_deletable)");
   });
 
   test("sets up backups in a bucket", async () => {
     const { setup, merge } = await start();
     const url = "https://lab.s3.eu-west-1.amazonaws.com";
-    const text = await setup(`--mode solo --backups ${url} --yes`);
+    const text = await setup(`--reviewers none --backups ${url} --yes`);
 
     expect(text).toContain("S3_SECRET_ACCESS_KEY");
     expect(text).not.toContain("(backup_");
@@ -162,7 +162,7 @@ describe("talos-chatops setup", () => {
 
   test("creates a snapshot key for a public repository even without backups, and shows it to nobody", async () => {
     const { setup, merge, server } = await start();
-    const text = await setup("--mode solo --backups none --yes");
+    const text = await setup("--reviewers none --backups none --yes");
 
     const [, path = ""] = /done: Save a new key .* in (.*)/.exec(text) ?? [];
     const identity = readFileSync(path, "utf8").trim();
@@ -174,7 +174,7 @@ describe("talos-chatops setup", () => {
 
   test("updates the schedule when doctor finds new maintenance windows", async () => {
     const { setup, doctor, merge, world, repository } = await start();
-    await setup("--mode solo --yes");
+    await setup("--reviewers none --yes");
     const windows = '    windows: [{ from: "02:00", to: "05:00", timezone: UTC }]\n';
     world.push(repository, "main", { [settings]: merge()[settings] + windows });
 
@@ -186,7 +186,7 @@ describe("talos-chatops setup", () => {
     const own = "name: Mine\non: pull_request\njobs:\n  a:\n    runs-on: ubuntu-latest\n    steps:\n      - uses: ";
     const { setup, merge, action } = await start({ [diff]: `${own}tools/talos-chatops@v0 # old\n` });
 
-    expect(await setup("--mode solo --yes")).toContain("setup updates only the pins in");
+    expect(await setup("--reviewers none --yes")).toContain("setup updates only the pins in");
     expect(merge()[diff]).toBe(`${own}tools/talos-chatops@${action.branches.get("main")} # main\n`);
     expect(parse(merge()[chatops] ?? "").on.workflow_run.workflows).toEqual(["Mine"]);
   });
@@ -196,7 +196,7 @@ describe("talos-chatops setup", () => {
       `on: push\njobs:\n  a:\n    steps:\n      - { uses: tools/talos-chatops@${pin}, with: { mode: plan } }\n`;
     const { setup, merge, action } = await start({ ".github/workflows/own.yaml": own("v0") });
 
-    await setup("--mode diff --yes");
+    await setup("--runner none --yes");
     expect(merge()[".github/workflows/own.yaml"]).toBe(own(action.branches.get("main") ?? ""));
   });
 
@@ -210,7 +210,7 @@ describe("talos-chatops setup", () => {
 
   test("tells the owner of a private repository that a comment needs a second person", async () => {
     const { setup } = await start({}, { isPrivate: true });
-    expect(await setup("--mode approval --bot 7 --yes --dry-run")).toContain("If you work alone, use --mode solo");
+    expect(await setup("--reviewers me --bot 7 --yes --dry-run")).toContain("If you work alone, use --reviewers none");
   });
 
   test("names the release after the pin, so that Renovate proposes only releases", async () => {
@@ -233,7 +233,7 @@ describe("talos-chatops setup", () => {
 
   test("moves the jobs to another runner, except those that the owner has put elsewhere", async () => {
     const { setup, merge, world, repository } = await start();
-    await setup("--mode solo --yes");
+    await setup("--reviewers none --yes");
     world.push(repository, "main", { [chatops]: merge()[chatops]?.replace("|| 'talos' }}", "|| 'big' }}") ?? "" });
     const list = "runs-on:\n      group: talos\n      labels:\n        - talos";
     world.push(repository, "main", { [schedule]: merge()[schedule]?.replace("runs-on: talos", list) ?? "" });
@@ -248,12 +248,12 @@ describe("talos-chatops setup", () => {
   test("says that it ignores a local edit of the settings", async () => {
     const { setup, write } = await start();
     await write(settings, `${files[settings]}    onMerge: sync\n`);
-    expect(await setup("--mode solo --dry-run")).toContain("your copy differs");
+    expect(await setup("--reviewers none --dry-run")).toContain("your copy differs");
   });
 
   test.each([
-    { line: "--mode solo", severity: "warning" },
-    { line: "--mode approval --bot 7", severity: "error" },
+    { line: "--reviewers none", severity: "warning" },
+    { line: "--reviewers me --bot 7", severity: "error" },
   ])("says before and after $line that GitHub Free makes every writer an admin", async ({ line, severity }) => {
     const { setup, repository } = await start({}, { isPrivate: true });
     repository.plan = "free";
@@ -267,7 +267,7 @@ describe("talos-chatops setup", () => {
     const { setup, world, repository, writes } = await start();
     world.addEnvironment(repository, "talos-chatops", { branches: "custom", allowedBranches: ["main", "fix/*"] });
 
-    await expect(setup("--mode solo --yes")).rejects.toMatchObject({ code: "input_invalid" });
+    await expect(setup("--reviewers none --yes")).rejects.toMatchObject({ code: "input_invalid" });
     expect(writes()).toEqual([]);
   });
 
@@ -301,7 +301,7 @@ describe("talos-chatops setup", () => {
   ])("leaves a repository where doctor finds %s only after it is weakened", async (code, weaken) => {
     const { setup, doctor, merge, repository } = await start();
     Object.assign(repository.owner, { type: "Organization" });
-    expect(await setup("--mode approval --yes")).not.toContain(code);
+    expect(await setup("--reviewers me --yes")).not.toContain(code);
     merge();
 
     weaken(repository);
@@ -315,7 +315,7 @@ describe("talos-chatops setup", () => {
     const gh = `#!/bin/sh\ntest "$*" = "auth token --hostname 127.0.0.1" && echo ${token()}\n`;
     writeFileSync(`${programs}/gh`, gh, { mode: 0o755 });
     await write("bin/gh", "#!/bin/sh\necho from-the-checkout\n");
-    expect(await setup("--mode approval --yes", { GITHUB_TOKEN: "", PATH: `${root}/bin:${programs}` })).toContain(
+    expect(await setup("--reviewers me --yes", { GITHUB_TOKEN: "", PATH: `${root}/bin:${programs}` })).toContain(
       "Set up correctly on trunk: .github/workflows/bot.yaml",
     );
     const proposed = repository.objects.files(repository.issues.get(1)?.pull?.headSha ?? "");
@@ -325,7 +325,7 @@ describe("talos-chatops setup", () => {
 
   test("writes the files and prints the rest without a token", async () => {
     const { setup, server, root, action } = await start();
-    const text = await setup("--mode approval --yes", { GITHUB_TOKEN: "" });
+    const text = await setup("--reviewers me --yes", { GITHUB_TOKEN: "" });
     expect(text).toMatch(
       /Left for you:.*all external contributors.*environment talos-main.*secret TALOSCONFIG.*open a pull request/s,
     );
@@ -338,7 +338,7 @@ describe("talos-chatops setup", () => {
   test("stores only the secrets that are needed and missing", async () => {
     const { setup, repository } = await start();
     const variables = { AKEYLESS_ACCESS_ID: "id", AKEYLESS_ACCESS_KEY: "first", OP_CONNECT_TOKEN: "unrelated" };
-    await setup("--mode solo --yes --no-secrets", variables);
+    await setup("--reviewers none --yes --no-secrets", variables);
     expect(secretsOf(repository)).toBeUndefined();
     await setup("--yes", variables);
     await setup("--yes", { AKEYLESS_ACCESS_KEY: "second" });
@@ -350,13 +350,13 @@ describe("talos-chatops setup", () => {
     const { setup, repository } = await start({
       [base]: files[base].replace("ak://talos/", "ref+sops://talos/secrets.yaml#/"),
     });
-    await setup("--mode solo --yes", { SOPS_AGE_KEY: "key" });
+    await setup("--reviewers none --yes", { SOPS_AGE_KEY: "key" });
     expect(secretsOf(repository)).toEqual({ SOPS_AGE_KEY: "key" });
   });
 
   test("stops before secrets and workflows if GitHub refuses the reviewers", async () => {
     const { setup, writes } = await start({}, { isPrivate: true });
-    await expect(setup("--mode approval --yes", { AKEYLESS_ACCESS_KEY: "key" })).rejects.toMatchObject({
+    await expect(setup("--reviewers me --yes", { AKEYLESS_ACCESS_KEY: "key" })).rejects.toMatchObject({
       code: "approval_unavailable",
     });
     const paths = writes().map(({ path }) => path);
@@ -366,7 +366,7 @@ describe("talos-chatops setup", () => {
   test("stops before secrets and workflows if GitHub drops a reviewer without access", async () => {
     const { setup, world, writes } = await start();
     world.addUser("mallory");
-    await expect(setup("--mode approval --reviewers alice,mallory --yes")).rejects.toMatchObject({
+    await expect(setup("--reviewers alice,mallory --yes")).rejects.toMatchObject({
       code: "input_invalid",
       hint: expect.stringContaining("Give mallory access"),
     });
@@ -376,10 +376,10 @@ describe("talos-chatops setup", () => {
   test("names the scope that the token lacks, and does the rest in the next run", async () => {
     const { setup, token } = await start();
     const GITHUB_TOKEN = token({ ...adminPermissions, workflows: "read" });
-    await expect(setup("--mode approval --yes", { GITHUB_TOKEN })).rejects.toMatchObject({
+    await expect(setup("--reviewers me --yes", { GITHUB_TOKEN })).rejects.toMatchObject({
       hint: expect.stringContaining("-s workflow"),
     });
-    expect((await setup("--mode approval --yes")).match(/done: .*/g)).toEqual([
+    expect((await setup("--reviewers me --yes")).match(/done: .*/g)).toEqual([
       expect.stringContaining("Save a new key"),
       "done: Open a pull request",
     ]);

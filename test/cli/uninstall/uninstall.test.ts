@@ -20,7 +20,7 @@ async function install({ isMerged = true } = {}) {
   const clone = await cloneExample();
   const { world, repository } = clone;
   const before = githubState(world.state, repository);
-  await clone.setup("--mode approval --yes", storeEnvironment);
+  await clone.setup("--reviewers me --yes", storeEnvironment);
   if (isMerged) clone.merge();
 
   const left = () => changedValues(before, githubState(world.state, repository));
@@ -72,7 +72,7 @@ test("it can be run again, whichever write has failed", async () => {
 
 test("setup turns the workflows on again, and says so if that has to wait for its merge", async () => {
   const { setup, merge, finish, repository } = await install();
-  const setUp = () => setup("--mode approval --yes", storeEnvironment);
+  const setUp = () => setup("--reviewers me --yes", storeEnvironment);
   await finish();
 
   expect(await setUp()).toContain("Run setup again after the merge");
@@ -194,7 +194,7 @@ test("it refuses while a run is in progress, and if the token can't read a part"
 
 test("without a token, it removes the workflows from the working tree, and says that GitHub wasn't checked", async () => {
   const { setup, uninstall, root } = await cloneExample();
-  await setup("--mode solo --yes", { GITHUB_TOKEN: "" });
+  await setup("--reviewers none --yes", { GITHUB_TOKEN: "" });
   expect(existsSync(join(root, chatops))).toBe(true);
 
   expect(await uninstall(withoutCluster, { GITHUB_TOKEN: "" })).toMatch(/It couldn't check:\s+1\. GitHub/);

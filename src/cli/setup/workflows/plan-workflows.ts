@@ -7,17 +7,17 @@ import { hasBackups } from "../../doctor/check-settings.ts";
 import { workflowPath } from "../../doctor/check-workflows.ts";
 import { readWorkflow, type Workflow } from "../../doctor/read-workflow.ts";
 import type { CommandCall } from "../../terminal/command.ts";
-import { currentRunner, type Mode } from "../choose.ts";
+import { currentRunner } from "../choose.ts";
 import type { ActionSource } from "../find-action.ts";
 import { hasEnvironments, type SetupState } from "../setup-state.ts";
 import { defaultDiffName, type Purpose, renderWorkflow, type WorkflowValues } from "./render-workflow.ts";
 import { updateWorkflow } from "./update-workflow.ts";
 
 export interface WorkflowChoices {
-  readonly mode: Mode;
   readonly settings: Settings;
   readonly action: ActionSource;
-  readonly runner: string;
+  /** Undefined for diffs only. */
+  readonly runner: string | undefined;
   /** The names of the secrets that the settings need. */
   readonly secrets: readonly string[];
   readonly paths: readonly string[];
@@ -32,7 +32,7 @@ const defaultPaths: Readonly<Record<Purpose, string>> = {
 /**
  * Plans the workflow files. A workflow without a version is its owner's, and only gets new pins.
  *
- * @returns the desired text of each workflow, or undefined for one that the mode no longer needs
+ * @returns the desired text of each workflow, or undefined for one that is no longer needed
  * @throws UserError `workflow_outdated` if a newer talos-chatops wrote a workflow, `input_invalid` if a name is taken
  */
 export async function planWorkflows(
@@ -40,7 +40,7 @@ export async function planWorkflows(
   state: SetupState,
   choices: WorkflowChoices,
 ): Promise<ReadonlyMap<string, string | undefined>> {
-  const purposes: readonly Purpose[] = choices.mode === "diff" ? ["diff"] : ["diff", "commands", "schedule"];
+  const purposes: readonly Purpose[] = choices.runner === undefined ? ["diff"] : ["diff", "commands", "schedule"];
   const note = (text: string) => output.say(`note: ${logLine(text)}`);
   const desired = new Map<string, string | undefined>();
 
@@ -109,7 +109,9 @@ function update(workflow: Workflow, state: SetupState, choices: WorkflowChoices,
   const rendered = renderWorkflow(purpose, valuesOf(state, choices));
   refuseRenamedJobs(workflow, rendered);
 
-  const moved = purpose === "diff" ? workflow.text : moveJobs(workflow.text, currentRunner(state), choices.runner);
+  const { runner } = choices;
+  const staysPut = purpose === "diff" || runner === undefined;
+  const moved = staysPut ? workflow.text : moveJobs(workflow.text, currentRunner(state), runner);
   const { text, replaced } = updateWorkflow(moved, rendered);
   for (const { path, was } of replaced) note(`setup replaces ${path} in ${workflow.path}. It was ${was}.`);
   return pin(text, choices.action);
@@ -132,7 +134,7 @@ function valuesOf(state: SetupState, { settings, action, runner, secrets, paths 
   const { clusters, bot } = settings;
   return {
     action: formatPin(action),
-    runner,
+    runner: runner ?? "",
     secrets,
     paths,
     branch: state.defaultBranch,

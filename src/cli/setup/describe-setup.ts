@@ -1,0 +1,72 @@
+/** What the repository will be like after `setup`, and who can then change the cluster. */
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { logLine, wrapText } from "../../report/text/terminal.ts";
+import { plural } from "../../shared/plain-text.ts";
+import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
+import { botsThatSync } from "../doctor/check-settings.ts";
+import { pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
+import { needsSecondPerson } from "../doctor/examine-owners.ts";
+import { findUpgraders } from "../init/find-upgraders.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { NodeAccess, SetupPlan } from "./plan-setup.ts";
+import { hasEnvironments, type SetupState } from "./setup-state.ts";
+
+type Row = readonly [label: string, text: string];
+
+const labelWidth = "Repository".length + 2;
+
+/** Formats the part of the summary that comes before the steps. */
+export async function describeSetup(call: CommandCall, state: SetupState, plan: SetupPlan): Promise<string> {
+  const { action, settings, access } = plan;
+  const rows: readonly Row[] = [
+    ["Repository", describeRepository(state)],
+    ["Action", `${action.owner}/talos-chatops@${action.commit}`],
+    ["Runner", access?.runner.label ?? "none, so pull requests only get a diff"],
+    ...settings.clusters.map((cluster): Row => ["Cluster", describeCluster(cluster, state, access)]),
+    ...(access ? await listRisks(call, state, plan, access) : []),
+  ];
+
+  const lines = rows.map(([label, text]) => `${label.padEnd(labelWidth)}${logLine(text)}`);
+  return `\n${wrapText(lines.join("\n"), call.output.terminal.width, " ".repeat(labelWidth))}\n`;
+}
+
+function describeRepository({ clients: { repository }, remote }: SetupState): string {
+  if (repository === undefined) return "unknown; to let setup change GitHub, pass --repository";
+  if (remote) return `${repository}, as ${remote.login}`;
+  return `${repository}; to let setup change GitHub, run gh auth login or set GITHUB_TOKEN`;
+}
+
+function describeCluster(cluster: Cluster, { defaultBranch }: SetupState, access: NodeAccess | undefined): string {
+  const name = `${cluster.name}, with ${plural(cluster.nodes.length, "node")}`;
+  if (access === undefined) return name;
+
+  const merges = {
+    sync: `The nodes follow the branch ${defaultBranch}`,
+    ask: `A merge into the branch ${defaultBranch} asks for a sync`,
+    plan: "Only commands change the nodes",
+  };
+  return `${name}. ${merges[cluster.onMerge]}. ${describeApproval(cluster, access)}.`;
+}
+
+function describeApproval(cluster: Cluster, { reviews }: NodeAccess): string {
+  const { approvals, environment = "", onMerge } = cluster;
+  if (approvals.change === "comment") return "A second person approves by comment";
+  if (approvals.change === "environment") return `Reviewers: ${reviews.get(environment)?.reviewers.join(", ")}`;
+
+  const bots = botsThatSync(cluster).join(", ");
+  if (bots === "" || onMerge !== "sync") return "Changes need no approval";
+  return `Changes need no approval, so an update that ${bots} merges can reboot the nodes`;
+}
+
+async function listRisks({ signal }: CommandCall, state: SetupState, { settings }: SetupPlan, { reviews }: NodeAccess) {
+  const { files } = state.local;
+  const warnings = [
+    ...(hasEnvironments(state) ? [] : [writersAreAdmins]),
+    ...(await checkRunnerAccess(files, signal)),
+    ...(await findUpgraders(files, signal)),
+  ];
+
+  const isOpen = hasEnvironments(state) && !needsSecondPerson(settings, reviews);
+  const notes: readonly Row[] = isOpen ? [["Note", `${pushersAreAdmins(state.defaultBranch).message}.`]] : [];
+  return [...notes, ...warnings.map(({ message, hint }): Row => ["Warning", `${message}. ${hint}`])];
+}

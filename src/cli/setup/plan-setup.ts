@@ -1,0 +1,98 @@
+/** Your answers in, the steps out, in an order that is safe to interrupt. */
+import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
+import { withSettings } from "../../desired/settings/propose-clusters.ts";
+import { readSettings } from "../../desired/settings/read-settings.ts";
+import type { Reviews } from "../doctor/examine-owners.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import { chooseRunner } from "./choose.ts";
+import { type EditedSettings, editSettings } from "./edit-settings.ts";
+import { type ActionSource, findAction } from "./find-action.ts";
+import { findScaleSets } from "./find-scale-sets.ts";
+import { planEnabling } from "./plan-enabling.ts";
+import { planFiles } from "./plan-files.ts";
+import { planRepository } from "./plan-repository.ts";
+import { neededSecrets, planSecrets } from "./plan-secrets.ts";
+import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
+import { planStart, type StartPlan } from "./plan-start.ts";
+import { planTakeBack } from "./plan-take-back.ts";
+import { readReceipt, withReceipt } from "./receipt.ts";
+import type { SetupState } from "./setup-state.ts";
+import type { SetupStep } from "./setup-step.ts";
+import { planWorkflows } from "./workflows/plan-workflows.ts";
+
+export interface SetupPlan {
+  readonly action: ActionSource;
+  /** As they will be. */
+  readonly settings: Settings;
+  /** Undefined for diffs only. */
+  readonly access: NodeAccess | undefined;
+  readonly steps: readonly SetupStep[];
+}
+
+/** How the workflows will reach the nodes. */
+export interface NodeAccess {
+  readonly runner: Runner;
+  readonly reviews: Reviews;
+  readonly start: StartPlan["start"];
+}
+
+interface Runner {
+  readonly label: string;
+  /** The repository's manifests start it. */
+  readonly isScaleSet: boolean;
+}
+
+/** Asks the questions, and compares the repository with what the answers need. */
+export async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPlan> {
+  const action = await findAction(call, state);
+  const found = await findSetupLayout(call, state);
+  const runner = await findRunner(call, state);
+  const edited = runner && (await editSettings(call, state, found));
+  const { text } = edited ?? found;
+  const settings = await readSettings(withSettings(text, state.local.files));
+  const layout = { ...found, clusters: settings.clusters };
+
+  const values = { settings, action, runner: runner?.label, paths: layout.paths, secrets: neededSecrets(layout) };
+  const workflows = await planWorkflows(call, state, values);
+  const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout }));
+  const known = state.remote && (await readReceipt(call, state.remote));
+  const unneeded = await planTakeBack(call, state, known ?? [], access && { settings, reviews: access.reviews });
+
+  const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
+  const owners = [...(access?.files ?? []), ...unneeded.files];
+  const files = new Map([[defaultSettingsPath, text], ...newFiles, ...owners, ...workflows]);
+  const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
+  const steps = [
+    ...(access?.steps ?? []),
+    // No workflow may exist before its protection, and no protection may go before the pull request exists.
+    ...(await planFiles(call, state, files, edited?.bot?.complete)),
+    ...(await planEnabling(call, state, kept)),
+    ...unneeded.steps,
+  ];
+  return { action, settings, access, steps: withReceipt(call, state, steps, { known, removed: unneeded.removed }) };
+}
+
+async function findRunner(call: CommandCall, state: SetupState): Promise<Runner | undefined> {
+  const scaleSets = await findScaleSets(state.local.files, state.clients.repository, call.signal);
+  const label = await chooseRunner(call, state, scaleSets);
+  return label === undefined ? undefined : { label, isScaleSet: scaleSets.includes(label) };
+}
+
+interface DesiredAccess {
+  readonly runner: Runner;
+  readonly edited: EditedSettings;
+  readonly settings: Settings;
+  readonly layout: SetupLayout;
+}
+
+async function planAccess(call: CommandCall, state: SetupState, { runner, edited, settings, layout }: DesiredAccess) {
+  const { reviewers, snapshotKey, bot } = edited;
+  const ownRunner = runner.isScaleSet ? undefined : runner.label;
+  const repository = await planRepository(call, state, { settings, reviewers, ownRunner });
+  const secrets = await planSecrets(call, state, layout);
+  const apps = await planStart(call, state, { bot: bot?.app, label: runner.label });
+
+  const key = snapshotKey ? [snapshotKey.step] : [];
+  const steps = [...repository.steps, ...secrets, ...key, ...apps.steps, ...edited.steps];
+  return { ...repository, runner, start: apps.start, steps };
+}
