@@ -12,7 +12,7 @@ const sentences = new MarkdownIt()
   .parse(page, {})
   .filter(({ type, info }) => type === "fence" && ["console", "text"].includes(info))
   .flatMap(({ content }) => content.split("\n").map((line) => line.trim()))
-  .filter((line) => !/^(\$ |\/talos )/.test(line) && line.replace(/ \[.*\]:$/, "").split(/ +/).length >= 3);
+  .filter((line) => !/^(\$ |\/talos )/.test(line) && line.replace(/ \[.*\]:.*/, "").split(/ +/).length >= 3);
 
 /** The fixed parts of each text that has at least three words of its own. */
 const texts = globSync("src/{cli,desired}/**/*.ts")

@@ -15,7 +15,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm run test:(coverage|mutations)$/, "they run the tests again, for minutes or hours"],
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
   [/^node \.\.\/\S+ setup\b/, "they wait for a terminal or a browser; test/cli/setup/ plays both"],
-  [/^talos-chatops setup --bot new /, "it waits for a browser; test/journeys/tutorial.test.ts plays one"],
+  [/^talos-chatops setup --compose$/, "it waits for a browser; test/journeys/tutorial.test.ts plays one"],
   [/^git clone /, "it needs the network"],
   [/^(\w+=\S+ )?(docker|helm|kubectl) |^charts=/, "they need a registry or a real cluster"],
   [/^npm (login|init|pkg set|publish|trust|deprecate)\b/, "they create the package on npm, and need an account"],

@@ -42,7 +42,7 @@ async function automerge(day: FirstDay) {
   return { state: issue.state, comments: issue.comments, writes: day.cluster.writes() };
 }
 
-test("solo mode leaves the default branch alone, and says once what that means", async () => {
+test("a lone owner's setup leaves the default branch alone, and says once what that means", async () => {
   const { day, setup, doctor } = await setUp("--reviewers none");
 
   expect([setup.code, doctor.code, day.repository.rulesets]).toEqual([0, 0, []]);
@@ -54,7 +54,7 @@ test("solo mode leaves the default branch alone, and says once what that means",
   expect(() => day.world.push(day.repository, "main", homeOpsFiles, { author: renovate })).not.toThrow();
 });
 
-test("approval mode lets an app's update through, and says what it stops", async () => {
+test("the rule for a reviewer lets an app's update through, and says what it stops", async () => {
   const { day, setup, doctor } = await setUp("--reviewers bob");
 
   expect([setup.code, doctor.code]).toEqual([0, 0]);
@@ -63,6 +63,7 @@ test("approval mode lets an app's update through, and says what it stops", async
   const [beforeChanges] = setup.text.split(" done: ");
   expect(beforeChanges).toContain(runnerRoles);
   expect(beforeChanges).toContain(stops);
+  expect(beforeChanges).toMatch(/\.github\/, .*bootstrap\/, .*talos\//);
   expect(doctor.text).toContain(stops);
   expect(doctor.text).toContain("(runner_privileged)");
 
@@ -70,7 +71,7 @@ test("approval mode lets an app's update through, and says what it stops", async
   expect(() => day.world.push(day.repository, "main", homeOpsFiles, { author: renovate })).toThrow("pull request");
 });
 
-test("in approval mode, a writer with a second account merges nothing that reaches the cluster", async () => {
+test("with a reviewer, a writer with a second account merges nothing that reaches the cluster", async () => {
   const { day } = await setUp("--reviewers bob");
   const { world, repository } = day;
   const blocked = "Waiting on code owner review";

@@ -16,7 +16,6 @@ const textOf = ({ comments }: Issue) => comments.map(({ body }) => body).join("\
 
 async function setUp(day: FirstDay, flags: string): Promise<void> {
   const text = await day.setup(`${flags} --yes`, storeEnvironment);
-  expect(severitiesIn(text)).toContain("ok");
   expect(severitiesIn(text)).not.toContain("error");
 
   const todo = listsIn(text)
@@ -80,7 +79,7 @@ const nothing = { secrets: [], changedMain: false };
 const throughMain = { secrets: [], changedMain: true };
 const everything = { secrets: ["TALOSCONFIG", ...Object.keys(storeEnvironment)], changedMain: true };
 
-test.each([false, true])("diff mode stores nothing to steal, private: %s", async (isPrivate) => {
+test.each([false, true])("a setup without a runner stores nothing to steal, private: %s", async (isPrivate) => {
   const day = await startFirstDay({ isPrivate, plan: "free" });
   await setUp(day, "--runner none");
 
@@ -91,30 +90,32 @@ test.each([false, true])("diff mode stores nothing to steal, private: %s", async
 });
 
 test.each([
-  { mode: "approval --reviewers bob", isPrivate: false, plan: "free", gate: "talos-main", loot: nothing },
-  { mode: "approval --reviewers bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
-  { mode: "solo", isPrivate: false, plan: "free", gate: "talos-chatops", loot: throughMain },
-  { mode: "solo", isPrivate: true, plan: "team", gate: "talos-chatops", loot: throughMain },
-  { mode: "solo --protect-branch", isPrivate: false, plan: "free", gate: "talos-chatops", loot: nothing },
-  { mode: "solo", isPrivate: true, plan: "free", gate: "", loot: everything },
-])("$mode without the bot, private: $isPrivate, on $plan", async ({ mode, gate, loot, ...repository }) => {
-  const day = await startFirstDay(repository);
-  await setUp(day, `--mode ${mode}`);
+  { reviewers: "bob", isPrivate: false, plan: "free", gate: "talos-main", loot: nothing },
+  { reviewers: "bob", isPrivate: true, plan: "enterprise", gate: "talos-main", loot: nothing },
+  { reviewers: "none", isPrivate: false, plan: "free", gate: "talos-chatops", loot: throughMain },
+  { reviewers: "none", isPrivate: true, plan: "team", gate: "talos-chatops", loot: throughMain },
+  { reviewers: "none", isPrivate: true, plan: "free", gate: "", loot: everything },
+])(
+  "--reviewers $reviewers without the bot, private: $isPrivate, on $plan",
+  async ({ reviewers, gate, loot, ...repository }) => {
+    const day = await startFirstDay(repository);
+    await setUp(day, `--reviewers ${reviewers}`);
 
-  const issue = openPull(day);
-  expect(await day.say(issue, upgrade), textOf(issue)).toContain(`operate done ${gate}`.trim());
-  expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
-  expect(await tryToSteal(day)).toEqual(loot);
-});
+    const issue = openPull(day);
+    expect(await day.say(issue, upgrade), textOf(issue)).toContain(`operate done ${gate}`.trim());
+    expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
+    expect(await tryToSteal(day)).toEqual(loot);
+  },
+);
 
 test.each([
-  { mode: "approval --reviewers bob", isPrivate: false, approve: approveRun },
-  { mode: "approval", isPrivate: true, approve: approveByComment },
-  { mode: "solo", isPrivate: false },
-  { mode: "solo", isPrivate: true },
-])("$mode with the bot, private: $isPrivate", async ({ mode, isPrivate, approve }) => {
+  { reviewers: "bob", isPrivate: false, approve: approveRun },
+  { reviewers: "comment", isPrivate: true, approve: approveByComment },
+  { reviewers: "none", isPrivate: false },
+  { reviewers: "none", isPrivate: true },
+])("--reviewers $reviewers with the bot, private: $isPrivate", async ({ reviewers, isPrivate, approve }) => {
   const day = await startFirstDay({ isPrivate });
-  await setUp(day, `--mode ${mode} --bot ${day.app.id}`);
+  await setUp(day, `--reviewers ${reviewers} --bot ${day.app.id}`);
   const issue = openPull(day);
   await day.startBot();
 

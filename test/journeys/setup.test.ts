@@ -58,7 +58,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
     directory: root,
     environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
   });
-  expect([run.code, severitiesIn(run.stdout)]).toEqual([0, expect.arrayContaining(["ok"])]);
+  expect([run.code, severitiesIn(run.stdout)]).toEqual([0, expect.not.arrayContaining(["error"])]);
   const [, key = ""] =
     /"key":"(.+?)"/.exec(repository.environments.get("talos-main")?.secrets?.["TALOSCONFIG"] ?? "") ?? [];
   expect(cluster.talosconfig).not.toContain(key);
@@ -96,7 +96,7 @@ test("diffs only: setup finds the layout, and needs no secret", async () => {
   const scene = await start();
   removeSettings(scene);
   const { setup, merge } = await cloneForSetup(scene);
-  expect(severitiesIn(await setup("--yes", storeEnvironment))).toEqual(["ok"]);
+  expect(severitiesIn(await setup("--runner none --yes", storeEnvironment))).toEqual([]);
   expect(Object.keys(merge()).filter((path) => path.startsWith(".github"))).toEqual([
     settings,
     ".github/workflows/talos-diff.yaml",

@@ -1,18 +1,14 @@
-/** Follows docs/tutorial.md. The commands, files and comments come from the page, and its output must have the real names and numbers. */
+/** Follows docs/tutorial.md and the pages after it. The commands, files and comments come from the pages, and their output must have the real names and numbers. */
 
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
+import { pushEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
-import { spawnNode } from "../../simulators/process/spawn-node.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
-import { atEnd } from "../support/at-end.ts";
-import { bundles } from "../support/bundles.ts";
-import { readService } from "../support/compose-file.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
@@ -20,60 +16,82 @@ import { textsOf } from "../support/setup-scene.ts";
 import { namesIn } from "../support/shown-steps.ts";
 
 const page = readFileSync("docs/tutorial.md", "utf8");
+const reviewerPage = readFileSync("docs/add-reviewer.md", "utf8");
 const template = "talos/machineconfig.yaml.j2";
 
 test("the tutorial has at most 1,500 words", () => {
   expect(page.match(/\S+/g)?.length).toBeLessThanOrEqual(1500);
 });
 
-test("the tutorial ends with an upgraded node, and a restart of the bot repeats nothing", async () => {
+test("one setup leads to an upgrade by comment, by merge and by Renovate; a second one adds a reviewer", async () => {
   const day = await startBeforeTutorial();
-  const { world, repository } = day;
+  const versions = () => day.cluster.nodes.map(({ machine }) => machine.booted.version);
 
   await writeSettings(day);
-  const output = await setUp(day);
-  day.startRunner();
-  const stopBot = await startBotService(output);
-
-  expect(step(5).text).toContain(`*${[...repository.issues.values()][0]?.title}*`);
-  day.merge();
+  await setUp(day);
+  expect(step(5).text).toContain(`*${[...day.repository.issues.values()][0]?.title}*`);
+  await mergeAs(day, "alice", [...day.repository.issues.values()][0]);
 
   const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step(6).blocks[0] ?? "") ?? [];
   const issue = openPull(day, { path: template, change: (text) => text.replace(before, after) });
   await day.check(issue);
   expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
-
-  await day.say(issue, step(7).blocks[0] ?? "");
-  const waiting = () => [...repository.runs.values()].filter(({ status }) => status === "waiting");
-  await expect.poll(() => waiting().length).toBe(1);
   expect(day.cluster.writes()).toEqual([]);
 
-  const environment = /selects `(.+?)`/.exec(step(8).text)?.[1] ?? "";
-  for (const run of waiting()) world.review(run, environment, "bob", "approved");
+  await day.say(issue, step(7).blocks[0] ?? "");
+  expect(versions()).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
+  await mergeAs(day, "alice", issue);
+  expect(versions()).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
 
-  await expect.poll(() => requestsOf(day)[0]?.status).toBe("completed");
-  expect(requestsOf(day)).toMatchObject([{ conclusion: "success" }]);
-  expect(day.cluster.nodes.map(({ machine }) => machine.booted.version)).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
-  // The bot has no public address, so GitHub has never reached it.
-  expect(botOf(day)?.deliveries.filter(({ outcome }) => outcome?.status === "OK")).toEqual([]);
+  await automergeUpdate(day, "v1.11.6");
+  expect(versions()).toEqual(["v1.11.6", "v1.11.6", "v1.11.6"]);
 
-  await stopBot();
-  await expectNoRepeat(day, issue, output);
+  await addReviewer(day);
 });
 
+/** Merges a pull request, and runs the workflows that the merge starts. */
+async function mergeAs(day: FirstDay, login: string, issue: Issue = expect.fail("There is no pull request")) {
+  const before = day.repository.branches.get("main") ?? "";
+  day.world.mergePullRequest(issue, login);
+  await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(login) }, { branch: "main", before }));
+}
+
+async function automergeUpdate(day: FirstDay, version: string): Promise<void> {
+  const { world, repository } = day;
+  const [author, branch] = ["renovate[bot]", "renovate/talos"];
+  const updated = textsOf(repository)[template]?.replace(":v1.11.5", `:${version}`) ?? "";
+  world.push(repository, branch, { [template]: updated }, { author });
+
+  const issue = world.openPullRequest({ base: repository, branch, author });
+  await day.check(issue);
+  await mergeAs(day, author, issue);
+}
+
+async function addReviewer(day: FirstDay): Promise<void> {
+  const [setup = ""] = step(1, reviewerPage).blocks;
+  await day.setup(commandOf(setup).replace(/^setup /, ""), storeEnvironment, ["", "", "yes"]);
+  day.merge();
+
+  const [command = ""] = step(2, reviewerPage).blocks;
+  const environment = /selects `(.+?)`/.exec(step(3, reviewerPage).text)?.[1];
+  expect(await day.say(openPull(day, { branch: "later" }), command)).toContain(`operate done ${environment}`);
+}
+
 /** Returns the text and the code blocks of a numbered step. */
-function step(number: number) {
-  const text = page.split(/^## /m).find((section) => section.startsWith(`${number}. `)) ?? "";
+function step(number: number, source = page) {
+  const text = source.split(/^## /m).find((section) => section.startsWith(`${number}. `)) ?? "";
   const fences = new MarkdownIt().parse(text, {}).filter(({ type }) => type === "fence");
   return { text, blocks: fences.map(({ content }) => content.trimEnd()) };
 }
 
-/** The repository and the nodes have the old version, and there are no settings. */
+/** The repository and the nodes have the old version, and there are no settings. Renovate is in use. */
 async function startBeforeTutorial(): Promise<FirstDay> {
   const day = await startFirstDay({ drift: beforeUpdate });
   const old = textsOf(day.repository)[template]?.replace(":v1.11.5", ":v1.11.4") ?? "";
-  day.world.push(day.repository, "main", { [template]: old });
+  day.world.addUser("renovate[bot]", { type: "Bot" });
+  day.world.push(day.repository, "main", { [template]: old, "renovate.json": "{}" });
   await day.write(template, old);
+  await day.write("renovate.json", "{}");
   await rm(join(day.root, settings));
   return day;
 }
@@ -87,14 +105,13 @@ async function writeSettings(day: FirstDay): Promise<void> {
   expectShown(validate, await day.cli(commandOf(validate)));
 }
 
-async function setUp(day: FirstDay): Promise<string> {
+async function setUp(day: FirstDay): Promise<void> {
   const [start = "", end = ""] = step(3).blocks;
-  const output = await day.setup(commandOf(start).replace(/^setup /, ""), storeEnvironment, ["", "", "", "", "yes"]);
+  const output = await day.setup(commandOf(start).replace(/^setup /, ""), storeEnvironment, ["", "", "yes", "", "yes"]);
   expectShown(`${start}\n${end}`, output);
 
   const printed = output.trimEnd().split("\n").at(-1)?.trim().replace(day.root, "~");
   expect(step(4).blocks).toEqual([`$ ${printed?.replace(resolve("."), "../talos-chatops")}`]);
-  return output;
 }
 
 function commandOf(block: string): string {
@@ -108,50 +125,12 @@ function commandOf(block: string): string {
  */
 function expectShown(block: string, output: string): void {
   let rest = stripVTControlCharacters(output);
-  for (const line of block.split("\n").filter((one) => !/^(\$ |…$)/.test(one))) {
+  for (const typed of block.split("\n").filter((one) => !/^(\$ |…$)/.test(one))) {
+    // The terminal of the test doesn't echo an answer.
+    const line = typed.replace(/: yes$/, ":");
     const parts = line.trim().split(/ +/).length < 3 ? [line] : namesIn(line);
     const pattern = new RegExp(parts.map((part) => part.replace(/[^\w ]/g, "\\$&")).join(".*"));
     expect(rest).toMatch(pattern);
     rest = rest.slice(rest.search(pattern)).replace(pattern, "");
   }
-}
-
-/** Runs the command of the Compose file's bot, and returns a function that stops it. */
-async function startBotService(setupOutput: string): Promise<() => Promise<unknown>> {
-  const { words, environment } = await readService("bot", setupOutput);
-  const args = words.slice(1).map((word) => word.replace(resolve("dist"), bundles));
-  const child = spawnNode(args, { environment: { ...environment, PORT: "0" } });
-  const closed = once(child, "close");
-  child.stdout.resume();
-
-  const stop = () => {
-    child.kill();
-    return closed;
-  };
-  atEnd(async () => void (await stop()));
-  return stop;
-}
-
-function botOf({ world }: FirstDay) {
-  return [...world.state.apps.values()].find(({ slug }) => slug.startsWith("talos-chatops-acme"));
-}
-
-function requestsOf(day: FirstDay) {
-  return [...day.repository.checkRuns.values()].filter(({ app }) => app === botOf(day));
-}
-
-/** A new process fetches the first command again. It answers the second one after that, in the same lane. */
-async function expectNoRepeat(day: FirstDay, issue: Issue, setupOutput: string): Promise<void> {
-  const { world, repository, server } = day;
-  world.push(repository, issue.pull?.headRef ?? "", { "README.md": "The request is on the commit before this one." });
-  world.mergePullRequest(issue, "alice");
-  const before = { runs: repository.runs.size, comments: issue.comments.length };
-  const { id } = world.comment(issue, { author: "alice", body: "/talos whoami" });
-  await server.webhooks.settled();
-
-  const stop = await startBotService(setupOutput);
-  await expect.poll(() => issue.comments.at(-1)?.id).not.toBe(id);
-  await stop();
-  expect(requestsOf(day)).toHaveLength(1);
-  expect([repository.runs.size, issue.comments.length]).toEqual([before.runs, before.comments + 2]);
 }

@@ -86,7 +86,7 @@ export function chooseOnMerge(call: CommandCall, branch: string, preset: Cluster
     flag: "on-merge",
     question: `Should the nodes follow the branch ${branch}?`,
     menu: [
-      ["yes", "A merge changes the nodes, and reboots them if it has to."],
+      ["yes", "What reaches the branch changes the nodes, and reboots them if it has to."],
       ["ask", "A merge posts a plan, and waits for approval."],
       ["no", "Only a command such as /talos sync changes the nodes."],
     ],

@@ -27,9 +27,10 @@ export async function editPermissions(
   state: SetupState,
   { clusters, document }: { readonly clusters: readonly Cluster[]; readonly document: Document },
 ): Promise<readonly SetupStep[]> {
-  const { unattended = [], attended = [] } = Object.groupBy(clusters, ({ name }) => {
+  const { unattended = [], attended = [] } = Object.groupBy(clusters, ({ name, onMerge, approvals }) => {
     const get = (...keys: string[]) => document.getIn(["clusters", name, ...keys]);
-    return get("onMerge") === "sync" && get("approvals", "change") === "none" ? "unattended" : "attended";
+    const follows = (get("onMerge") ?? onMerge) === "sync";
+    return follows && (get("approvals", "change") ?? approvals.change) === "none" ? "unattended" : "attended";
   });
   for (const cluster of attended) if (hasOurRules(cluster, document)) document.deleteIn(pathOf(cluster));
 
@@ -42,7 +43,7 @@ export async function editPermissions(
     if (state.remote && !document.hasIn(pathOf(cluster))) writeRules(cluster, [renovate, state.remote.login], document);
     else {
       const title = `Let ${renovate} sync the cluster ${cluster.name}, if its updates should need no person`;
-      steps.push({ title, manual: "See docs/guides/renovate.md#4-choose-what-to-automerge." });
+      steps.push({ title, manual: "See docs/guides/renovate.md#5-check-that-renovate-may-sync." });
     }
   }
   return steps;

@@ -22,7 +22,7 @@ export async function prepareSnapshotKey({ environment }: CommandCall, { local }
 
   const step = {
     title: `Save a new key for etcd snapshots in ${path}`,
-    details: ["Copy it to your password manager. GitHub gets only the public key, and a restore needs this file."],
+    details: ["Copy it to your password manager, because a restore needs it. It is not sent to GitHub."],
     manual: "See docs/guides/snapshots.md.",
     apply: () => writeFileAtomically(path, `${identity}\n`, { replace: false, mode: 0o600 }),
   };

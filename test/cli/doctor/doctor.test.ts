@@ -245,7 +245,7 @@ describe("talos-chatops doctor, at the nodes", () => {
     const healthy = await doctor();
     expect(healthy.stderr).toBe("");
     expect(healthy.stdout).toMatch(/no errors, 1 unknown/);
-    expect(healthy.stdout).toMatch(/ok +All 3 nodes of main are reachable/);
+    expect(healthy.stdout).toMatch(/ok +All 3 nodes of the cluster main are reachable/);
     expect(healthy.code).toBe(0);
     await simulated.node("talos-m03").setFault({ kind: "refuse" });
     await sign(20);

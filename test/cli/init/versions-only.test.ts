@@ -21,7 +21,8 @@ const live: LiveCluster = {
 async function propose(files: Record<string, string>, cluster?: LiveCluster) {
   const context = await openRenderContext(memoryFiles(files), { signal: new AbortController().signal });
   const start = await proposeSettings(context, async () => cluster);
-  return { ...start, main: parse(start.text).clusters.main };
+  const { clusters } = parse(start.text);
+  return { ...start, main: clusters.orchard ?? clusters.main };
 }
 
 describe("proposeSettings() without configs", () => {
@@ -30,7 +31,7 @@ describe("proposeSettings() without configs", () => {
 
     expect(newFiles).toEqual([]);
     expect(main).toEqual({
-      environment: "talos-main",
+      environment: "talos-orchard",
       versions: {
         talos: { file: "infra/variables.tf", key: "talos_version" },
         kubernetes: { file: "infra/variables.tf", key: "kubernetes_version" },

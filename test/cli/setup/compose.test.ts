@@ -1,4 +1,4 @@
-/** deploy/compose, without Docker. test/journeys/tutorial.test.ts runs the bot's service. */
+/** deploy/compose, without Docker. test/journeys/bot-service.test.ts runs the bot's service. */
 import { execFile } from "node:child_process";
 import { chmod, readFile } from "node:fs/promises";
 import { join } from "node:path";

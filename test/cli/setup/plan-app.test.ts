@@ -21,7 +21,7 @@ async function start() {
 describe("talos-chatops setup --bot new", () => {
   test("registers and installs the App, saves its key and names it in the settings", async () => {
     const { setup, doctor, apps, path, root, settings, repository } = await start();
-    const text = await setup("--bot new --yes");
+    const text = await setup("--bot new --reviewers me --yes");
 
     const [app] = apps();
     const saved = await readAppFile(path);
@@ -41,7 +41,7 @@ describe("talos-chatops setup --bot new", () => {
   test("creates nothing in a dry run, or without a confirmation", async () => {
     const { setup, apps, path, writes } = await start();
     expect(await setup("--bot new --dry-run")).toContain("Register the bot's GitHub App");
-    await expect(setup("--reviewers none", {}, ["", "", "", "new", "no"])).rejects.toMatchObject({
+    await expect(setup("--bot new", {}, ["", "", "", "", "no"])).rejects.toMatchObject({
       code: "confirmation_missing",
     });
     expect([apps(), writes(), existsSync(path)]).toEqual([[], [], false]);

@@ -7,8 +7,7 @@ describe("the code owners", () => {
 
   test.each([
     { flags: "--reviewers bob,dave", more: "", names: "@bob @alice" },
-    { flags: "--reviewers me --bot 7", more: comments, names: "@carol @alice" },
-    { flags: "--reviewers none --protect-branch", more: "", names: "@alice" },
+    { flags: "--bot 7", more: comments, names: "@carol @alice" },
   ])("are $names after setup $flags", async ({ flags, more, names }) => {
     const { text } = await setUp({ [settings]: files[settings] + more }, flags);
     expect(text).toContain(`\n/talos/ ${names} # added by talos-chatops\n`);

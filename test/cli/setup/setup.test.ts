@@ -19,9 +19,9 @@ const secretsOf = ({ environments }: Repository) => environments.get("talos-chat
 describe("talos-chatops setup", () => {
   test("asks again after a wrong answer, and follows the answers", async () => {
     const { setup, repository, merge } = await start();
-    const text = await setup("", {}, ["nonsense", "approval", "nas", "sync", "", "", "", "yes"]);
-    expect(text).toContain("Use diff, approval or solo.");
-    expect(text).toContain("a fork can add a workflow that uses your runner");
+    const text = await setup("", {}, ["nas", "me!", "me", "yes", "", "diff", "yes"]);
+    expect(text).toContain("Use none, me, comment");
+    expect(text).toContain("A fork can add a workflow that uses your runner");
     expect(text).toMatch(/Left for you:.*label nas.*secret TALOSCONFIG.*AKEYLESS_ACCESS_KEY.*pull\/1/s);
     expect(repository.environments.get("talos-main")).toMatchObject({
       reviewers: [{ login: "alice" }],
@@ -37,15 +37,16 @@ describe("talos-chatops setup", () => {
     });
 
     const pushed = [settings, ...workflowsIn(merge())].flatMap((path) => merge()[path]?.split("\n") ?? []);
-    const [shown = ""] = text.split("Type yes");
+    const [summary = "", shown = ""] = text.split("Type yes");
+    expect(summary.slice(summary.indexOf("Repository  ")).split("\n").length).toBeLessThanOrEqual(40);
     expect(pushed.filter((line) => !shown.includes(line))).toEqual([]);
   });
 
   test.each([
     { line: "--reviewers none", code: "confirmation_missing" },
-    { line: "--reviewers none", answers: ["", "", "", "", "no"], code: "confirmation_missing" },
+    { line: "--reviewers none", answers: ["", "", "", "diff", "no"], code: "confirmation_missing" },
     { line: "", answers: [], code: "confirmation_missing" },
-    { line: "--yes --mode all", code: "input_invalid" },
+    { line: "--yes --on-merge always", code: "input_invalid" },
     { line: "--yes --reviewers none --runner a,b", code: "input_invalid" },
     { line: "--yes --reviewers nobody", code: "input_invalid" },
     { line: "--yes --action tools/talos-chatops@unpushed", code: "input_invalid" },
@@ -76,7 +77,7 @@ describe("talos-chatops setup", () => {
     const { setup, merge, writes, world, action, repository } = await start();
     await setup("--reviewers none --yes --dry-run");
     expect(writes()).toEqual([]);
-    await setup("--yes");
+    await setup("--runner none --yes");
     await setup("--reviewers me --runner nas --yes");
     expect(repository.issues.size).toBe(1);
     const { length } = writes();
@@ -94,7 +95,7 @@ describe("talos-chatops setup", () => {
     );
   });
 
-  test("switches between the modes", async () => {
+  test("follows changed answers, and deletes the environments that they no longer need", async () => {
     const copied = ".github/workflows/copied.yaml";
     const { setup, merge, repository } = await start({
       [copied]: readFileSync("examples/workflows/diff-only.yaml", "utf8"),
@@ -107,6 +108,9 @@ describe("talos-chatops setup", () => {
     await setup("--reviewers me --yes");
     expect(merge()[settings]).toContain("approvals: { change: environment, destroy: environment }");
     await setup("--runner none --yes");
+    expect(workflowsIn(merge())).toEqual([copied]);
+    expect([...repository.environments.keys()]).toEqual([]);
+    await setup("--yes");
     expect(workflowsIn(merge())).toEqual([copied]);
   });
 
@@ -208,9 +212,9 @@ describe("talos-chatops setup", () => {
     expect(writes()).toEqual([]);
   });
 
-  test("tells the owner of a private repository that a comment needs a second person", async () => {
+  test("registers the bot for approval by comment", async () => {
     const { setup } = await start({}, { isPrivate: true });
-    expect(await setup("--reviewers me --bot 7 --yes --dry-run")).toContain("If you work alone, use --reviewers none");
+    expect(await setup("--reviewers comment --yes --dry-run")).toContain("Register the bot's GitHub App");
   });
 
   test("names the release after the pin, so that Renovate proposes only releases", async () => {
@@ -253,7 +257,7 @@ describe("talos-chatops setup", () => {
 
   test.each([
     { line: "--reviewers none", severity: "warning" },
-    { line: "--reviewers me --bot 7", severity: "error" },
+    { line: "--reviewers comment --bot 7", severity: "error" },
   ])("says before and after $line that GitHub Free makes every writer an admin", async ({ line, severity }) => {
     const { setup, repository } = await start({}, { isPrivate: true });
     repository.plan = "free";
@@ -299,9 +303,10 @@ describe("talos-chatops setup", () => {
     ],
     ["workflow_disabled", ({ disabledWorkflows }) => disabledWorkflows.add(schedule)],
   ])("leaves a repository where doctor finds %s only after it is weakened", async (code, weaken) => {
-    const { setup, doctor, merge, repository } = await start();
+    const { setup, doctor, merge, world, repository } = await start();
     Object.assign(repository.owner, { type: "Organization" });
-    expect(await setup("--reviewers me --yes")).not.toContain(code);
+    world.setRole(repository, "bob", "write");
+    expect(await setup("--reviewers bob --yes")).not.toContain(code);
     merge();
 
     weaken(repository);
@@ -316,7 +321,7 @@ describe("talos-chatops setup", () => {
     writeFileSync(`${programs}/gh`, gh, { mode: 0o755 });
     await write("bin/gh", "#!/bin/sh\necho from-the-checkout\n");
     expect(await setup("--reviewers me --yes", { GITHUB_TOKEN: "", PATH: `${root}/bin:${programs}` })).toContain(
-      "Set up correctly on trunk: .github/workflows/bot.yaml",
+      "add .github/workflows/bot.yaml",
     );
     const proposed = repository.objects.files(repository.issues.get(1)?.pull?.headSha ?? "");
     expect(parse(String(proposed[".github/workflows/bot.yaml"]?.content)).on.push.branches).toEqual(["trunk"]);

@@ -19,8 +19,9 @@ const disabled = (...paths: readonly string[]) => paths.map((path) => `github di
 async function install({ isMerged = true } = {}) {
   const clone = await cloneExample();
   const { world, repository } = clone;
+  world.setRole(repository, "bob", "write");
   const before = githubState(world.state, repository);
-  await clone.setup("--reviewers me --yes", storeEnvironment);
+  await clone.setup("--reviewers bob --yes", storeEnvironment);
   if (isMerged) clone.merge();
 
   const left = () => changedValues(before, githubState(world.state, repository));
@@ -72,7 +73,7 @@ test("it can be run again, whichever write has failed", async () => {
 
 test("setup turns the workflows on again, and says so if that has to wait for its merge", async () => {
   const { setup, merge, finish, repository } = await install();
-  const setUp = () => setup("--reviewers me --yes", storeEnvironment);
+  const setUp = () => setup("--reviewers bob --yes", storeEnvironment);
   await finish();
 
   expect(await setUp()).toContain("Run setup again after the merge");
@@ -106,7 +107,7 @@ test("a workflow with an owner's job stays on, and keeps its secrets and their p
   expect(repository.environments.get("talos-chatops")?.secrets).toHaveProperty("AKEYLESS_ACCESS_KEY");
   expect(repository.rulesets).toHaveLength(1);
   expect(Object.keys(parse(merge()[schedule] ?? "").jobs)).toEqual(["mine"]);
-  expect(textsOf(repository)[owners]).toContain("/.github/ @alice");
+  expect(textsOf(repository)[owners]).toContain("/.github/ @bob @alice");
 
   await finish();
   expect(textsOf(repository)[owners]).toBe("/docs/ @bob\n");
@@ -127,7 +128,7 @@ test.each(["TALOSCONFIG", "TALOS_SNAPSHOT_KEY"])(
 
     expect(await finish()).toContain(`The secret ${name} in talos-main`);
     expect([...repository.environments.values()]).toMatchObject([
-      { name: "talos-main", reviewers: [{ login: "alice" }] },
+      { name: "talos-main", reviewers: [{ login: "bob" }] },
     ]);
     expect(repository.environments.get("talos-main")?.secrets).toEqual({ [name]: "by hand" });
     expect(repository.rulesets).toHaveLength(1);

@@ -1,0 +1,85 @@
+/** `setup` and `doctor` for a person who works alone, with Renovate and a scale set. */
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { homeOpsFiles, runnerRelease } from "../../support/home-ops-files.ts";
+import { base, files, owners, settings, setUp } from "./protection-scene.ts";
+
+const renovate = { ".renovaterc.json5": "{}" };
+const unattended = "--reviewers none --on-merge sync";
+const rulesIn = (texts: Record<string, string>) => parse(texts[settings] ?? "").clusters.main.permissions;
+
+test.each(["none", "me"])("--reviewers %s gets no rule and no code owners", async (reviewers) => {
+  const { repository, text, doctor } = await setUp({}, `--reviewers ${reviewers}`);
+
+  expect([repository.rulesets, text]).toEqual([[], ""]);
+  expect(await doctor()).not.toContain("branch_unprotected");
+});
+
+test.each([
+  { reviewers: "none", environments: ["talos-chatops"] },
+  { reviewers: "me", environments: ["talos-chatops", "talos-main"] },
+])("--reviewers $reviewers takes back what a reviewer needed, after asking", async ({ reviewers, environments }) => {
+  const { repository, setup, merge, mergeAlone } = await setUp({ [owners]: "* @alice\n" });
+  await expect(setup(`--reviewers ${reviewers}`, {}, ["", "", "no"])).rejects.toThrow("not confirmed");
+  expect(mergeAlone(base)).toThrow("code owner");
+
+  await setup(`--reviewers ${reviewers} --yes`);
+  expect(merge()[owners]).toBe("* @alice\n");
+  expect([...repository.environments.keys()].sort()).toEqual(environments);
+  expect(await setup("--yes")).toContain("setup has nothing to change");
+  expect(mergeAlone(base)).not.toThrow();
+});
+
+test("a rule that the owner has extended stays, and doctor finds that it blocks Renovate", async () => {
+  const { repository, setup, merge, doctor, text } = await setUp(renovate);
+  repository.rulesets[0]?.rules.push({ type: "required_linear_history" });
+
+  expect(await setup(`${unattended} --yes`)).toContain("(bot_cannot_merge)");
+  expect(merge()[owners]).toBe(text);
+  expect(await doctor()).toMatch(/renovate\[bot\] may sync the cluster main[^(]*\(bot_cannot_merge\)/);
+
+  repository.rulesets.pop();
+  expect(await doctor()).not.toContain("bot_cannot_merge");
+});
+
+test("Renovate may sync under the name of its App, until a reviewer is added", async () => {
+  const { world, repository, setup, merge } = await setUp(renovate, "--reviewers none");
+  expect(rulesIn(merge())).toBeUndefined();
+
+  const author = world.addUser("acme-updates[bot]", { type: "Bot" }).login;
+  world.push(repository, "renovate/app", { "app.yaml": "" }, { author });
+  world.openPullRequest({ base: repository, branch: "renovate/app", author });
+  await setup("--on-merge sync --yes");
+  expect(rulesIn(merge())[0]).toEqual({ commands: ["sync"], users: [author, "alice"] });
+
+  await setup("--reviewers bob --yes");
+  expect(rulesIn(merge())).toBeUndefined();
+  expect(merge()[settings]).not.toContain("Renovate");
+});
+
+test("without Renovate, no App may sync", async () => {
+  const { merge } = await setUp({}, unattended);
+  expect(rulesIn(merge())).toBeUndefined();
+});
+
+test("the owner's permissions stay, and Renovate's is left to the owner", async () => {
+  const own = { [settings]: `${files[settings]}    permissions: [{ role: admin }]\n` };
+  const { output, merge } = await setUp({ ...renovate, ...own }, unattended);
+
+  expect(rulesIn(merge())).toEqual([{ role: "admin" }]);
+  expect(output).toMatch(/Left for you:.*Let renovate\[bot\] sync/s);
+});
+
+const release = homeOpsFiles[runnerRelease].replace("acme/home-ops", "acme/lab");
+
+test.each([
+  { name: "the repository", text: release, runner: "home-ops-runner" },
+  { name: "the organization", text: release.replace("acme/lab", "acme"), runner: "home-ops-runner" },
+  { name: "its own name", text: `${release}    runnerScaleSetName: nodes\n`, runner: "nodes" },
+  { name: "another repository", text: release.replace("acme/lab", "acme/other"), runner: "talos" },
+])("a scale set with $name leads to the runner $runner", async ({ text, runner }) => {
+  const { output, merge } = await setUp({ [runnerRelease]: text }, "");
+
+  expect(parse(merge()[".github/workflows/talos-chatops.yaml"] ?? "").jobs.plan["runs-on"]).toBe(runner);
+  expect(output.includes("Start a runner")).toBe(runner === "talos");
+});
