@@ -23,58 +23,69 @@ test("the tutorial has at most 1,500 words", () => {
   expect(page.match(/\S+/g)?.length).toBeLessThanOrEqual(1500);
 });
 
-test("one setup leads to an upgrade by comment, by merge and by Renovate; a second one adds a reviewer", async () => {
-  const day = await startBeforeTutorial();
-  const versions = () => day.cluster.nodes.map(({ machine }) => machine.booted.version);
-
-  await writeSettings(day);
-  await setUp(day);
-  expect(step(5).text).toContain(`*${[...day.repository.issues.values()][0]?.title}*`);
-  await mergeAs(day, "alice", [...day.repository.issues.values()][0]);
-
-  const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step(6).blocks[0] ?? "") ?? [];
-  const issue = openPull(day, { path: template, change: (text) => text.replace(before, after) });
-  await day.check(issue);
+test("the tutorial upgrades one node by comment, and the others by merge", async () => {
+  const day = await followFirstSteps();
+  const issue = await openUpdate(day, "alice");
   expect(issue.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/v1\.11\.4.*v1\.11\.5/)]);
   expect(day.cluster.writes()).toEqual([]);
 
   await day.say(issue, step(7).blocks[0] ?? "");
-  expect(versions()).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
+  expect(versionsOf(day)).toEqual(["v1.11.4", "v1.11.5", "v1.11.4"]);
   await mergeAs(day, "alice", issue);
-  expect(versions()).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
-
-  await automergeUpdate(day, "v1.11.6");
-  expect(versions()).toEqual(["v1.11.6", "v1.11.6", "v1.11.6"]);
-
-  await addReviewer(day);
+  expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
 });
 
-/** Merges a pull request, and runs the workflows that the merge starts. */
-async function mergeAs(day: FirstDay, login: string, issue: Issue = expect.fail("There is no pull request")) {
-  const before = day.repository.branches.get("main") ?? "";
-  day.world.mergePullRequest(issue, login);
-  await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(login) }, { branch: "main", before }));
-}
+test("after the tutorial's one setup, Renovate's merge upgrades the nodes without a person", async () => {
+  const day = await followFirstSteps();
 
-async function automergeUpdate(day: FirstDay, version: string): Promise<void> {
-  const { world, repository } = day;
-  const [author, branch] = ["renovate[bot]", "renovate/talos"];
-  const updated = textsOf(repository)[template]?.replace(":v1.11.5", `:${version}`) ?? "";
-  world.push(repository, branch, { [template]: updated }, { author });
+  await mergeAs(day, "renovate[bot]", await openUpdate(day, "renovate[bot]"));
+  expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+});
 
-  const issue = world.openPullRequest({ base: repository, branch, author });
-  await day.check(issue);
-  await mergeAs(day, author, issue);
-}
-
-async function addReviewer(day: FirstDay): Promise<void> {
+test("after the page that adds a reviewer, a command runs in the reviewer's environment", async () => {
+  const day = await followFirstSteps();
   const [setup = ""] = step(1, reviewerPage).blocks;
   await day.setup(commandOf(setup).replace(/^setup /, ""), storeEnvironment, ["", "", "yes"]);
   day.merge();
 
   const [command = ""] = step(2, reviewerPage).blocks;
   const environment = /selects `(.+?)`/.exec(step(3, reviewerPage).text)?.[1];
-  expect(await day.say(openPull(day, { branch: "later" }), command)).toContain(`operate done ${environment}`);
+  expect(await day.say(openPull(day), command)).toContain(`operate done ${environment}`);
+});
+
+/** Follows the tutorial until the pull request of `setup` is merged. */
+async function followFirstSteps(): Promise<FirstDay> {
+  const day = await startBeforeTutorial();
+  await writeSettings(day);
+  await setUp(day);
+
+  const [pull = expect.fail("setup has opened no pull request")] = day.repository.issues.values();
+  expect(step(5).text).toContain(`*${pull.title}*`);
+  await mergeAs(day, "alice", pull);
+  return day;
+}
+
+/** Opens the pull request of step 6, and waits for its plan. */
+async function openUpdate(day: FirstDay, author: string): Promise<Issue> {
+  const { world, repository } = day;
+  const [, before = "", after = ""] = /^-(.*)\n\+(.*)/.exec(step(6).blocks[0] ?? "") ?? [];
+  const updated = textsOf(repository)[template]?.replace(before, after) ?? "";
+  world.push(repository, "update", { [template]: updated }, { author });
+
+  const issue = world.openPullRequest({ base: repository, branch: "update", author });
+  await day.check(issue);
+  return issue;
+}
+
+function versionsOf({ cluster }: FirstDay): readonly string[] {
+  return cluster.nodes.map(({ machine }) => machine.booted.version);
+}
+
+/** Merges a pull request, and runs the workflows that the merge starts. */
+async function mergeAs(day: FirstDay, login: string, issue: Issue) {
+  const before = day.repository.branches.get("main") ?? "";
+  day.world.mergePullRequest(issue, login);
+  await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(login) }, { branch: "main", before }));
 }
 
 /** Returns the text and the code blocks of a numbered step. */
