@@ -40,6 +40,13 @@ describe("proposeSettings() without configs", () => {
     });
   });
 
+  it("names the cluster after the repository if nothing else has a name", async () => {
+    const context = await openRenderContext(memoryFiles(terraformFiles()), { signal: new AbortController().signal });
+    const { text } = await proposeSettings(context, async () => undefined, { repositoryName: "home-ops" });
+
+    expect(parse(text).clusters).toMatchObject({ "home-ops": { environment: "talos-home-ops" } });
+  });
+
   it("prefers a value to the default that it overrides, and asks without a cluster", async () => {
     const { main } = await propose({ ...terraformFiles(), "infra/terraform.tfvars": 'talos_version = "v1.13.9"\n' });
 

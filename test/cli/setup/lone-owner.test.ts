@@ -78,7 +78,7 @@ test.each([
   { name: "its own name", text: `${release}    runnerScaleSetName: nodes\n`, runner: "nodes" },
   { name: "another repository", text: release.replace("acme/lab", "acme/other"), runner: "talos" },
 ])("a scale set with $name leads to the runner $runner", async ({ text, runner }) => {
-  const { output, merge } = await setUp({ [runnerRelease]: text }, "");
+  const { output, merge } = await setUp({ [runnerRelease]: text }, "--reviewers none");
 
   expect(parse(merge()[".github/workflows/talos-chatops.yaml"] ?? "").jobs.plan["runs-on"]).toBe(runner);
   expect(output.includes("Start a runner")).toBe(runner === "talos");

@@ -36,9 +36,10 @@ describe("talos-chatops setup", () => {
       snapshots: { artifact: true },
     });
 
-    const pushed = [settings, ...workflowsIn(merge())].flatMap((path) => merge()[path]?.split("\n") ?? []);
+    const pushed = workflowsIn(merge()).flatMap((path) => merge()[path]?.split("\n") ?? []);
     const [summary = "", shown = ""] = text.split("Type yes");
     expect(summary.slice(summary.indexOf("Repository  ")).split("\n").length).toBeLessThanOrEqual(40);
+    expect(shown).toContain("+    onMerge: sync");
     expect(pushed.filter((line) => !shown.includes(line))).toEqual([]);
   });
 

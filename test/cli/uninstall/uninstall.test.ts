@@ -132,7 +132,7 @@ test.each(["TALOSCONFIG", "TALOS_SNAPSHOT_KEY"])(
     ]);
     expect(repository.environments.get("talos-main")?.secrets).toEqual({ [name]: "by hand" });
     expect(repository.rulesets).toHaveLength(1);
-    expect(textsOf(repository)[owners]).toContain("/.github/ @alice");
+    expect(textsOf(repository)[owners]).toContain("/.github/ @bob @alice");
   },
 );
 
