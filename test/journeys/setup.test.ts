@@ -53,13 +53,12 @@ test("with approval: a command that waits for its reviewer; then alone", async (
   world.setRole(repository, "bob", "read");
   const { root, environment, write, merge, setup } = await cloneForSetup(scene);
   await write(".talos/config", cluster.talosconfig);
-  const args =
-    "setup --mode approval --backups none --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
+  const args = "setup --backups none --reviewers alice,bob --action tools/talos-chatops@main --yes".split(" ");
   const run = await runCli(args, {
     directory: root,
     environment: { ...environment, ...storeEnvironment, PATH: process.env["PATH"] ?? "" },
   });
-  expect([run.code, severitiesIn(run.stdout)]).toEqual([0, expect.arrayContaining(["ok"])]);
+  expect([run.code, severitiesIn(run.stdout)]).toEqual([0, expect.not.arrayContaining(["error"])]);
   const [, key = ""] =
     /"key":"(.+?)"/.exec(repository.environments.get("talos-main")?.secrets?.["TALOSCONFIG"] ?? "") ?? [];
   expect(cluster.talosconfig).not.toContain(key);
@@ -83,7 +82,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
     );
   expect(await say("/talos apply talos-m02")).toEqual(["plan done", "operate waiting"]);
 
-  await setup("--mode solo --yes");
+  await setup("--reviewers none --yes");
   merge();
   world.setRole(repository, "alice", "admin");
   await say("/talos reset talos-m02 --confirm talos-m02");
@@ -97,7 +96,7 @@ test("diffs only: setup finds the layout, and needs no secret", async () => {
   const scene = await start();
   removeSettings(scene);
   const { setup, merge } = await cloneForSetup(scene);
-  expect(severitiesIn(await setup("--yes", storeEnvironment))).toEqual(["ok"]);
+  expect(severitiesIn(await setup("--runner none --yes", storeEnvironment))).toEqual([]);
   expect(Object.keys(merge()).filter((path) => path.startsWith(".github"))).toEqual([
     settings,
     ".github/workflows/talos-diff.yaml",

@@ -21,7 +21,8 @@ const live: LiveCluster = {
 async function propose(files: Record<string, string>, cluster?: LiveCluster) {
   const context = await openRenderContext(memoryFiles(files), { signal: new AbortController().signal });
   const start = await proposeSettings(context, async () => cluster);
-  return { ...start, main: parse(start.text).clusters.main };
+  const { clusters } = parse(start.text);
+  return { ...start, main: clusters.orchard ?? clusters.main };
 }
 
 describe("proposeSettings() without configs", () => {
@@ -30,13 +31,20 @@ describe("proposeSettings() without configs", () => {
 
     expect(newFiles).toEqual([]);
     expect(main).toEqual({
-      environment: "talos-main",
+      environment: "talos-orchard",
       versions: {
         talos: { file: "infra/variables.tf", key: "talos_version" },
         kubernetes: { file: "infra/variables.tf", key: "kubernetes_version" },
       },
       nodes: { apple: { role: "controlplane", address: "192.0.2.11" } },
     });
+  });
+
+  it("names the cluster after the repository if nothing else has a name", async () => {
+    const context = await openRenderContext(memoryFiles(terraformFiles()), { signal: new AbortController().signal });
+    const { text } = await proposeSettings(context, async () => undefined, { repositoryName: "home-ops" });
+
+    expect(parse(text).clusters).toMatchObject({ "home-ops": { environment: "talos-home-ops" } });
   });
 
   it("prefers a value to the default that it overrides, and asks without a cluster", async () => {
