@@ -6,17 +6,19 @@ import { join, resolve } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
-import { pushEvent } from "../../simulators/github/event-payloads.ts";
+import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
+import { nightly } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 import { textsOf } from "../support/setup-scene.ts";
 import { namesIn } from "../support/shown-steps.ts";
 
 const page = readFileSync("docs/tutorial.md", "utf8");
 const reviewerPage = readFileSync("docs/add-reviewer.md", "utf8");
+const hourMs = 3_600_000;
 const template = "talos/machineconfig.yaml.j2";
 
 test("the tutorial has at most 1,500 words", () => {
@@ -35,11 +37,33 @@ test("the tutorial upgrades one node by comment, and the others by merge", async
   expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
 });
 
-test("after the tutorial's one setup, Renovate's merge upgrades the nodes without a person", async () => {
-  const day = await followFirstSteps();
+test("after the one setup, the owner only pushes, and Renovate's Talos patch rolls out in the window", async () => {
+  const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
+  const day = await followFirstSteps(`    windows: [{ from: "${clockIn(2)}", to: "${clockIn(4)}", timezone: UTC }]\n`);
+  const { cluster, from, repository } = day;
+  const dashboard = [...repository.issues.values()].find(({ pull }) => !pull) ?? expect.fail("there is no dashboard");
+
+  await pushAs(day, "renovate[bot]", { "kubernetes/apps/plex.yaml": "tag: 2" });
+  expect(cluster.writes()).toEqual([]);
+
+  const sysctl = textsOf(repository)[template]?.replace("  sysctls:\n", '$&    vm.dirty_ratio: "11"\n') ?? "";
+  await pushAs(day, "alice", { [template]: sysctl });
+  expect(cluster.nodes.map(({ machine }) => Buffer.from(machine.activeConfig ?? []).includes("dirty_ratio"))).toEqual([
+    true,
+    true,
+    true,
+  ]);
 
   await mergeAs(day, "renovate[bot]", await openUpdate(day, "renovate[bot]"));
+  await day.trigger(scheduleEvent(from, nightly));
+  expect([versionsOf(day), dashboard.body.includes(clockIn(2).slice(0, 3))]).toEqual([
+    ["v1.11.4", "v1.11.4", "v1.11.4"],
+    true,
+  ]);
+
+  await day.trigger(scheduleEvent(from, "7,37 * * * *"), { laterMs: 3 * hourMs });
   expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
+  expect([dashboard.comments.length, repository.issues.size]).toEqual([0, 3]);
 });
 
 test("after the page that adds a reviewer, a command runs in the reviewer's environment", async () => {
@@ -54,9 +78,9 @@ test("after the page that adds a reviewer, a command runs in the reviewer's envi
 });
 
 /** Follows the tutorial until the pull request of `setup` is merged. */
-async function followFirstSteps(): Promise<FirstDay> {
+async function followFirstSteps(moreSettings = ""): Promise<FirstDay> {
   const day = await startBeforeTutorial();
-  await writeSettings(day);
+  await writeSettings(day, moreSettings);
   await setUp(day);
 
   const [pull = expect.fail("setup has opened no pull request")] = day.repository.issues.values();
@@ -88,6 +112,12 @@ async function mergeAs(day: FirstDay, login: string, issue: Issue) {
   await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(login) }, { branch: "main", before }));
 }
 
+async function pushAs(day: FirstDay, author: string, files: Readonly<Record<string, string>>) {
+  const before = day.repository.branches.get("main") ?? "";
+  day.world.push(day.repository, "main", files, { author });
+  await day.trigger(pushEvent({ ...day.from, sender: day.world.addUser(author) }, { branch: "main", before }));
+}
+
 /** Returns the text and the code blocks of a numbered step. */
 function step(number: number, source = page) {
   const text = source.split(/^## /m).find((section) => section.startsWith(`${number}. `)) ?? "";
@@ -107,12 +137,12 @@ async function startBeforeTutorial(): Promise<FirstDay> {
   return day;
 }
 
-async function writeSettings(day: FirstDay): Promise<void> {
+async function writeSettings(day: FirstDay, more: string): Promise<void> {
   const [init = "", finished = "", validate = ""] = step(2).blocks;
   expectShown(init, await day.cli(commandOf(init)));
 
   const simulated = finished.replace("https://api.akeyless.io", day.gateway.url);
-  await day.write(settings, `${simulated}\n    operations: { stabilization: 0s }\n`);
+  await day.write(settings, `${simulated}\n    operations: { stabilization: 0s }\n${more}`);
   expectShown(validate, await day.cli(commandOf(validate)));
 }
 

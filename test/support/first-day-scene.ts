@@ -29,6 +29,8 @@ interface TriggerOptions extends Pick<RunnerOptions, "review"> {
   readonly branch?: string;
   /** For `workflow_run`: the name of the workflow that has ended. */
   readonly after?: string;
+  /** How far the runner's clock is ahead. */
+  readonly laterMs?: number;
 }
 
 const oneOldNode: SceneOptions["drift"] = { "talos-m02": beforeUpdate["talos-m02"] };
@@ -82,13 +84,18 @@ export async function startFirstDay({
   };
 
   /** Runs the branch's workflows that listen to the event. */
-  const trigger = async (event: EventPayload, { branch = "main", after, review }: TriggerOptions = {}) => {
+  const trigger = async (event: EventPayload, { branch = "main", after, review, laterMs }: TriggerOptions = {}) => {
+    const clock = `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+${laterMs}`;
+    const options = {
+      ...(review && { review }),
+      ...(laterMs && { environment: { ...environment, NODE_OPTIONS: clock } }),
+    };
     const jobs: string[] = [];
     for (const [path, text] of Object.entries(textsOf(repository, branch))) {
       const listener = path.startsWith(".github/workflows/") && parse(text).on[event.name];
       if (!listener || (after !== undefined && !listener.workflows.includes(after))) continue;
 
-      jobs.push(...(await execute(path, text, event, review && { review })));
+      jobs.push(...(await execute(path, text, event, options)));
     }
     return jobs;
   };

@@ -38,7 +38,9 @@ export async function forecastSync(
   const blockers = findUncompared(diff.safe).map(
     ({ name, kind }) => `${name} is ${kind === "changed" ? "invalid" : kind}`,
   );
-  const mustAsk = blockers.length > 0 || changedPaths.includes(job.repository.settingsPath);
+  // Only a reviewer approves a plan.
+  const isIncomplete = blockers.length > 0 || changedPaths.includes(job.repository.settingsPath);
+  const mustAsk = isIncomplete && cluster.approvals.change !== "none";
   let onMerge = cluster.onMerge === "sync" && mustAsk ? "ask" : cluster.onMerge;
   if (target.otherBase !== undefined) onMerge = "plan";
   const known = {

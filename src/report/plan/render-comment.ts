@@ -32,9 +32,10 @@ export function renderComment(plan: SafePlan, context: CommentContext): readonly
   const { maxParts = commentLimits.maxParts, runUrl, forecast } = context;
   const layout = { ...commentLimits, maxParts, fullText: link("the job summary", runUrl) };
   const parts = renderPages(plan, context, layout);
-  if (forecast?.onMerge !== "sync" || !isCutOff(parts) || !isCutOff([renderSummary(plan, context)])) return parts;
+  const needsReview = forecast?.onMerge === "sync" && forecast.approver !== undefined;
+  if (!needsReview || !isCutOff(parts) || !isCutOff([renderSummary(plan, context)])) return parts;
 
-  // A merge can't approve what the job summary doesn't show.
+  // A reviewer's merge can't approve what the job summary doesn't show.
   return renderPages(plan, { ...context, forecast: { ...forecast, onMerge: "ask" } }, layout);
 }
 
