@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { dispatchEvent, pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { problemsOf } from "../support/dashboard.ts";
 import { drifted, expectNoSecrets, node, type Scene, settings, start } from "../support/drive-action.ts";
 
 describe.concurrent("action on push and workflow_dispatch", () => {
@@ -51,30 +52,25 @@ describe.concurrent("action on push and workflow_dispatch", () => {
 });
 
 describe.concurrent("action on schedule", () => {
-  it("opens an issue about drift, keeps it up to date and closes it", async () => {
+  it("reports drift once, and then its end", async () => {
     const scene = await start({ drift: drifted });
     const permissions = { contents: "read", issues: "write" } as const;
     const look = () => scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
     const first = await look();
     expect(first).toMatchObject({ exitCode: 0, outputs: { changed: "true" } });
-    const [issue] = scene.repository.issues.values();
-    expect(issue).toMatchObject({
-      state: "open",
-      title: expect.stringContaining("main"),
-      body: expect.stringContaining("<!-- talos-chatops issue main -->"),
-    });
-    expect(issue?.body).toMatch(/mtu: "?1500/);
     await look();
+    expect(problemsOf(scene)).toEqual([{ state: "open", body: expect.stringContaining("talos-m0") }]);
     expect(scene.repository.issues.size).toBe(1);
     scene.world.push(scene.repository, "main", { [node]: mtu1500(scene) });
     const clean = await look();
     expect(clean.outputs["changed"]).toBe("false");
-    expect(issue?.state).toBe("closed");
+    expect(problemsOf(scene)).toMatchObject([{ state: "ended" }]);
     expectNoSecrets(scene, clean);
   });
 
-  it("opens the issue for a node that has the repository's config, but doesn't run it", async () => {
+  it("reports drift for a node that has the repository's config, but doesn't run it", async () => {
     const scene = await start();
+    Object.assign(scene.repository, { isPrivate: true });
     const sysctl = (text: string) => text.replace(/^( +)sysctls:\n( +)/m, '$&net.no_such: "1"\n$2');
     const base = "talos/machineconfig.yaml.j2";
     const files = scene.repository.objects.files(scene.repository.branches.get("main") ?? "");
@@ -84,7 +80,7 @@ describe.concurrent("action on schedule", () => {
     const permissions = { contents: "read", issues: "write" } as const;
     const run = await scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
 
-    const [issue] = scene.repository.issues.values();
+    const [issue] = problemsOf(scene);
     expect(issue?.body).toMatch(/`main`: \D+ 3 nodes/);
     const [plan] = JSON.parse(run.outputs["result"] ?? "").plans;
     expect(plan.nodes).toMatchObject(Array(3).fill({ changeCount: 0, notes: [{ code: "config_not_in_effect" }] }));
@@ -97,9 +93,7 @@ describe.concurrent("action on schedule", () => {
     await scene.cluster.node("talos-m03").stop();
     const run = await scene.run(scheduleEvent(scene.from), { inputs: { "fail-on-unreachable": "true" } });
     expect(run.exitCode).toBe(1);
-    expect([...scene.repository.issues.values()]).toMatchObject([
-      { body: expect.stringContaining("<!-- talos-chatops issue drift -->") },
-    ]);
+    expect(problemsOf(scene)).toMatchObject([{ body: expect.stringContaining("<!-- talos-chatops issue drift -->") }]);
   });
 
   it("fails without a talosconfig", async () => {

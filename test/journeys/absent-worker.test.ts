@@ -5,6 +5,7 @@ import { parseDocument } from "yaml";
 import { describeAbsence } from "../../src/health/absent-workers.ts";
 import { bundles } from "../support/bundles.ts";
 import { forecastOf } from "../support/comment-facts.ts";
+import { dashboardsOf } from "../support/dashboard.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -39,6 +40,5 @@ it("a merge upgrades the other nodes, names the worker that is off, and waits fo
   expect(lastComment()).toContain(isOff);
   expect(lastComment(), "the sync is still open").toContain("`/talos abort`");
   expect(outcomes()).toMatchObject([{ conclusion: "neutral" }]);
-  const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-chatops"));
-  expect(drift?.body).toContain(isOff);
+  expect(dashboardsOf(scene)[0]?.body).toMatch(/desktop.*🔴/);
 });

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { JobResult, RunnerOptions } from "../../simulators/runner/run-workflow.ts";
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, forecastOf, mentionIn, operationId, statesIn } from "../support/comment-facts.ts";
+import { dashboardsOf } from "../support/dashboard.ts";
 import { beforeUpdate, openRenovatePull } from "../support/renovate-scene.ts";
 import { startWhole } from "../support/whole-scene.ts";
 
@@ -85,8 +86,7 @@ describe.concurrent("Renovate's pull request", () => {
     expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "failed" });
     expect(lastComment()).toMatch(/❌ @alice @bob \*\*.*sync .*main/);
     expect(statesIn(pull.issue.comments.map(({ body }) => body))).not.toContain("needs-approval");
-    const drift = [...scene.repository.issues.values()].find(({ labels }) => labels.has("talos-chatops"));
-    expect(drift?.body.match(/(?<=`talos-m0\d` \| )[a-z ]+(?= \|)/g)).toEqual(["failed", "not started", "not started"]);
+    expect(dashboardsOf(scene)[0]?.body).toContain("❌ `sync`");
   });
 
   it("is merged by Renovate after a review, synced early through the bot, and paused for a newer merge", async () => {

@@ -10,17 +10,17 @@ import { findHelp } from "../../src/report/help-entries.ts";
 import { atEnd } from "../support/at-end.ts";
 import { type AnswerOptions, type ChatopsScene, startChatops } from "../support/chatops-scene.ts";
 import { statesIn } from "../support/comment-facts.ts";
+import { problemsOf } from "../support/dashboard.ts";
 import { nightly, shortWait, startNoticeScene } from "../support/notice-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
 
-const issuesOf = ({ repository }: Pick<ChatopsScene, "repository">) =>
-  [...repository.issues.values()].filter(({ pull, title }) => !pull && !title.startsWith("Drift"));
+const noticesOf = (scene: Pick<ChatopsScene, "repository">) => problemsOf(scene, "@alice");
 
 /** A runner that dies later has the same help, but another sign. */
 const noRunner = new RegExp(`✋ @alice @bob.*${findHelp("runner_lost").path}`, "s");
 
 describe.concurrent("without a pull request", () => {
-  it("a failed backup opens one issue, however often it fails", async () => {
+  it("a failed backup gets one comment, however often it fails", async () => {
     const phone = await startHttpService(() => ({ status: 200 }));
     atEnd(phone.close);
     const scene = await startChatops({ settings: (text) => `${text}    notifications: [{ type: ntfy }]\n` });
@@ -33,32 +33,31 @@ describe.concurrent("without a pull request", () => {
 
     for (let night = 0; night < 2; night++) await scene.dispatch({}, options);
 
-    expect(issuesOf(scene)).toMatchObject([
+    expect(noticesOf(scene)).toMatchObject([
       {
         state: "open",
         body: expect.stringMatching(/^<!-- [^\n]*backup.*❌ @alice.*main: /s),
-        comments: [],
       },
     ]);
     expect(phone.requests).toHaveLength(1);
   });
 
-  it("a scheduled run whose runner dies opens an issue, and the next one closes it", async () => {
+  it("a scheduled run whose runner dies is reported, and the next one resolves that", async () => {
     const scene = await startNoticeScene();
     const backup = () => scene.pull.schedule(scene.runner, "43 2 * * *");
     scene.kill("runner");
     await backup();
     // No job has got far enough to name the cluster.
-    expect(issuesOf(scene)).toMatchObject([{ state: "open", body: expect.not.stringContaining("main: ") }]);
+    expect(noticesOf(scene)).toMatchObject([{ state: "open", body: expect.not.stringContaining("main: ") }]);
 
     scene.reviveRunner();
     scene.settle((text) => text.replace("onMerge: sync", `snapshots: { directory: ${scene.root}/../snapshots }`));
     await backup();
-    expect(issuesOf(scene)).toMatchObject([{ state: "closed" }]);
+    expect(noticesOf(scene)).toMatchObject([{ state: "ended" }]);
     expect(scene.messages()).toMatchObject([{ event: "failed", topic: "backup" }]);
   });
 
-  it("each failed operation is announced in one issue, which a success closes", async () => {
+  it("each failed operation gets a comment, which a success resolves", async () => {
     const scene = await startChatops({ speed: 200, drift: { "talos-m02": beforeUpdate["talos-m02"] } });
     const node = scene.cluster.node("talos-m02");
     node.machine.faults.set({ kind: "rolled-back" });
@@ -66,11 +65,14 @@ describe.concurrent("without a pull request", () => {
     await scene.dispatch({ command: "upgrade talos-m02" });
 
     const mention = expect.stringContaining("@alice @bob");
-    expect(issuesOf(scene)).toMatchObject([{ state: "open", body: mention, comments: [{ body: mention }] }]);
+    expect(noticesOf(scene)).toMatchObject([
+      { state: "ended", body: mention },
+      { state: "open", body: mention },
+    ]);
 
     node.repair("rolled-back");
     await scene.dispatch({ command: "upgrade talos-m02" });
-    expect(issuesOf(scene)).toMatchObject([{ state: "closed" }]);
+    expect(noticesOf(scene)).toMatchObject([{ state: "ended" }, { state: "ended" }]);
   });
 });
 

@@ -12,6 +12,7 @@ import { startAkeyless } from "../../simulators/services/start-akeyless.ts";
 import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { atEnd } from "../support/at-end.ts";
+import { problemsOf } from "../support/dashboard.ts";
 import { type Scene, settings, start } from "../support/drive-action.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli } from "../support/run-cli.ts";
@@ -41,8 +42,7 @@ function runNightly(scene: Scene, talosconfig: string) {
   return scene.run(scheduleEvent(scene.from), { permissions, inputs, environment });
 }
 
-const expiryIssues = ({ repository }: Scene) =>
-  [...repository.issues.values()].filter(({ body }) => body?.includes("<!-- talos-chatops issue talosconfig"));
+const expiryNotices = (scene: Scene) => problemsOf(scene, " renew\n");
 
 /** Lets the repository's secrets have this CA. */
 async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority): Promise<void> {
@@ -98,35 +98,38 @@ async function startAnother(name: string, texts: Texts, config: object) {
 }
 
 describe.concurrent("the nightly run", () => {
-  test("opens one issue 30 days before the expiry, with the date and the command", async () => {
+  test("tells people once, 30 days before the expiry, with the date and the command", async () => {
     const scene = await start();
     await runNightly(scene, withDaysLeft(scene, 30.5));
-    expect(scene.repository.issues.size).toBe(0);
+    expect(expiryNotices(scene)).toEqual([]);
 
     const talosconfig = withDaysLeft(scene, 29.5);
     const runs = [await runNightly(scene, talosconfig), await runNightly(scene, talosconfig)];
 
     expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
-    expect(expiryIssues(scene)).toMatchObject([
+    expect(expiryNotices(scene)).toMatchObject([
       {
         state: "open",
-        title: expect.stringMatching(new RegExp(`main .*${lastDayOf(talosconfig)}`)),
-        body: expect.stringContaining("\nnpx --allow-git=all github:tools/talos-chatops#v1 renew\n"),
-        comments: [],
+        body: expect.stringMatching(
+          new RegExp(`${lastDayOf(talosconfig)}.*\nnpx --allow-git=all github:tools/talos-chatops#v1 renew\n`, "s"),
+        ),
       },
     ]);
 
     const expired = withDaysLeft(scene, -0.5);
     await runNightly(scene, expired);
-    expect(expiryIssues(scene)).toMatchObject([{ comments: [{ body: expect.stringContaining(lastDayOf(expired)) }] }]);
+    expect(expiryNotices(scene)).toMatchObject([
+      { state: "ended" },
+      { state: "open", body: expect.stringContaining(lastDayOf(expired)) },
+    ]);
   });
 });
 
 describe.concurrent("renew", () => {
-  test("works after the secret and the owner's own talosconfig have expired, and the issue then closes", async () => {
+  test("works after the secret and the owner's own talosconfig have expired, and that resolves the notice", async () => {
     const { scene, old, cli, stored, own } = await startAged(-3);
     expect((await runNightly(scene, old)).exitCode).toBe(1);
-    expect(expiryIssues(scene)).toMatchObject([{ state: "open", title: expect.stringContaining(lastDayOf(old)) }]);
+    expect(expiryNotices(scene)).toMatchObject([{ state: "open", body: expect.stringContaining(lastDayOf(old)) }]);
     expect(await cli("health")).toMatchObject({ code: 1, stderr: expect.stringContaining("`talos-chatops renew`") });
 
     const run = await cli("renew --yes");
@@ -143,9 +146,7 @@ describe.concurrent("renew", () => {
     expect([...keys, btoa(scene.cluster.authority.talosKey)].filter((key) => shown.includes(key))).toEqual([]);
 
     expect((await runNightly(scene, secret)).exitCode).toBe(0);
-    expect(expiryIssues(scene)).toMatchObject([
-      { state: "closed", comments: [{ body: expect.not.stringContaining(lastDayOf(old)) }] },
-    ]);
+    expect(expiryNotices(scene)).toMatchObject([{ state: "ended" }]);
     expect(scene.cluster.writes()).toEqual([]);
   });
 

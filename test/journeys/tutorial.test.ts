@@ -9,6 +9,7 @@ import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
+import { dashboardsOf } from "../support/dashboard.ts";
 import { openPull, settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { nightly } from "../support/notice-scene.ts";
@@ -41,7 +42,7 @@ test("after the one setup, the owner only pushes, and Renovate's Talos patch rol
   const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
   const day = await followFirstSteps(`    windows: [{ from: "${clockIn(2)}", to: "${clockIn(4)}", timezone: UTC }]\n`);
   const { cluster, from, repository } = day;
-  const dashboard = [...repository.issues.values()].find(({ pull }) => !pull) ?? expect.fail("there is no dashboard");
+  const [dashboard = expect.fail("there is no dashboard")] = dashboardsOf(day);
 
   await pushAs(day, "renovate[bot]", { "kubernetes/apps/plex.yaml": "tag: 2" });
   expect(cluster.writes()).toEqual([]);

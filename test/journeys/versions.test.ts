@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { approvalBy, forecastOf, livePlanFooter, statesIn } from "../support/comment-facts.ts";
+import { problemsOf } from "../support/dashboard.ts";
 import { settings } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { beforeUpdate } from "../support/renovate-scene.ts";
@@ -98,8 +99,7 @@ async function pushWithoutApproval(day: FirstDay): Promise<void> {
   await day.trigger(scheduleEvent(from, "17 5 * * *"));
 
   expect(cluster.writes()).toHaveLength(writes);
-  const drift = [...repository.issues.values()].filter(({ labels }) => labels.has("talos-chatops"));
-  expect(drift).toMatchObject([{ state: "open", body: expect.stringContaining("1.34.5") }]);
+  expect(problemsOf({ repository })).toMatchObject([{ state: "open", body: expect.stringContaining("1.34.5") }]);
 }
 
 function expectNoSecrets({ server, finished, secrets }: FirstDay): void {

@@ -9,6 +9,7 @@ import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { approvalBy, livePlanFooter, statesIn } from "../support/comment-facts.ts";
+import { problemsOf } from "../support/dashboard.ts";
 import { calls, openPull, shows } from "../support/drive-action.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { runWithAct } from "./support/run-with-act.ts";
@@ -142,11 +143,7 @@ describe("under act, the workflows that setup writes", () => {
     await setUp(day, "--reviewers none");
 
     expect(await day.trigger(scheduleEvent(from, "17 5 * * *")), logOf(day)).toEqual(["drift done talos-chatops"]);
-    expect([...repository.issues.values()].at(-1)).toMatchObject({
-      state: "open",
-      title: "Drift in main",
-      body: expect.stringContaining("talos-m02"),
-    });
+    expect(problemsOf(day)).toMatchObject([{ state: "open", body: expect.stringContaining("talos-m02") }]);
 
     expect(await day.trigger(scheduleEvent(from, "43 2 * * *")), logOf(day)).toEqual(["snapshot done talos-chatops"]);
     expect(snapshots()).toHaveLength(1);
