@@ -54,7 +54,7 @@ test.each([
     plan: "free",
     findings: [liveDiff, ...Array(16).fill(withoutEnvironment)],
   },
-  { flags: "--reviewers me --bot APP", plan: "team", findings: [liveDiff] },
+  { flags: "--reviewers comment --bot APP", plan: "team", findings: [liveDiff] },
 ])("the workflows of setup $flags have only the intended findings", async ({ flags, plan, findings }) => {
   const day = await startFirstDay({ isPrivate: true, plan });
   await day.setup(`${flags.replace("APP", String(day.app.id))} --yes`, storeEnvironment);
