@@ -10,11 +10,11 @@ import { type ActionSource, findAction } from "./find-action.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import { planEnabling } from "./plan-enabling.ts";
 import { planFiles } from "./plan-files.ts";
+import type { ProtectionPlan } from "./plan-protection.ts";
 import { planRepository } from "./plan-repository.ts";
 import { neededSecrets, planSecrets } from "./plan-secrets.ts";
 import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
 import { planStart, type StartPlan } from "./plan-start.ts";
-import { planTakeBack } from "./plan-take-back.ts";
 import { readReceipt, withReceipt } from "./receipt.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
@@ -42,8 +42,24 @@ interface Runner {
   readonly isScaleSet: boolean;
 }
 
+/** What the repository will have. Undefined for diffs only. */
+export type Needs = { readonly settings: Settings; readonly reviews: Reviews } | undefined;
+
+export interface TakeBackPlan extends ProtectionPlan {
+  /** The lines of the receipt whose things are gone after the steps. */
+  readonly removed: readonly string[];
+}
+
+/** Plans to remove what the receipt lists, and is no longer needed. `uninstall` has the rules for that. */
+type PlanTakeBack = (
+  call: CommandCall,
+  state: SetupState,
+  receipt: readonly string[],
+  needs: Needs,
+) => Promise<TakeBackPlan>;
+
 /** Asks the questions, and compares the repository with what the answers need. */
-export async function planSetup(call: CommandCall, state: SetupState): Promise<SetupPlan> {
+export async function planSetup(call: CommandCall, state: SetupState, planTakeBack: PlanTakeBack): Promise<SetupPlan> {
   const action = await findAction(call, state);
   const found = await findSetupLayout(call, state);
   const runner = await findRunner(call, state);

@@ -1,32 +1,25 @@
 /** Takes back what an earlier `setup` has created, and your answers no longer need. It follows the rules of `uninstall`. */
+
 import { rulesetName } from "../../adapters/github/branch-rules.ts";
-import type { Settings } from "../../desired/cluster/cluster.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
-import { needsSecondPerson, type Reviews } from "../doctor/examine-owners.ts";
+import { needsSecondPerson } from "../doctor/examine-owners.ts";
 import { readWorkflows } from "../doctor/read-workflow.ts";
+import { environmentsOf } from "../setup/plan-environments.ts";
+import { type ProtectionPlan, restoreOwners } from "../setup/plan-protection.ts";
+import { labelsOf } from "../setup/plan-repository.ts";
+import type { Needs, TakeBackPlan } from "../setup/plan-setup.ts";
+import type { SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { planCredentials } from "../uninstall/plan-credentials.ts";
-import { planLabels, planRuleset } from "../uninstall/plan-github.ts";
-import { joinRemovals } from "../uninstall/removal.ts";
-import { environmentsOf } from "./plan-environments.ts";
-import { type ProtectionPlan, restoreOwners } from "./plan-protection.ts";
-import { labelsOf } from "./plan-repository.ts";
-import type { SetupState } from "./setup-state.ts";
-
-/** What the repository will have. Undefined for diffs only. */
-type Desired = { readonly settings: Settings; readonly reviews: Reviews } | undefined;
-
-export interface TakeBackPlan extends ProtectionPlan {
-  /** The lines of the receipt whose things are gone after the steps. */
-  readonly removed: readonly string[];
-}
+import { planCredentials } from "./plan-credentials.ts";
+import { planLabels, planRuleset } from "./plan-github.ts";
+import { joinRemovals } from "./removal.ts";
 
 /** Plans to delete the ruleset, environments, secrets and labels that are no longer needed, and to restore CODEOWNERS. */
 export async function planTakeBack(
   call: CommandCall,
   state: SetupState,
   receipt: readonly string[],
-  desired: Desired,
+  desired: Needs,
 ): Promise<TakeBackPlan> {
   const { remote } = state;
   const unneeded = receipt.filter((line) => !isNeeded(line, desired));
@@ -45,7 +38,7 @@ export async function planTakeBack(
 }
 
 /** The settings file and the approval of forks always stay. */
-function isNeeded(line: string, desired: Desired): boolean {
+function isNeeded(line: string, desired: Needs): boolean {
   if (!/^(environment|secret|label|ruleset) /.test(line)) return true;
   if (desired === undefined) return false;
 
