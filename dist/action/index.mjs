@@ -45,6 +45,9 @@ var require_node_fs = __commonJS({
 // src/action/screen-comment.ts
 var import_node_fs = __toESM(require_node_fs(), 1);
 
+// src/shared/issue-label.ts
+var issueLabel = "talos-chatops";
+
 // src/action/payload.ts
 function fieldsOf(value) {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? { ...value } : {};
@@ -59,12 +62,13 @@ function screenRun(environment) {
   return screenComment(readPayload(environment["GITHUB_EVENT_PATH"]));
 }
 function screenComment(payload) {
-  const { state, pull_request } = fieldsOf(payload["issue"]);
+  const { state, pull_request, labels } = fieldsOf(payload["issue"]);
   const { body, user, performed_via_github_app: app } = fieldsOf(payload["comment"]);
   if (typeof body !== "string" || !body.toLowerCase().includes("/talos")) return "the comment has no command";
   if (payload["action"] !== "created") return "only new comments are read";
-  if (pull_request === void 0) return "the comment is not on a pull request";
-  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return "the pull request is closed";
+  const isOurs = Array.isArray(labels) && labels.some((label) => fieldsOf(label)["name"] === issueLabel);
+  if (pull_request === void 0 && !isOurs) return "the comment is not on a pull request, or on one of our issues";
+  if (state !== "open" && !fieldsOf(pull_request)["merged_at"]) return "the pull request or issue is closed";
   if (app || isBot(user) || isBot(payload["sender"])) return "a bot or an app wrote the comment";
   return void 0;
 }

@@ -3028,8 +3028,8 @@ var init_control_commands = __esm({
         sources,
         args: [],
         flags: [],
-        summary: "stop after the current nodes",
-        description: "The current node or batch finishes. Use continue to resume the rest later.",
+        summary: "stop after the current nodes, or give up an operation",
+        description: "The current node or batch finishes. A failed or paused operation is given up, and its cordons stay. Use continue to resume the rest later.",
         examples: [{ line: "abort", does: "stop after this node" }]
       }
     };
@@ -11859,7 +11859,7 @@ var init_settings_schema = __esm({
       approvals: optional2(approvals, "How commands are approved (default: by the environment's reviewers)."),
       onMerge: optional2(
         _enum(["plan", "ask", "sync"]),
-        "After a merge: change nothing (plan), ask for approval of a sync (ask), or treat the merge as the approval (sync) (default: plan)."
+        "After a merge or push: change nothing (plan), ask for approval of a sync (ask), or treat it as the approval (sync) (default: plan)."
       ),
       after: optional2(
         union([name2, array(name2).check(_minLength(1, "must name a cluster"))]),
@@ -11876,6 +11876,7 @@ var init_settings_schema = __esm({
       snapshots: optional2(snapshots, "Where etcd snapshots go (default: a temporary folder, unencrypted)."),
       bootstrap: optional2(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
       operations: optional2(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
+      dashboard: optional2(boolean2(), "Keep an issue that shows the cluster, and takes commands (default: true)."),
       acceptDowntime: optional2(
         boolean2(),
         "Let sync take down the only control plane node without --accept-downtime (default: false)."
@@ -39728,7 +39729,10 @@ async function readPullRequest(github, number2, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
   const call = onceFound(() => rest.pulls.get({ ...repo, pull_number: number2 }));
   const { data } = await awaitApi(call, `read pull request ${number2}`, "pull-requests: read");
-  const { state, head, base: base2, merged_at: at2, merged_by: by } = data;
+  return describePullRequest(data);
+}
+function describePullRequest(data) {
+  const { number: number2, state, head, base: base2, merged_at: at2, merged_by: by } = data;
   const pull = { number: number2, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base2.sha };
   const isMergedIntoDefault = at2 !== null && base2.ref === base2.repo.default_branch;
   if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base2), fork: isFork(head.repo?.id, base2.repo.id) };
@@ -40312,7 +40316,7 @@ async function readLastPush(github, branch, options2) {
   const { rest, repo } = await openApi(github, options2);
   const call = rest.repos.listActivities({ ...repo, ref: `refs/heads/${branch}`, per_page: 1 });
   const [last] = (await awaitApi(call, "find the branch's last push", "contents: read")).data;
-  return last && { at: last.timestamp, sha: last.after, isMerge: last.activity_type.endsWith("_merge") };
+  return last && { at: last.timestamp, sha: last.after };
 }
 async function readHeadsSince(github, { branch, since: since2 }, options2) {
   const { rest, repo } = await openApi(github, options2);
@@ -45206,6 +45210,7 @@ async function completeCluster(source, name3, raw, files, options2) {
     notifications: toNotifications(raw.notifications),
     approvals: { change: "environment", destroy: "environment", ...raw.approvals },
     onMerge: raw.onMerge ?? "plan",
+    dashboard: raw.dashboard ?? true,
     after: typeof after === "string" ? [after] : after,
     soakSeconds: durationSeconds(soak ?? ""),
     permissions: toPermissions(raw.permissions),
@@ -45390,6 +45395,32 @@ function createSettingsCache(path5) {
   };
 }
 
+// src/adapters/github/thread.ts
+async function readThread(github, number2, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const call = rest.pulls.get({ ...repo, pull_number: number2 }).catch(ignoreStatus(404));
+  const found = await awaitApi(call, `read pull request ${number2}`, "pull-requests: read");
+  if (found) return fromPullRequest(describePullRequest(found.data));
+  return await readIssue(github, number2, options2) ?? fromPullRequest(await readPullRequest(github, number2, options2));
+}
+function fromPullRequest({ merged: merged2, ...pull }) {
+  return { ...pull, defaultSince: merged2?.at };
+}
+async function readIssue(github, number2, options2) {
+  const { rest, repo } = await openApi(github, options2);
+  const call = rest.issues.get({ ...repo, issue_number: number2 }).then(
+    ({ data }) => !data.pull_request,
+    (error) => {
+      if (failureStatus(error) === 410) return true;
+      return ignoreStatus(404)(error);
+    }
+  );
+  if (!await awaitApi(call, `read issue ${number2}`, "issues: read")) return void 0;
+  const { name: name3, sha: sha3 } = await readDefaultBranch(github, options2);
+  const head = { headRef: name3, headSha: sha3, baseSha: sha3 };
+  return { number: number2, ...head, open: false, fork: false, isIssue: true, defaultSince: (/* @__PURE__ */ new Date(0)).toISOString() };
+}
+
 // src/chatops/authorize-command.ts
 init_command_table();
 function authorizeCommand(command2, cluster3, { person, rules }) {
@@ -45440,10 +45471,10 @@ init_errors();
 async function readCommandContext(repo, { pullRequest, requester }, cachedSettings) {
   const [{ name: defaultBranch, sha: sha3, isPublic }, pull] = await Promise.all([
     readDefaultBranch(repo.github, repo),
-    readPullRequest(repo.github, pullRequest, repo)
+    readThread(repo.github, pullRequest, repo)
   ]);
   const people = connectPeople(repo.github);
-  const nodesSha = pull.fork || pull.merged ? sha3 : pull.headSha;
+  const nodesSha = pull.fork || pull.defaultSince ? sha3 : pull.headSha;
   const [role2, settings2] = await Promise.all([
     people.role(requester, repo),
     cachedSettings(repo, sha3, nodesSha).catch(keepSettingsError)
@@ -46359,7 +46390,7 @@ function requirePermission(command2, cluster3, context) {
   if (kind === "denied") throw notAllowed(command2.name, cluster3.name, reason);
 }
 function requireSeenCommit(command2, { pull, activity }) {
-  if (pull.merged) return;
+  if (pull.defaultSince) return;
   if (command2.commit && !pull.headSha.startsWith(command2.commit)) throw commitDiffers(pull.number, pull.headSha);
   if (riskOf(command2) === "read") return;
   if (pull.fork) throw fromFork(pull.number);
@@ -46447,7 +46478,7 @@ function refuseApproval({ comment, headSha, lastPushAt }, { approvalMode, pendin
     return refusal("self_approval", `You requested ${record2.command}, so another person must approve it`);
   }
   const isPushedSince = lastPushAt !== void 0 && Date.parse(lastPushAt) >= Date.parse(comment.createdAt);
-  if (isPushedSince || headSha !== record2.headSha) {
+  if (isPushedSince || (headSha ?? record2.headSha) !== record2.headSha) {
     return refusal("head_moved", "The branch has changed since the plan was made", retryHint);
   }
   const predatesRequest = Date.parse(comment.createdAt) < Date.parse(record2.requestedAt);
@@ -46808,13 +46839,9 @@ async function readDetails(repo, run3, request3) {
 
 // src/bot/commands/record-approval.ts
 async function recordApproval(repo, { command: command2, comment }, follower, clock2) {
-  const { headRef, headSha } = comment.pull;
-  const [plans, push] = await Promise.all([listPlans(repo, comment, clock2), readLastPush(repo.github, headRef, repo)]);
+  const [plans, head] = await Promise.all([listPlans(repo, comment, clock2), readHead(repo, comment.pull)]);
   const now = new Date(clock2.now()).toISOString();
-  const result = decideApproval(
-    { command: command2, person: comment.author, comment, headSha, lastPushAt: push?.at, now },
-    plans
-  );
+  const result = decideApproval({ command: command2, person: comment.author, comment, ...head, now }, plans);
   for (const { request: request3 } of plans) {
     const isExpired2 = Date.parse(request3.record.expiresAt) <= Date.parse(now);
     if (isExpired2 && request3.status !== "completed") await follower.follow(repo, request3.id);
@@ -46830,12 +46857,21 @@ async function recordApproval(repo, { command: command2, comment }, follower, cl
   const hint = approval.decision === "approved" ? "It starts after the plan is verified again." : "Nothing was changed.";
   return { kind: "recorded", message: `${record2.command} is ${approval.decision}`, hint };
 }
+async function readHead(repo, { isIssue, headRef, headSha }) {
+  return isIssue ? {} : { headSha, lastPushAt: (await readLastPush(repo.github, headRef, repo))?.at };
+}
+async function listCommits(repo, { pull, settings: settings2, createdAt }) {
+  const since2 = new Date(Date.parse(createdAt) - (settings2.bot?.expiresSeconds ?? 0) * 1e3).toISOString();
+  return [.../* @__PURE__ */ new Set([pull.headSha, ...pull.isIssue ? await pushedHeads(repo, pull, since2) : []])];
+}
 async function listPlans(repo, comment, clock2) {
-  const { headSha: sha3, number: number2 } = comment.pull;
-  const [requests, approvals2] = await Promise.all([
-    findRequests(repo, [sha3]),
-    listApprovals(repo.github, { sha: sha3, appId: repo.appId }, repo)
+  const { number: number2 } = comment.pull;
+  const shas = await listCommits(repo, comment);
+  const [requests, ...lists] = await Promise.all([
+    findRequests(repo, shas),
+    ...shas.map((sha3) => listApprovals(repo.github, { sha: sha3, appId: repo.appId }, repo))
   ]);
+  const approvals2 = lists.flat();
   const plans = [];
   for (const request3 of requests.filter(({ record: record2 }) => record2.risk !== "read" && record2.pullRequest === number2)) {
     const approval = approvals2.find(({ record: record2 }) => record2.request === request3.id)?.record;
@@ -52274,7 +52310,7 @@ async function readActivity(repo, pull, { requestedAt, commentId }) {
     pushedHeads(repo, pull, requestedAt)
   ]);
   const shas = [pull.headSha, ...heads];
-  const pushedSince = heads.length > 0 && !pull.merged;
+  const pushedSince = heads.length > 0 && !pull.defaultSince;
   return { comments, pushedSince, shas, requests: await findRequests(repo, shas) };
 }
 function screenEvent(event, { access, pull }, activity, now) {
@@ -52323,7 +52359,7 @@ function createCommandHandler(services) {
       ignoredUntil.set(person, clock2.now() + ignoreMs);
       return skip(repo, "ignored", metrics);
     }
-    if (!context.pull.open && !context.pull.merged) return skip(repo, "closed", metrics);
+    if (!context.pull.open && !context.pull.defaultSince) return skip(repo, "closed", metrics);
     const configuredAppId = botOf(context)?.appId ?? repo.appId;
     if (configuredAppId !== repo.appId) return skip(repo, "other_app", metrics);
     if (context.access === "allowed") await react(repo, event.commentId, "eyes");
@@ -52411,6 +52447,11 @@ async function createOnce2(repo, record2, read) {
 
 // src/bot/commands/read-payload.ts
 init_mini();
+
+// src/shared/issue-label.ts
+var issueLabel = "talos-chatops";
+
+// src/bot/commands/read-payload.ts
 var id3 = int().check(_positive());
 var user = object({ id: id3, login: string2(), type: optional(string2()) });
 var sha2 = string2().check(_regex(/^[0-9a-f]{40,64}$/));
@@ -52419,6 +52460,7 @@ var commentEvent = object({
   issue: object({
     number: id3,
     state: string2(),
+    labels: optional(array(object({ name: string2() }))),
     pull_request: nullish2(object({ merged_at: nullish2(string2()) }))
   }),
   comment: object({
@@ -52436,13 +52478,13 @@ function readCommentPayload(payload) {
   const result = safeParse(commentEvent, payload);
   if (!result.success) return ignored("unreadable");
   const { action, issue: issue2, comment, sender } = result.data;
-  if (!issue2.pull_request) return ignored("no_pull_request");
+  if (!issue2.pull_request && !issue2.labels?.some(({ name: name3 }) => name3 === issueLabel)) return ignored("no_pull_request");
   const place = { number: issue2.number, commentId: comment.id };
   if (action === "edited" || action === "deleted") {
     return { kind: action, ...place, createdAt: comment.created_at };
   }
   if (action !== "created") return ignored("not_for_us");
-  if (issue2.state !== "open" && !issue2.pull_request.merged_at) return ignored("closed");
+  if (issue2.state !== "open" && !issue2.pull_request?.merged_at) return ignored("closed");
   if (comment.body.startsWith(botCommentMarker)) return ignored("own_text");
   const author = comment.user;
   if (author === null || [author, sender].some(isMachine) || comment.performed_via_github_app) {
@@ -52554,7 +52596,7 @@ function createEditHandler(dispatcher) {
     if (withdrawn.get(key)) return;
     const read = () => readComment(repo.github, commentId, repo);
     if (!hasChanged(await awaitVisible(repo.github, read, hasChanged, repo))) return;
-    const pull = await readPullRequest(repo.github, number2, repo);
+    const pull = await readThread(repo.github, number2, repo);
     const earlierHeads = await pushedHeads(repo, pull, createdAt);
     const requests = await findRequests(repo, [pull.headSha, ...earlierHeads]);
     for (const request3 of requests) {
