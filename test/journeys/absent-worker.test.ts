@@ -26,7 +26,10 @@ it("a merge upgrades the other nodes, names the worker that is off, and waits fo
   });
   const pull = await openRenovatePull(scene, bundles);
   const lastComment = () => pull.issue.comments.at(-1)?.body;
-  const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
+  const outcomes = () =>
+    [...scene.repository.checkRuns.values()].filter(
+      ({ name, headSha }) => name === "talos sync / main" && headSha === pull.issue.pull?.headSha,
+    );
 
   await pull.plan();
   expect(lastComment()).toContain(forecastOf("sync"));

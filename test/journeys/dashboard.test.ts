@@ -71,7 +71,7 @@ describe.concurrent("a push to the default branch", () => {
     expect(section("nodes", dashboard).match(/talos-m0\d.*🟢.*v1\.11\.5/g)).toHaveLength(3);
     expect(section("git", dashboard)).toContain("🟢");
     expect(section("operations", dashboard)).toMatch(/✅ `sync`.*\/actions\/runs\//s);
-    expect(section("talosconfig", dashboard)).toMatch(/\d{4}-\d\d-\d\d/);
+    expect(section("talosconfig", dashboard)).toContain("🟢");
     scene.expectNoSecrets();
   });
 
@@ -139,7 +139,7 @@ describe.concurrent("the dashboard", () => {
     const dashboard = Object.assign(scene.dashboard(), { state: "closed" });
     await scene.compare();
     expect([dashboard.state, scene.ours().length]).toEqual(["open", 1]);
-    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringContaining("vm.swappiness")]);
+    expect(dashboard.comments.map(({ body }) => body)).toEqual([expect.stringMatching(/talos-m02.*🟡/)]);
 
     letTimePass(scene.repository);
     await scene.answered(scene.say("/talos sync", { on: dashboard }));

@@ -75,11 +75,11 @@ describe("a merge", () => {
     expect(cluster.writes()).toEqual([]);
   });
 
-  it("doesn't grant its own permission", async () => {
+  it("doesn't change its own rules, even if the reviewer merges it", async () => {
     const { open, label, merge, read, cluster } = await start();
     const pull = await open({ ...label(), [settings]: read(settings).replace("[bob]", "[bob, carol]") });
     expect(last(pull)).toContain(forecastOf("ask"));
-    await merge(pull, "carol");
+    await merge(pull, "bob");
     expect([last(pull), cluster.writes()]).toEqual([expect.stringContaining(settingsChanged), []]);
   });
 

@@ -153,7 +153,7 @@ describe.concurrent("renew", () => {
   test("covers the topf and talhelper clusters that the checkout and a forgotten pull request lack", async () => {
     const { scene, old, cli, stored, write, setup } = await startAged(3);
     const { world, repository } = scene;
-    await setup("--reviewers none --yes", storeEnvironment);
+    await setup("--on-merge ask --yes", storeEnvironment);
     expect([...repository.issues.values()].filter(({ state }) => state === "open")).toHaveLength(1);
 
     const edge = await startAnother("edge", readFolder("examples/topf"), { topf: "edge/talos/topf.yaml" });

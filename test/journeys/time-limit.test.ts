@@ -198,7 +198,10 @@ it("the sync of a merge continues in new runs, and gets its outcome from the las
     settings: (text) => `${slowDrains(text)}    onMerge: sync\n`,
   });
   const pull = await openRenovatePull(scene, bundles);
-  const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
+  const outcomes = () =>
+    [...scene.repository.checkRuns.values()].filter(
+      ({ name, headSha }) => name === "talos sync / main" && headSha === pull.issue.pull?.headSha,
+    );
   await pull.plan();
   expect(pull.issue.comments.at(-1)?.body).toMatch(needsThreeJobs);
   await pull.merge("squash");

@@ -32,7 +32,10 @@ async function mergeDuringBackup() {
   await pull.merge("squash");
 
   const progress = pull.issue.comments.findLast(({ body }) => !isNotice(body));
-  const outcomes = () => [...scene.repository.checkRuns.values()].filter(({ name }) => name === "talos sync / main");
+  const outcomes = () =>
+    [...scene.repository.checkRuns.values()].filter(
+      ({ name, headSha }) => name === "talos sync / main" && headSha === pull.issue.pull?.headSha,
+    );
   return { scene, pull, setBackup, progress, outcomes };
 }
 

@@ -78,7 +78,7 @@ export const calls = (scene: Scene) => scene.cluster.nodes.flatMap(({ calls }) =
 
 /** The states that the headlines of all comments went through, in order, with the person whom a headline names. */
 export function postedStates({ server }: Pick<ActionScene, "server">): readonly string[] {
-  const headlines = server.requests.flatMap(({ body }) => /-->\\n(## .*?)\\n/.exec(body)?.[1] ?? []);
+  const headlines = server.requests.flatMap(({ body }) => / \d+ -->\\n(## .*?)\\n/.exec(body)?.[1] ?? []);
   const states = headlines.map((line) =>
     [statesIn(line)[0]?.split(" ")[0], ...(line.match(/\*\*\w+\*\*/) ?? [])].join(" "),
   );

@@ -138,7 +138,7 @@ async function withPullRequest(
   if (merged === undefined) return undefined;
 
   const how = { isAutomatic: merged.isAutomatic, isQueued: kind === "merge_queue_merge" };
-  return { ...push, by: merged.by, pull: { number, headSha, headRef, ...how } };
+  return { ...push, by: merged.by, at: Date.parse(merged.at), pull: { number, headSha, headRef, ...how } };
 }
 
 /** By commit. A merge is final, but a later read can be older than the one that showed it. */
