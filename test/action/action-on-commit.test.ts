@@ -70,7 +70,6 @@ describe.concurrent("action on schedule", () => {
 
   it("reports drift for a node that has the repository's config, but doesn't run it", async () => {
     const scene = await start();
-    Object.assign(scene.repository, { isPrivate: true });
     const sysctl = (text: string) => text.replace(/^( +)sysctls:\n( +)/m, '$&net.no_such: "1"\n$2');
     const base = "talos/machineconfig.yaml.j2";
     const files = scene.repository.objects.files(scene.repository.branches.get("main") ?? "");
@@ -81,10 +80,10 @@ describe.concurrent("action on schedule", () => {
     const run = await scene.run(scheduleEvent(scene.from), { permissions, inputs: { check: "false" } });
 
     const [issue] = problemsOf(scene);
-    expect(issue?.body).toMatch(/`main`: \D+ 3 nodes/);
+    expect(issue?.body).toMatch(/🟡.* 3 nodes/);
     const [plan] = JSON.parse(run.outputs["result"] ?? "").plans;
     expect(plan.nodes).toMatchObject(Array(3).fill({ changeCount: 0, notes: [{ code: "config_not_in_effect" }] }));
-    expect(issue?.body).toContain("KernelParamSpecController");
+    expect(run.summary).toContain("KernelParamSpecController");
     expectNoSecrets(scene, run);
   });
 

@@ -14,7 +14,8 @@ import { startWhole, type WholeOptions } from "../support/whole-scene.ts";
 const template = "talos/machineconfig.yaml.j2";
 const solo = "    onMerge: sync\n    approvals: { change: none }\n";
 const clockIn = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
-const closedWindow = `    windows: [{ from: "${clockIn(3)}", to: "${clockIn(4)}", timezone: UTC }]\n`;
+const opens = clockIn(3);
+const closedWindow = `    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`;
 const byHand: WholeOptions["drift"] = {
   "talos-m02": { edits: [["sysctls:\n", 'sysctls:\n        vm.swappiness: "7"\n']] },
 };
@@ -119,7 +120,7 @@ describe.concurrent("a push to the default branch", () => {
 
     const dashboard = scene.dashboard();
     expect([dashboard.comments.length, scene.cluster.writes()]).toEqual([0, []]);
-    expect(section("nodes", dashboard)).toContain(clockIn(3).slice(0, 3));
+    expect(section("nodes", dashboard)).toContain(opens);
     expect(section("git", dashboard)).toContain("v1.11.5");
   });
 

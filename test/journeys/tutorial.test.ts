@@ -40,7 +40,8 @@ test("the tutorial upgrades one node by comment, and the others by merge", async
 
 test("after the one setup, the owner only pushes, and Renovate's Talos patch rolls out in the window", async () => {
   const clockIn = (hours: number) => new Date(Date.now() + hours * hourMs).toISOString().slice(11, 16);
-  const day = await followFirstSteps(`    windows: [{ from: "${clockIn(2)}", to: "${clockIn(4)}", timezone: UTC }]\n`);
+  const opens = clockIn(2);
+  const day = await followFirstSteps(`    windows: [{ from: "${opens}", to: "${clockIn(4)}", timezone: UTC }]\n`);
   const { cluster, from, repository } = day;
   const [dashboard = expect.fail("there is no dashboard")] = dashboardsOf(day);
 
@@ -57,10 +58,7 @@ test("after the one setup, the owner only pushes, and Renovate's Talos patch rol
 
   await mergeAs(day, "renovate[bot]", await openUpdate(day, "renovate[bot]"));
   await day.trigger(scheduleEvent(from, nightly));
-  expect([versionsOf(day), dashboard.body.includes(clockIn(2).slice(0, 3))]).toEqual([
-    ["v1.11.4", "v1.11.4", "v1.11.4"],
-    true,
-  ]);
+  expect([versionsOf(day), dashboard.body.includes(opens)]).toEqual([["v1.11.4", "v1.11.4", "v1.11.4"], true]);
 
   await day.trigger(scheduleEvent(from, "7,37 * * * *"), { laterMs: 3 * hourMs });
   expect(versionsOf(day)).toEqual(["v1.11.5", "v1.11.5", "v1.11.5"]);
