@@ -20,7 +20,7 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <title>${escapeHtml(pull.title)} · #${pull.number} · ${escapeHtml(repository)} · talos-chatops</title>
 <style nonce="${nonce}">${style}</style></head>
 <body>
-<header><span><b>talos-chatops · ${escapeHtml(repository)}</b> · <a href="/dashboard">Dashboard issue</a></span><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
+<header><b>talos-chatops · ${escapeHtml(repository)}</b><span class="quiet">The bot and the action are real. GitHub, Talos and Kubernetes are simulated.</span></header>
 <main>
 <section id="cluster" aria-label="Nodes">${parts.cluster}</section>
 <div class="side">
@@ -28,6 +28,7 @@ export function renderShell(model: PageModel, { style, script, nonce }: Shell): 
 <div id="guide" aria-live="polite" tabindex="-1">${parts.guide}</div>
 <form id="say"><textarea name="body" rows="1" aria-label="Comment" placeholder="/talos help"></textarea>
 <div class="row"><button type="submit">Comment</button><select name="author" aria-label="Act as">${people.map(renderPerson).join("")}</select></div></form>
+<a href="/dashboard">Open the cluster's dashboard issue</a>
 <details class="menu"><summary>Try an accident</summary>${accidents.map(({ name, title }) => button(title, "/restart", { scenario: name })).join("")}</details>
 <details class="menu"><summary>Add a label</summary>${labels.map((label) => button(label, "/labels", { label })).join("")}</details>
 <details class="menu"><summary>Start over</summary>${button("With a running cluster", "/restart", { scenario: "plan" })}${button("With the tutorial's Talos update", "/restart", { scenario: "tutorial" })}${button("With three empty machines", "/restart", { scenario: "empty" })}${button("With 18 workers in three zones", "/restart", { scenario: "workers" })}</details>

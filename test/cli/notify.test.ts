@@ -30,7 +30,7 @@ describe("talos-chatops doctor --notify", () => {
     const { doctor, service, url } = await open("[{ type: ntfy }, { type: discord }]");
 
     const quiet = await doctor({ TALOS_NTFY_URL: url }, "--offline");
-    expect(quiet.lines).toEqual(["unknown: The notifications of main were not tested"]);
+    expect(quiet.lines).toEqual(["unknown: The notifications of the cluster main were not tested"]);
     expect(service.requests).toEqual([]);
 
     expect(await doctor({ TALOS_NTFY_URL: url }, "--offline", "--notify")).toEqual({
@@ -57,7 +57,7 @@ describe("talos-chatops doctor --notify", () => {
   test("fails without a target", async () => {
     const { doctor } = await open("[]");
 
-    const lines = ["error: main has no target for a test message"];
+    const lines = ["error: The cluster main has no target for a test message"];
     expect(await doctor({}, "--offline", "--notify")).toEqual({ code: 1, lines });
   });
 

@@ -4,13 +4,12 @@
  */
 import type { Timing } from "../../operations/execution/poll.ts";
 import type { Push } from "../../operations/on-merge/merge-ports.ts";
-import { failedCall, type UserError } from "../../shared/errors.ts";
 import { awaitVisible } from "./await-visible.ts";
 import type { DefaultBranch } from "./commits.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 import { readPullRequest } from "./pull-request.ts";
-import { queryRepository } from "./query-repository.ts";
+import { readContents } from "./read-contents.ts";
 
 type Head = Pick<DefaultBranch, "name" | "sha">;
 
@@ -89,37 +88,6 @@ async function readActivity(
     }));
   const next = /<([^>]+)>; rel="next"/.exec(headers.link ?? "")?.[1];
   return { pushes, next: URL.parse(next ?? "")?.searchParams.get("after") ?? undefined };
-}
-
-/** Returns a text for each commit that is the same whenever the paths have the same content. */
-async function readContents(
-  github: GitHub,
-  commits: readonly string[],
-  paths: readonly string[],
-  options: GitHubCallOptions,
-): Promise<ReadonlyMap<string, string>> {
-  const fields = commits.flatMap((sha, row) =>
-    paths.map((path, column) => {
-      const expression = JSON.stringify(`${sha}:${path === "." ? "" : path}`);
-      return `c${row}p${column}: object(expression: ${expression}) { oid }`;
-    }),
-  );
-  const answer = await queryRepository<Record<string, { readonly oid: string } | null>>(github, fields, options);
-  if (answer === undefined) throw contentsUnreadable();
-
-  const contentOf = (row: number) => paths.map((_, column) => answer[`c${row}p${column}`]?.oid).join();
-  return new Map(commits.map((sha, row) => [sha, contentOf(row)]));
-}
-
-function contentsUnreadable(): UserError {
-  return failedCall(
-    "Cannot find out what the default branch's pushes have changed",
-    "GitHub's GraphQL API has failed",
-    {
-      code: "github_failed",
-      hint: "The next scheduled run tries again.",
-    },
-  );
 }
 
 /** A merge queue pushes in its own name, so the pull request says who has merged. */

@@ -111,7 +111,6 @@ describe("readLastPush()", () => {
     expect(await readLastPush(github, "change", calm)).toEqual({
       sha,
       at: repository.activity[0]?.timestamp,
-      isMerge: false,
     });
     expect(await readLastPush(github, "never", calm)).toBeUndefined();
   });
