@@ -1,6 +1,8 @@
 /** Names the changes that neither an apply nor its reboot activates. */
+
+import type { Trigger } from "../talos/changes/delay-rules.ts";
 import type { Role } from "../talos/role.ts";
-import { findDelays, type Trigger } from "./delayed-changes.ts";
+import { findDelays } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
 export interface InactiveNote {

@@ -1,9 +1,9 @@
 /** A node can have the repository's config, and still not run it. */
 import pMap from "p-map";
-import { effectNames } from "../diff/effects.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../health/effects/describe-mismatches.ts";
 import type { Abortable } from "../health/probes.ts";
+import { effectNames } from "../talos/changes/effect-table.ts";
 import type { Compared } from "./open-revision.ts";
 import type { PlanAccess } from "./plan-request.ts";
 

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
-import { delayRules, findDelays } from "../../src/diff/delayed-changes.ts";
+import { findDelays } from "../../src/diff/delayed-changes.ts";
+import { delayRules } from "../../src/talos/changes/delay-rules.ts";
 import { findField } from "../../src/talos/fields/find-field.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
-import { effectTable, expectEffects } from "../../src/diff/effects.ts";
+import { expectEffects } from "../../src/diff/effects.ts";
+import { effectTable } from "../../src/talos/changes/effect-table.ts";
 import type { Field } from "../../src/talos/fields/field.ts";
 import { documentFields, findField } from "../../src/talos/fields/find-field.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";

@@ -1,9 +1,9 @@
 /** Configs that another tool has applied. The operations on such configs are in the suite of `test:talos`. */
 import { expect, it, onTestFinished } from "vitest";
 import { minimalConfig } from "../../simulators/talos/state/minimal-config.ts";
-import { effectNames } from "../../src/diff/effects.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { describeMismatches } from "../../src/health/effects/describe-mismatches.ts";
+import { effectNames } from "../../src/talos/changes/effect-table.ts";
 import { start } from "../support/cli-scene.ts";
 import { openOperator } from "../support/open-operator.ts";
 import { startFreeCluster } from "../support/start-cluster.ts";

@@ -2,6 +2,7 @@
 
 import type { DesiredNode } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
+import type { Trigger } from "../../talos/changes/delay-rules.ts";
 import { isSchematicId, parseImageReference } from "../../talos/images/image-reference.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { formatDocumentId } from "../../talos/tree/machine-config.ts";
@@ -10,7 +11,6 @@ import { changeText, compareKubernetes, componentsOf } from "../compare-kubernet
 import { type Danger, explainDangers } from "../dangers/danger.ts";
 import { findDesiredDangers, type Risks } from "../dangers/find-dangers.ts";
 import { explainGrant } from "../dangers/find-grants.ts";
-import type { Trigger } from "../delayed-changes.ts";
 import { describeInactive } from "../describe-inactive.ts";
 import { noteGrants } from "../files/note-grants.ts";
 import { readTalosFile } from "../files/read-talos-file.ts";

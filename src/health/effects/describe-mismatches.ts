@@ -2,8 +2,8 @@
 
 import pMap from "p-map";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import type { EffectName } from "../../diff/effects.ts";
 import { UserError } from "../../shared/errors.ts";
+import type { EffectName } from "../../talos/changes/effect-table.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";

@@ -1,6 +1,6 @@
 /** A node and the effects to look at come in. What its config asks for, but doesn't run, goes out. */
 
-import type { EffectName } from "../../diff/effects.ts";
+import type { EffectName } from "../../talos/changes/effect-table.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
 import { findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";

@@ -1,6 +1,7 @@
 /** Decides which of a node's mismatches count against a change. */
 import { sha256 } from "../../diff/digest-plan.ts";
-import { type EffectName, type ExpectedEffects, effectNames, effectTable } from "../../diff/effects.ts";
+import type { ExpectedEffects } from "../../diff/effects.ts";
+import { type EffectName, effectNames, effectTable } from "../../talos/changes/effect-table.ts";
 import type { Symptom } from "../node-symptoms.ts";
 import type { Mismatch } from "./mismatch.ts";
 

@@ -1,7 +1,7 @@
 /** Warns of the changes that an operation applies, but doesn't activate. */
-import type { Trigger } from "../../diff/delayed-changes.ts";
 import { describeInactive, type InactiveNote, joinInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { Trigger } from "../../talos/changes/delay-rules.ts";
 import type { Forecast } from "./plan-rounds.ts";
 
 /**

@@ -8,7 +8,6 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
 import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
-import { effectNames } from "../../diff/effects.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
@@ -28,6 +27,7 @@ import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
 import { UserError } from "../../shared/errors.ts";
+import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 import { describeJournal } from "../describe-journal.ts";
 

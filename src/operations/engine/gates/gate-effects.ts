@@ -1,11 +1,11 @@
 /** Warns of configs that aren't in effect, or whose effect can't be verified. */
 
 import type { OperationSettings } from "../../../desired/cluster/cluster.ts";
-import { effectTable } from "../../../diff/effects.ts";
 import { describeMismatches } from "../../../health/effects/describe-mismatches.ts";
 import { breaksBoot, stopsAny } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import { effectTable } from "../../../talos/changes/effect-table.ts";
 import { findLeaders } from "../../rules/leader-trial.ts";
 import { baselineOf, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";

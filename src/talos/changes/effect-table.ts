@@ -1,0 +1,151 @@
+/**
+ * What shows that a change to a config field is in effect. The source is the controllers in Talos' `machined`.
+ *
+ * Every field is in this table, also those whose effect Talos doesn't show. After a change, run `npm run generate:docs`.
+ */
+
+export interface Effect {
+  /** For the reference. */
+  readonly seen: string;
+  /** As `DelayRule.fields`. */
+  readonly fields: readonly string[];
+  /** Controllers that do nothing for any of these fields while they fail. */
+  readonly stoppedBy?: RegExp;
+  /** Kubernetes doesn't start at the next boot while one of those controllers fails. */
+  readonly isNeededToBoot?: true;
+  /** These fields may need a new system extension. Until it is installed, the controllers named here fail. */
+  readonly needsImage?: readonly string[];
+  /** Talos ignores these fields when it runs in a container. */
+  readonly needsMachine?: true;
+}
+
+const below = (parent: string, keys: string) => keys.split(" ").map((key) => `${parent}.${key}`);
+const kinds = (stems: string) => stems.split(/\s+/).map((stem) => `${stem}Config`);
+
+const table = {
+  kubelet: {
+    seen: "The kubelet has started with its latest config, and has an address in `validSubnets`",
+    fields: [
+      "machine.kubelet",
+      ...kinds("Kubelet KubeCredentialProvider"),
+      ...below("KubeNodeConfig", "skipNodeRegistration registerWithFQDN nodeIP"),
+    ],
+    stoppedBy: /^k8s\.Kubelet(Config|Spec|Service)Controller$/,
+    isNeededToBoot: true,
+  },
+  "control-plane": {
+    seen: "The manifest of each static pod has the version of its config, and the mirror pod that of the manifest",
+    fields: [
+      "machine.controlPlane",
+      ...below("cluster", "apiServer controllerManager scheduler controlPlane ca acceptedCAs aggregatorCA"),
+      ...below("cluster", "serviceAccount aescbcEncryptionSecret secretboxEncryptionSecret network"),
+      "cluster.externalCloudProvider.enabled",
+      ...kinds(`KubeAPIServer KubeControllerManager KubeScheduler KubeAdmissionControl KubeAuditPolicy KubeAuthentication
+        KubeAuthorizer KubeAPIServerCA KubeAggregatorCA KubeServiceAccount KubeEtcdEncryption KubeCluster KubeNetwork`),
+    ],
+    stoppedBy: /^k8s\.(ControlPlane(?!\w+Manifests)|Render)\w+Controller$/,
+    isNeededToBoot: true,
+  },
+  "static-pods": {
+    seen: "Each of your own static pods has started with its latest manifest, and is ready",
+    fields: ["machine.pods", "KubeStaticPodConfig"],
+    stoppedBy: /^k8s\.StaticPodConfigController$/,
+  },
+  node: {
+    seen: "The Kubernetes Node has the labels, annotations and taints, and has lost those that were removed",
+    fields: [
+      ...below("machine", "nodeLabels nodeAnnotations nodeTaints"),
+      ...below("cluster", "allowSchedulingOnControlPlanes allowSchedulingOnMasters"),
+      ...below("KubeNodeConfig", "labels annotations taints"),
+    ],
+    stoppedBy: /^k8s\.NodeApplyController$/,
+  },
+  manifests: {
+    seen: "Talos has downloaded and applied each manifest",
+    fields: [
+      ...below("cluster", "inlineManifests extraManifests extraManifestHeaders externalCloudProvider.manifests"),
+      ...kinds("KubeInlineManifest KubeExternalManifest"),
+    ],
+  },
+  network: {
+    seen: "The kernel has each link with its state and MTU, each address and each route",
+    fields: [
+      "machine.network.interfaces",
+      ...kinds("Link LinkAlias DummyLink Bond Bridge VLAN VRF Veth Wireguard BlackholeRoute"),
+    ],
+  },
+  volumes: {
+    seen: "Each volume is ready",
+    fields: kinds("UserVolume RawVolume SwapVolume ExistingVolume ExternalVolume"),
+    needsMachine: true,
+  },
+  "extension-services": {
+    seen: "The service exists, has restarted with its latest config, and keeps running",
+    fields: ["ExtensionServiceConfig"],
+    needsImage: [],
+    needsMachine: true,
+  },
+  "kernel-parameters": {
+    seen: "The kernel has accepted each value",
+    fields: ["machine.sysctls", "machine.sysfs", ...kinds("Sysctl Sysfs")],
+    needsImage: ["runtime.KernelParamSpecController"],
+  },
+  "kernel-modules": {
+    seen: "The controller that loads the modules succeeds",
+    fields: ["machine.kernel", "KernelModuleConfig"],
+    needsImage: ["runtime.KernelModuleSpecController"],
+    needsMachine: true,
+  },
+  controllers: {
+    seen: "The controller that does the work succeeds",
+    fields: [
+      ...below("machine", "network.hostname network.extraHostEntries network.disableSearchDomain"),
+      ...below("machine.features", "kubePrism kubernetesTalosAPIAccess nodeAddressSortAlgorithm stableHostname"),
+      ...kinds(`Hostname StaticHost Ethernet RoutingRule WatchdogTimer PCIDriverRebind Zswap OOM EtcFile KubePrism
+        KubeTalosAPIAccess`),
+    ],
+  },
+  probes: {
+    seen: "The node passes the probes that it passed before, and accepts a new connection",
+    fields: [
+      ...below("machine", "ca acceptedCAs features.rbac features.apidCheckExtKeyUsage"),
+      ...below("machine", "time registries features.hostDNS network.nameservers"),
+      ...below("machine.network.interfaces.*", "vip vlans.*.vip"),
+      ...kinds("NetworkDefaultAction NetworkRule Resolver TimeSync Layer2VIP HCloudVIP RegistryMirror"),
+    ],
+  },
+  boot: {
+    seen: "The node is healthy after the reboot or the upgrade that activates the change",
+    fields: [
+      ...["version", "debug", "persist", "cluster.etcd"],
+      ...below("machine", "type install files env disks systemDiskEncryption features.diskQuotaSupport"),
+      ...kinds("Environment SecurityProfile Volume UnattendedInstall"),
+    ],
+  },
+  none: {
+    seen: "Nothing. The report says “applied, not verified”",
+    fields: [
+      ...below("machine", "token certSANs logging udev seccompProfiles baseRuntimeSpecOverrides"),
+      // The kubelet reads these only when it registers its Node.
+      ...below(
+        "machine.kubelet",
+        "extraConfig.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels",
+      ),
+      ...below("KubeletConfig", "config.registerWithTaints extraArgs.register-with-taints extraArgs.node-labels"),
+      "machine.features.imageCache",
+      ...below("machine.network", "searchDomains kubespan"),
+      ...below("machine.network.interfaces.*", "dhcp dhcpOptions wireguard.peers vlans.*.dhcp"),
+      ...below("cluster", "id secret token clusterName discovery adminKubeconfig proxy coreDNS"),
+      "WireguardConfig.peers",
+      ...kinds(`DHCPv4 DHCPv6 KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe
+        RegistryAuth RegistryTLS TrustedRoots ImageCache ImageVerification CRIBaseRuntimeSpec
+        CRICustomization Container EventSink KmsgLog SideroLink UdevRules DiscoveryIdentity DiscoveryService KubeProxy
+        KubeCoreDNS KubeFlannelCNI FilesystemScrub FilesystemTrim LVMLogicalVolume LVMVolumeGroup RAIDArray`),
+    ],
+  },
+} as const satisfies Record<string, Effect>;
+
+export type EffectName = keyof typeof table;
+export const effectTable: Readonly<Record<EffectName, Effect>> = table;
+// `Object.keys` doesn't keep the type of the keys.
+export const effectNames = Object.keys(table) as readonly EffectName[];
