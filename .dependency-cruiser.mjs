@@ -78,7 +78,12 @@ const guards = [
     { path: inside("adapters") },
     {
       path: inside(...core),
-      pathNot: [inside("shared"), "^src/chatops/(request-record|approval-record|run-note)\\.ts$"],
+      pathNot: [
+        inside("shared"),
+        "^src/chatops/(request-record|approval-record|run-note)\\.ts$",
+        // Which API a node has.
+        "^src/talos/releases\\.ts$",
+      ],
       dependencyTypesNot: ["type-only"],
     },
   ),

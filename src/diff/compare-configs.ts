@@ -2,7 +2,7 @@ import { canonicalSpelling, zeroSpelling } from "../talos/fields/canonical-spell
 import type { Field } from "../talos/fields/field.ts";
 import { childField, findField } from "../talos/fields/find-field.ts";
 import { parseNumber } from "../talos/fields/parse-scalar.ts";
-import { atLeast } from "../talos/images/talos-version.ts";
+import { hasFeature } from "../talos/releases.ts";
 import {
   type ConfigNode,
   type ConfigPath,
@@ -88,7 +88,9 @@ export function forecastReboot(documents: readonly DocumentDiff[], talosVersion:
       return changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path]));
     });
 
-  const forced = atLeast(talosVersion, "1.14") ? [] : pathsOf(({ id }, { path }) => forcesReboot(id.kind, path));
+  const forced = hasFeature(talosVersion, "applies-without-reboot")
+    ? []
+    : pathsOf(({ id }, { path }) => forcesReboot(id.kind, path));
   const delayed = pathsOf((document, change) =>
     findDelays(document, change, talosVersion).some(({ waitsFor }) => waitsFor === "reboot"),
   );

@@ -6,10 +6,11 @@ import {
   parseImageReference,
   readInstallImage,
 } from "../talos/images/image-reference.ts";
-import { atLeast, checkVersionPath } from "../talos/images/talos-version.ts";
+import { hasFeature } from "../talos/releases.ts";
 import { compareSchematics } from "../talos/schematic/compare-schematics.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { rootDocument } from "../talos/tree/machine-config.ts";
+import { checkVersionPath } from "../talos/validation/version-path.ts";
 import { pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { ImageComparison } from "./node-diff.ts";
@@ -83,7 +84,8 @@ export function checkImageChange(
   if (image?.tag !== undefined) notes.push(...checkVersionPath(current.version, image.tag, { isOffline }));
 
   const kernelArgs = config && nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
-  const usesInstallApi = image !== undefined && image.tag !== current.version && atLeast(current.version, "1.13");
+  const usesInstallApi =
+    image !== undefined && image.tag !== current.version && hasFeature(current.version, "install-api");
   if (usesInstallApi && kernelArgs?.kind === "list" && kernelArgs.items.length > 0) notes.push(kernelArgsIgnored);
   return notes;
 }

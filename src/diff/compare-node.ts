@@ -3,7 +3,7 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
-import { defaultKubernetes } from "../talos/images/default-kubernetes.ts";
+import { defaultKubernetes } from "../talos/releases.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";

@@ -1,7 +1,7 @@
 /** Looks up what the changes of a diff wait for. */
 
 import { type DelayRule, delayRules, type Trigger } from "../talos/changes/delay-rules.ts";
-import { atLeast } from "../talos/images/talos-version.ts";
+import { hasFeature } from "../talos/releases.ts";
 import type { ConfigNode, ConfigPath } from "../talos/tree/config-node.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
@@ -15,7 +15,7 @@ export interface Delay {
 export function findDelays(document: DocumentDiff, change: Change, talosVersion: string): readonly Delay[] {
   const touches = touchedBy(document, change);
   const applies = ({ fields, unlessNew, until }: DelayRule) => {
-    if (until !== undefined && atLeast(talosVersion, until)) return false;
+    if (until !== undefined && hasFeature(talosVersion, until)) return false;
     // A volume whose document is removed is unmounted at once, too.
     if (unlessNew === "document") return document.kind === "changed";
     const isInField = fields.some((field) => change.path.includes(field.replace(/.*\./, "")));

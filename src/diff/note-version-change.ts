@@ -1,12 +1,8 @@
 /** What a reader should know about a step from one version to another, wherever the repository names them. */
 
 import type { Note, SourceLocation } from "../shared/errors.ts";
-import {
-  checkVersionPath,
-  compareTalosVersions,
-  minorDistance,
-  parseTalosVersion,
-} from "../talos/images/talos-version.ts";
+import { compareTalosVersions, minorDistance, parseTalosVersion } from "../talos/images/talos-version.ts";
+import { checkVersionPath } from "../talos/validation/version-path.ts";
 import type { VersionChange } from "./files/find-version-changes.ts";
 
 /** Returns a note such as `Talos 1.9.4 → 1.9.5`, and warns of a downgrade or a skipped minor version. */

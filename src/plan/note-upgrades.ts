@@ -13,7 +13,7 @@ import { talosVersionOf } from "../diff/offline/compare-desired-images.ts";
 import type { Note, Product } from "../shared/errors.ts";
 import { imagePlace } from "../talos/images/kubernetes-images.ts";
 import { atLeast, parseTalosVersion } from "../talos/images/talos-version.ts";
-import { kubernetesRange } from "../talos/validation/kubernetes-matrix.ts";
+import { kubernetesRange } from "../talos/releases.ts";
 
 /** The head, and the nodes that were built from it. */
 export interface BuiltCluster {

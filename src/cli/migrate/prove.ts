@@ -8,6 +8,7 @@ import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { configuredSchemes } from "../../desired/secrets/configured-schemes.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import type { Note } from "../../shared/errors.ts";
+import { firstWith } from "../../talos/releases.ts";
 import { formatPath, mapScalars, withText } from "../../talos/tree/config-node.ts";
 import { documentId, formatDocumentId, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import { validateConfig } from "../../talos/validation/validate-config.ts";
@@ -128,7 +129,10 @@ function byCiphertext({ documents }: MachineConfig): MachineConfig {
 }
 
 async function checkUpgrade(config: MachineConfig, { secrets }: Cluster): Promise<readonly Note[]> {
-  const notes = await validateConfig(config, { talosVersion: "1.14", secretSchemes: configuredSchemes(secrets) });
+  const notes = await validateConfig(config, {
+    talosVersion: firstWith("kubernetes-documents"),
+    secretSchemes: configuredSchemes(secrets),
+  });
   return notes.filter(isError).map((note) => ({
     ...note,
     severity: "warning",

@@ -4,6 +4,7 @@ import { type Note, UserError } from "../../shared/errors.ts";
 import { type InstallImage, readInstallImage } from "../../talos/images/image-reference.ts";
 import { applyPatches } from "../../talos/merge/apply-patches.ts";
 import { checkReferences } from "../../talos/references/check-references.ts";
+import { newestTalos } from "../../talos/releases.ts";
 import { placeholderScheme } from "../../talos/tree/placeholder.ts";
 import { checkNewerTalos } from "../../talos/validation/check-newer-talos.ts";
 import { validateConfig } from "../../talos/validation/validate-config.ts";
@@ -14,9 +15,6 @@ import type { RenderContext } from "../config/open-render-context.ts";
 import { watchBlanks } from "../config/watch-blanks.ts";
 import { configuredSchemes } from "../secrets/configured-schemes.ts";
 import { layoutOf } from "./table.ts";
-
-/** Its merge rules apply if neither the settings nor the install image have a version. */
-const newestTalos = "v1.14.0";
 
 /** `${NAME}`, `$NAME`, `$(command)`, or `<name>` as the whole value. */
 const filledInLater = /\$[{(A-Z_]|^<[\w:/#. -]+>$/;

@@ -1,6 +1,6 @@
-import { defaultKubernetes } from "../../talos/images/default-kubernetes.ts";
 import { type ImageReference, isCustomInstaller, parseImageReference } from "../../talos/images/image-reference.ts";
 import { releaseOf } from "../../talos/images/talos-version.ts";
+import { defaultKubernetes, describeDefaultKubernetes } from "../../talos/releases.ts";
 import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { added, type ConfigRule, lost, readMatching } from "./config-rule.ts";
@@ -143,5 +143,5 @@ function findOtherKubernetes({ live, image: { tag = "" }, unpinned }: ImagePair)
 
   const [from, to] = [live.version, tag].map(defaultKubernetes);
   if (from !== undefined && from === to) return undefined;
-  return `${from ?? "unknown"} → ${to ?? "unknown"}; not set: ${unpinned.join(", ")}`;
+  return `${[live.version, tag].map(describeDefaultKubernetes).join(" → ")}; not set: ${unpinned.join(", ")}`;
 }

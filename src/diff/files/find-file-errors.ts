@@ -1,7 +1,6 @@
 /** Finds what is wrong with a plain patch, whichever config it is applied to. */
 
 import { type Note, UserError } from "../../shared/errors.ts";
-import { talosPatches } from "../../talos/fields/find-field.ts";
 import { parsePatch } from "../../talos/merge/parse-patch.ts";
 import type { ConfigDocument } from "../../talos/tree/machine-config.ts";
 import { parseDocuments } from "../../talos/tree/parse-documents.ts";
@@ -20,9 +19,6 @@ const certainCodes = [
   "file_breaks_boot",
   controllerCode,
 ];
-
-/** With this version, an unknown name is only a warning unless it resembles a known one: a newer Talos may have it. */
-const laterRelease = `v1.${Object.keys(talosPatches).at(-1)}.999`;
 
 /** What scripts replace with sed: `NODE_IP`, `<ip>`, `__ip__`, `@ip@`, `$ip`. */
 const blank = /[A-Z]{2}[A-Z_]{2}|^[A-Z_]+$|<[^<>]*>|__|[@%$]/;
@@ -68,16 +64,8 @@ function findSyntaxError(file: string, text: string): Note | undefined {
 async function validatePatch(file: string, text: string): Promise<readonly Note[]> {
   const config = { documents: mergedDocuments(file, text) };
   const ignores = (value: ConfigValue) => value.field !== undefined && blank.test(value.text);
-  const [inAnyVersion, inLaterRelease] = await Promise.all([
-    validateConfig(config, { talosVersion: undefined, ignores }),
-    validateConfig(config, { talosVersion: laterRelease, ignores }),
-  ]);
-
-  const isRefusedLater = ({ message }: Note) =>
-    inLaterRelease.some((note) => note.severity === "error" && note.message === message);
-  return inAnyVersion
-    .filter(({ code, severity }) => severity === "error" && certainCodes.includes(code))
-    .map((note) => (isRefusedLater(note) ? note : { ...note, severity: "warning" }));
+  const notes = await validateConfig(config, { talosVersion: undefined, mayBeNewer: true, ignores });
+  return notes.filter(({ code }) => certainCodes.includes(code));
 }
 
 /** Returns what a strategic patch merges. Other tools' files, and JSON patches, have no such documents. */

@@ -7,7 +7,7 @@
 import { checkBudget } from "../../shared/diff-budget.ts";
 import type { Note } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
-import { talosPatches } from "../../talos/fields/find-field.ts";
+import { newestTalos } from "../../talos/releases.ts";
 import {
   type ConfigNode,
   type ConfigPath,
@@ -34,9 +34,6 @@ interface Edit {
   readonly now: readonly ConfigDocument[];
   readonly old: readonly ConfigDocument[];
 }
-
-/** What waits for a reboot in the newest Talos does so in each older one too. */
-const newestTalos = `v1.${Object.keys(talosPatches).at(-1)}.0`;
 
 /**
  * Notes the dangers of a file's change, and what Talos doesn't activate at once.
@@ -192,6 +189,7 @@ function fieldOf({ id }: ConfigDocument, { text }: ScalarNode, path: ConfigPath)
 }
 
 function noteReboot(documents: readonly DocumentDiff[]): readonly Note[] {
+  // What waits for a reboot in the newest Talos does so in each older one too.
   const delays = documents.flatMap((one) => one.changes.flatMap((change) => findDelays(one, change, newestTalos)));
   const fields = new Set(delays.filter(({ waitsFor }) => waitsFor === "reboot").map(({ field }) => field));
   if (fields.size === 0) return [];

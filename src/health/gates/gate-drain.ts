@@ -1,5 +1,6 @@
 /** Tells the approver what a drain loses, what it leaves on the node, and what blocks it. */
-import { atLeast } from "../../talos/images/talos-version.ts";
+
+import { hasFeature } from "../../talos/releases.ts";
 import { listPods, matchesAny, whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import type { DrainPolicy, NodeIntent } from "../intent.ts";
@@ -35,7 +36,8 @@ export function gateDrain(
 /** Checks whether Talos evicts pods itself: in a shutdown, a graceful reset, and an upgrade before 1.13. */
 function isDrainedByTalos({ reading }: ObservedNode, { target, staysAway, wipes }: NodeIntent): boolean {
   if (wipes) return wipes.graceful;
-  const isOldUpgrade = target !== undefined && reading.kind === "read" && !atLeast(reading.facts.version, "1.13");
+  const isOldUpgrade =
+    target !== undefined && reading.kind === "read" && !hasFeature(reading.facts.version, "install-api");
   return isOldUpgrade || staysAway === true;
 }
 

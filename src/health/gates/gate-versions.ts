@@ -1,15 +1,10 @@
 import { pendingInstall } from "../../diff/install-record.ts";
-import {
-  atLeast,
-  checkVersionPath,
-  minorDistance,
-  parseTalosVersion,
-  releaseOf,
-} from "../../talos/images/talos-version.ts";
-import { kubernetesRange } from "../../talos/validation/kubernetes-matrix.ts";
-import { isEtcdTooOld, pinEtcdHint } from "../etcd-versions.ts";
+import { atLeast, minorDistance, parseTalosVersion, releaseOf } from "../../talos/images/talos-version.ts";
+import { kubernetesRange } from "../../talos/releases.ts";
+import { checkVersionPath } from "../../talos/validation/version-path.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeTarget, OperationIntent } from "../intent.ts";
+import { isEtcdTooOld, pinEtcdHint } from "../is-etcd-too-old.ts";
 import { findKubernetesNode, runningComponents } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesFacts, NodeFacts, ObservedNode } from "../observation.ts";
 import { requireConsent } from "../require-consent.ts";

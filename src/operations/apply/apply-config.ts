@@ -2,7 +2,7 @@
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import { atLeast } from "../../talos/images/talos-version.ts";
+import { hasFeature } from "../../talos/releases.ts";
 import { type ExecutionPorts, factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
 import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";
@@ -119,7 +119,7 @@ async function refuseReboot(context: NodeContext, change: ConfigChange): Promise
 async function dryRun(context: NodeContext, { config }: ConfigChange) {
   const { ports, reading, signal, node } = context;
   const facts = factsOf(node, reading);
-  if (atLeast(facts.version, "1.14") || facts.stagedConfig) return undefined;
+  if (hasFeature(facts.version, "applies-without-reboot") || facts.stagedConfig) return undefined;
 
   await context.holdLock();
   return context.step("check", async (detail) => {

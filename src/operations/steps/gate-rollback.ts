@@ -2,8 +2,8 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
 import { pendingInstall, runsSystem, type TalosSystem } from "../../diff/install-record.ts";
-import { isEtcdTooOld, pinEtcdHint } from "../../health/etcd-versions.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import { isEtcdTooOld, pinEtcdHint } from "../../health/is-etcd-too-old.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { parseTalosVersion, releaseOf } from "../../talos/images/talos-version.ts";

@@ -2,9 +2,8 @@
 
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
-import { talosPatches } from "../../talos/fields/find-field.ts";
 import { parseTalosVersion } from "../../talos/images/talos-version.ts";
-import { kubernetesRange } from "../../talos/validation/kubernetes-matrix.ts";
+import { kubernetesRange, lastKnownPatch } from "../../talos/releases.ts";
 import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
 import { chooseSyncTask } from "./choose-task.ts";
@@ -26,7 +25,17 @@ export interface Route {
 }
 
 /** The patch releases that a sync passes through, by minor version. Default: the first release. */
-const kubernetesPatches: typeof talosPatches = { 28: 15, 29: 14, 30: 14, 31: 14, 32: 13, 33: 6, 34: 3, 35: 4, 36: 4 };
+const kubernetesPatches: Readonly<Record<number, number>> = {
+  28: 15,
+  29: 14,
+  30: 14,
+  31: 14,
+  32: 13,
+  33: 6,
+  34: 3,
+  35: 4,
+  36: 4,
+};
 
 const minorOf = (version: string) => parseTalosVersion(version)?.minor ?? Number.NaN;
 const nameOf = ({ desired }: NodeGap) => desired.node.name;
@@ -94,7 +103,7 @@ async function talosRounds(gaps: readonly NodeGap[]): Promise<Round[]> {
     .sort((a, b) => a - b)
     .map((minor): Round => {
       const nodes = gaps.filter((gap) => skipped(gap).includes(minor)).map(nameOf);
-      return { kind: "talos", version: `v1.${minor}.${talosPatches[minor] ?? 0}`, nodes };
+      return { kind: "talos", version: lastKnownPatch(minor), nodes };
     });
   const upgrades: readonly Round[] = [...steps, { kind: "nodes", nodes: gaps.map(nameOf) }];
 

@@ -1,8 +1,7 @@
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { imageOf, versionOf } from "../../talos/images/kubernetes-images.ts";
-import { atLeast } from "../../talos/images/talos-version.ts";
+import { hasFeature } from "../../talos/releases.ts";
 import { manifestSource } from "../upgrade-kubernetes/forecast-manifests.ts";
-import { inventorySince } from "../upgrade-kubernetes/inventory.ts";
 import type { ManifestSource } from "../upgrade-kubernetes/list-objects.ts";
 import { imageIn } from "./node-goal.ts";
 import type { Forecast } from "./plan-rounds.ts";
@@ -28,7 +27,7 @@ export function sourceOfSync(forecasts: readonly Forecast[]): ManifestSource | u
     proxyImage: versionOf(image) === version ? image : imageOf("kube-proxy", version, image),
     upgradesTalos: facts.version !== live.version,
     configs: documents.length === 0 ? configs : undefined,
-    applies: steps.every((step) => step.version !== version || atLeast(step.facts.version, inventorySince)),
+    applies: steps.every((step) => step.version !== version || hasFeature(step.facts.version, "manifest-inventory")),
   }));
   return { node: desired.node, config: live.config, version: (sourceSteps.at(-1) ?? source).version, passes };
 }

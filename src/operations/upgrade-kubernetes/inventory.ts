@@ -5,7 +5,7 @@
 
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { ManifestObject, ObjectName } from "../../health/probes.ts";
-import { atLeast } from "../../talos/images/talos-version.ts";
+import { hasFeature } from "../../talos/releases.ts";
 
 export const inventoryName = {
   group: "",
@@ -18,11 +18,11 @@ export const inventoryName = {
 /** Holds the name of the inventory that owns an object. */
 export const ownerAnnotation = "config.k8s.io/owning-inventory";
 
-export const inventorySince = "1.13";
-
 /** Checks that all readable nodes run a Talos version that keeps an inventory. */
 export function usesInventory({ nodes }: ClusterObservation): boolean {
-  return nodes.every(({ reading }) => reading.kind !== "read" || atLeast(reading.facts.version, inventorySince));
+  return nodes.every(
+    ({ reading }) => reading.kind !== "read" || hasFeature(reading.facts.version, "manifest-inventory"),
+  );
 }
 
 /** Returns a copy of the object that is annotated as part of Talos' inventory. */

@@ -5,7 +5,7 @@ import { type InstallRecord, isInstallOf, isStaged, pendingInstall, runsSystem }
 import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { atLeast } from "../../talos/images/talos-version.ts";
+import { hasFeature } from "../../talos/releases.ts";
 import { factsOf, type NodeContext, type NodeTask } from "../execution/node-task.ts";
 import { retryNode, withTimeout } from "../execution/poll.ts";
 import { hasStarted, type NodeRecord } from "../state/operation-record.ts";
@@ -84,7 +84,7 @@ export function keepRunning(node: Node, options: UpgradeOptions & { readonly fac
   return { ...task, intent: { ...task.intent, target: { version, schematicId } } };
 }
 
-const hasInstallApi = ({ version }: NodeFacts): boolean => atLeast(version, "1.13");
+const hasInstallApi = ({ version }: NodeFacts): boolean => hasFeature(version, "install-api");
 
 function summarize(
   facts: NodeFacts | undefined,

@@ -2,7 +2,7 @@
 
 import { builtOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import type { Note } from "../../shared/errors.ts";
-import { atLeast } from "../../talos/images/talos-version.ts";
+import { hasFeature } from "../../talos/releases.ts";
 import type { Revision } from "../open-revision.ts";
 
 type Render = (revision: Revision) => Promise<readonly Desired[]>;
@@ -40,7 +40,8 @@ async function tryOlderForm(revision: Revision, nodes: readonly Desired[], rende
   return countErrors(older) < countErrors(nodes) ? older : undefined;
 }
 
-const hasNewForm = (node: Desired) => node.kind === "built" && atLeast(node.desired.talosVersion ?? "1.0", "1.14");
+const hasNewForm = (node: Desired) =>
+  node.kind === "built" && hasFeature(node.desired.talosVersion ?? "1.0", "kubernetes-documents");
 
 /** A node that can't be built is worse than any that can. */
 const errorsOfFailure = 1000;

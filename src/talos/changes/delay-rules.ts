@@ -1,3 +1,4 @@
+import type { Feature } from "../releases.ts";
 /** The changes that Talos accepts at once, but that take effect only after something else has happened. */
 
 export type Trigger = "reboot" | "restart" | "manifests" | "upgrade" | "schematic" | "first-install" | "new-volume";
@@ -8,8 +9,8 @@ export interface DelayRule {
   readonly fields: readonly string[];
   /** It takes effect at once if this is new: the value, the entry that has the field, or the document. */
   readonly unlessNew?: "value" | "parent" | "document";
-  /** The first Talos version in which the change takes effect at once. */
-  readonly until?: string;
+  /** With this feature, the change takes effect at once. */
+  readonly until?: Feature;
 }
 
 const ofUserVolumes = (...fields: readonly string[]) =>
@@ -45,7 +46,11 @@ export const delayRules: readonly DelayRule[] = [
   },
   { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
   // containerd reads credentials at its start. Since 1.14, Talos restarts it.
-  { waitsFor: "reboot", fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"], until: "1.14" },
+  {
+    waitsFor: "reboot",
+    fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"],
+    until: "reloads-registry-auth",
+  },
   { waitsFor: "restart", fields: ["TrustedRootsConfig", "VolumeConfig.mount"] },
   // Talos creates missing objects, but never changes or deletes one. A Kubernetes upgrade covers kube-proxy's image.
   {

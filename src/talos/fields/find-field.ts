@@ -8,12 +8,6 @@ import { rootFields } from "./root-fields.ts";
 import { storageFields } from "./storage-fields.ts";
 import { systemFields } from "./system-fields.ts";
 
-/** The first Talos version that the table doesn't cover. */
-export const firstUnknownVersion = "1.15";
-
-/** The last patch release that the table covers, by minor version. Patch releases add a field now and then. */
-export const talosPatches: Readonly<Record<number, number>> = { 9: 6, 10: 9, 11: 6, 12: 11, 13: 9, 14: 1 };
-
 /** Every document by kind, without its `apiVersion` and `kind` keys. The root document is `v1alpha1`. */
 export const documentFields: ReadonlyMap<string, Field> = new Map(
   Object.entries({ ...rootFields, ...kubernetesFields, ...networkFields, ...storageFields, ...systemFields }),

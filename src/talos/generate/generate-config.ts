@@ -2,6 +2,7 @@
 
 import { UserError } from "../../shared/errors.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
+import { type Feature, hasFeature } from "../releases.ts";
 import type { Role } from "../role.ts";
 import { buildMap, type MapData } from "../tree/build-map.ts";
 import { type Origin, type ScalarNode, withText } from "../tree/config-node.ts";
@@ -28,8 +29,8 @@ export interface GeneratorInput {
 /** Generates a node's config like `talosctl gen config`. Throws `config_invalid` unless Talos is v1.4 or a later v1. */
 export function generateConfig(given: GeneratorInput): MachineConfig {
   const input = { ...given, origin: { ...given.origin, basis: given.talosVersion.origin?.basis ?? "default" } };
-  const minor = contractOf(input.talosVersion);
-  const [root, ...others] = minor < 14 ? singleDocumentForm(input, minor) : multiDocumentForm(input);
+  const has = contractOf(input.talosVersion);
+  const [root, ...others] = has("kubernetes-documents") ? multiDocumentForm(input) : singleDocumentForm(input, has);
   const documents = [
     { version: "v1alpha1", debug: false, persist: true, ...root },
     ...others.map((document) => ({ apiVersion: "v1alpha1", ...document })),
@@ -37,9 +38,12 @@ export function generateConfig(given: GeneratorInput): MachineConfig {
   return { documents: documents.map((map) => ({ id: documentId(map), root: map, origin: input.origin })) };
 }
 
-function contractOf({ text, origin }: ScalarNode): number {
-  const version = parseTalosVersion(text);
-  if (version?.major === 1 && version.minor >= 4) return version.minor;
+/** Tells whether the version that decides the form has a feature. */
+type Contract = (feature: Feature) => boolean;
+
+function contractOf({ text, origin }: ScalarNode): Contract {
+  const has: Contract = (feature) => hasFeature(text, feature);
+  if (parseTalosVersion(text)?.major === 1 && has("generates-known-form")) return has;
   throw new UserError(`Cannot generate a config for Talos ${text}`, {
     code: "config_invalid",
     hint: "Use Talos v1.4 or a later v1 release.",
@@ -71,7 +75,7 @@ const podSecurity = {
 };
 
 /** Builds the documents for Talos up to 1.13. `buildMap` leaves out the undefined entries. */
-function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapData[] {
+function singleDocumentForm(input: GeneratorInput, has: Contract): readonly MapData[] {
   const { bundle, role } = input;
   const machine = {
     ...machineIdentity(input),
@@ -80,20 +84,22 @@ function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapD
       defaultRuntimeSeccompProfileEnabled: true,
       disableManifestsDirectory: true,
     },
-    network: minor < 13 ? {} : undefined,
+    network: has("generates-no-network-section") ? undefined : {},
     install: {
       disk: input.installDisk,
       image: input.installImage,
       wipe: false,
-      grubUseUKICmdline: minor >= 12 ? true : undefined,
+      grubUseUKICmdline: has("generates-uki-cmdline") ? true : undefined,
     },
     features: {
-      ...(minor < 12 && { rbac: true, stableHostname: true, apidCheckExtKeyUsage: true }),
-      diskQuotaSupport: minor >= 5 ? true : undefined,
-      kubePrism: minor >= 6 ? { enabled: true, port: 7445 } : undefined,
-      hostDNS: minor >= 7 ? { ...hostDNS, forwardKubeDNSToHost: minor >= 8 || undefined } : undefined,
+      ...(!has("generates-fewer-defaults") && { rbac: true, stableHostname: true, apidCheckExtKeyUsage: true }),
+      diskQuotaSupport: has("generates-disk-quota") ? true : undefined,
+      kubePrism: has("generates-kube-prism") ? { enabled: true, port: 7445 } : undefined,
+      hostDNS: has("generates-host-dns")
+        ? { ...hostDNS, forwardKubeDNSToHost: has("generates-dns-forwarding") || undefined }
+        : undefined,
     },
-    nodeLabels: role === "controlplane" && minor >= 8 ? noLoadBalancers : undefined,
+    nodeLabels: role === "controlplane" && has("generates-load-balancer-label") ? noLoadBalancers : undefined,
   };
 
   const cluster = {
@@ -104,17 +110,17 @@ function singleDocumentForm(input: GeneratorInput, minor: number): readonly MapD
     network,
     token: bundle.bootstrapToken,
     ca: authority(bundle.kubernetes, role),
-    ...(role === "controlplane" && controlPlaneSections(input, minor)),
+    ...(role === "controlplane" && controlPlaneSections(input, has)),
     discovery: { enabled: true, registries: { kubernetes: { disabled: true }, service: {} } },
   };
 
   const root = { machine, cluster };
-  return minor >= 12 ? [root, hostname] : [root];
+  return has("network-documents") ? [root, hostname] : [root];
 }
 
-function controlPlaneSections(input: GeneratorInput, minor: number): MapData {
+function controlPlaneSections(input: GeneratorInput, has: Contract): MapData {
   const { bundle, additionalSans = [] } = input;
-  const certSANs = minor < 12 ? [endpointHost(input.endpoint), ...additionalSans] : additionalSans;
+  const certSANs = has("generates-fewer-defaults") ? additionalSans : [endpointHost(input.endpoint), ...additionalSans];
 
   return {
     secretboxEncryptionSecret: bundle.secretbox,
@@ -123,7 +129,7 @@ function controlPlaneSections(input: GeneratorInput, minor: number): MapData {
     apiServer: {
       image: image("kube-apiserver", input),
       certSANs: certSANs.length > 0 ? certSANs : undefined,
-      disablePodSecurityPolicy: minor < 12 ? true : undefined,
+      disablePodSecurityPolicy: has("generates-fewer-defaults") ? undefined : true,
       admissionControl: [podSecurity],
       auditPolicy,
     },

@@ -1,9 +1,9 @@
 import { UserError } from "../../shared/errors.ts";
+import { hasFeature } from "../releases.ts";
 import type { Origin, ScalarNode } from "../tree/config-node.ts";
 import { scalarAt } from "../tree/config-node.ts";
 import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import { hasPlaceholder } from "../tree/placeholder.ts";
-import { atLeast } from "./talos-version.ts";
 export interface ImageReference {
   readonly reference: string;
   /** Registry and path, without tag and digest: `factory.talos.dev/metal-installer/3765…`. */
@@ -169,7 +169,7 @@ export function installerImage(parts: InstallerParts): string {
     });
   }
 
-  const prefix = atLeast(parts.version, "1.10") ? `${parts.platform}-` : "";
+  const prefix = hasFeature(parts.version, "platform-installers") ? `${parts.platform}-` : "";
   const name = `${prefix}installer${parts.secureBoot ? "-secureboot" : ""}`;
   return `${new URL(parts.factory).host}/${name}/${parts.schematic}:${parts.version}`;
 }

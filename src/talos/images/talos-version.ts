@@ -1,5 +1,4 @@
 /** Parses and compares versions such as `v1.13.8`, `1.13` and `v1.14.0-rc.1`. */
-import type { Note } from "../../shared/errors.ts";
 
 export interface TalosVersion {
   readonly major: number;
@@ -80,52 +79,4 @@ function compareIdentifiers(a: string, b: string): number {
   if (aNumeric !== bNumeric) return aNumeric ? -1 : 1;
   if (a === b) return 0;
   return a < b ? -1 : 1;
-}
-
-/**
- * Checks whether a node can go directly from one Talos version to another.
- *
- * Talos supports upgrades by one minor version at a time. A possible downgrade is only a warning.
- * With `isOffline`, `from` is only what Git had before, so no note says that a node runs it.
- */
-export function checkVersionPath(from: string, to: string, { isOffline = false } = {}): readonly Note[] {
-  const [running, target] = [from, to].map((version) => parseTalosVersion(releaseOf(version)));
-  if (running === undefined || target === undefined) {
-    const which = running === undefined ? "The running Talos version" : "The target Talos version";
-    return [note("error", "version_unknown", `${which} isn't valid`, "Write it as v1.13.8.")];
-  }
-
-  if (!isAccepted(running, target)) {
-    const message = `The installer of ${formatTalosVersion(target)} refuses a node that runs ${formatTalosVersion(running)}`;
-    return [note("error", "version_path_refused", message, stepHint(running, target))];
-  }
-
-  const distance = minorDistance(running, target) ?? 0;
-  if (distance > 1) {
-    const message = `From ${formatTalosVersion(running)} to ${formatTalosVersion(target)} skips ${distance - 1} minor version`;
-    return [note("error", "version_skips_minor", message, stepHint(running, target))];
-  }
-
-  if (compareTalosVersions(target, running) >= 0) return [];
-  const current = isOffline ? formatTalosVersion(running) : `the running ${formatTalosVersion(running)}`;
-  const message = `${formatTalosVersion(target)} is older than ${current}`;
-  const hint =
-    "If the repository is behind the node, commit the running version. A downgrade needs `--allow downgrade`, so a merge alone won't install it.";
-  return [note("warning", "version_downgrade", message, hint)];
-}
-
-function isAccepted(running: TalosVersion, target: TalosVersion): boolean {
-  if (running.major !== target.major) return false;
-  // From the installers' upgrade checks in Talos 1.9 to 1.14.
-  const oldest = target.minor === 9 ? 8 : target.minor - 2;
-  return running.minor >= oldest && running.minor <= target.minor + 1;
-}
-
-function stepHint(running: TalosVersion, target: TalosVersion): string {
-  const step = target.minor > running.minor ? running.minor + 1 : running.minor - 1;
-  return `Install the latest ${running.major}.${step} first.`;
-}
-
-function note(severity: "error" | "warning", code: string, message: string, hint: string): Note {
-  return { code, severity, message, hint };
 }

@@ -2,7 +2,7 @@ import type { Note } from "../../shared/errors.ts";
 import { canonicalSpelling } from "../fields/canonical-spelling.ts";
 import type { Field } from "../fields/field.ts";
 import { childField, findField } from "../fields/find-field.ts";
-import { atLeast } from "../images/talos-version.ts";
+import { hasFeature } from "../releases.ts";
 import { type ConfigNode, isEmpty, mapChildren } from "../tree/config-node.ts";
 import {
   type ConfigDocument,
@@ -111,13 +111,14 @@ function applyDeletion(documents: Map<string, ConfigDocument>, deletion: Deletio
 function reportMissing(deletion: Deletion, context: MergeContext): void {
   const reason = `cannot be deleted: there is no document ${formatDocumentId(context.document)}`;
   const hint = "Delete only what an earlier layer has written.";
-  if (!atLeast(context.talosVersion, "1.14")) throw patchError({ ...deletion, file: context.file }, reason, hint);
+  if (!hasFeature(context.talosVersion, "patch-skips-missing-document"))
+    throw patchError({ ...deletion, file: context.file }, reason, hint);
   new MergePlace(context).warn("patch_deletes_nothing", deletion, reason, hint);
 }
 
 /** Refuses a patch that contains the same document twice, as Talos does up to 1.13. */
 function refuseRepeated(patch: StrategicPatch, talosVersion: string): void {
-  if (atLeast(talosVersion, "1.14")) return;
+  if (hasFeature(talosVersion, "patch-repeats-documents")) return;
 
   const seen = new Set<string>();
   for (const document of patch.documents) {

@@ -56,7 +56,7 @@ function hasText(item: MapNode, key: string, text: string): boolean {
 /** Checks whether this is one of the values that Talos can't delete inside. */
 function isClosed(place: MergePlace): boolean {
   if (place.rule === "pair" || place.rule === "url") return true;
-  return place.field?.kind === "map" && place.field.item.kind === "any" && !place.since("1.12");
+  return place.field?.kind === "map" && place.field.item.kind === "any" && !place.has("patch-deletes-in-free-yaml");
 }
 
 function missing(deletion: Deletion, place: MergePlace) {

@@ -1,7 +1,7 @@
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import type { Field, FieldMerge } from "../fields/field.ts";
 import { findField } from "../fields/find-field.ts";
-import { atLeast } from "../images/talos-version.ts";
+import { type Feature, hasFeature } from "../releases.ts";
 import { type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
 import { type DocumentId, formatDocumentId } from "../tree/machine-config.ts";
 
@@ -30,13 +30,15 @@ export class MergePlace {
 
   get rule(): MergeRule | undefined {
     const { document, talosVersion } = this.context;
-    if (document.kind === "RoutingRuleConfig" && !atLeast(talosVersion, "1.14")) return "refused";
-    if (this.path.join(".") === "searchDomains.domains" && atLeast(talosVersion, "1.14")) return "replace";
+    if (document.kind === "RoutingRuleConfig" && !hasFeature(talosVersion, "patch-merges-routing-rules"))
+      return "refused";
+    if (this.path.join(".") === "searchDomains.domains" && hasFeature(talosVersion, "patch-replaces-search-domains"))
+      return "replace";
     return this.field && mergeRule(this.field, talosVersion);
   }
 
-  since(version: string): boolean {
-    return atLeast(this.context.talosVersion, version);
+  has(feature: Feature): boolean {
+    return hasFeature(this.context.talosVersion, feature);
   }
 
   get isFreeYaml(): boolean {
@@ -85,14 +87,14 @@ function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
       if (field.fields.get("key")?.kind === "base64-key") return "pair";
       return field.pointer ? undefined : "struct";
     case "map":
-      return field.item.kind === "string-or-list" && atLeast(talosVersion, "1.13") ? "values" : undefined;
+      return field.item.kind === "string-or-list" && hasFeature(talosVersion, "argument-lists") ? "values" : undefined;
     case "url":
       return "url";
     case "cel":
     case "byte-size":
       return "cleared";
     case "byte-size-or-percent":
-      return atLeast(talosVersion, "1.12") ? "size" : "cleared";
+      return hasFeature(talosVersion, "percent-sizes") ? "size" : "cleared";
     case "size-condition":
       return "refused";
     case "bool":
@@ -100,7 +102,7 @@ function mergeRule(field: Field, talosVersion: string): MergeRule | undefined {
     case "mac":
       return "zero-wins";
     default:
-      return field.pointer && atLeast(talosVersion, "1.12") ? "zero-wins" : undefined;
+      return field.pointer && hasFeature(talosVersion, "patch-sets-zero") ? "zero-wins" : undefined;
   }
 }
 

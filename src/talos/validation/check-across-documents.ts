@@ -51,15 +51,15 @@ function checkNames(documents: readonly ConfigValue[]): void {
 }
 
 function requireUntilReplaced(section: ConfigValue, replacements: readonly ConfigValue[]): void {
-  if (section.isSet || section.since("1.14") || replacements.length > 0) return;
-  if (section.before("1.14")) section.require();
+  if (section.isSet || section.has("kubernetes-documents") || replacements.length > 0) return;
+  if (section.lacks("kubernetes-documents")) section.require();
   else section.warn("value_missing", "is required before Talos 1.14");
 }
 
 function checkDependencies(find: Find): void {
   const has = (kind: string, ...patterns: string[]) => find(kind, ...patterns).length > 0;
   const report = (need: string, ...values: ConfigValue[]) =>
-    values.find((value) => value.since("1.14"))?.error("value_missing", `needs ${need}`);
+    values.find((value) => value.has("kubernetes-documents"))?.error("value_missing", `needs ${need}`);
 
   const roots = find("v1alpha1");
   if (!has("DiscoveryIdentityConfig") && find("v1alpha1", "cluster.id", "cluster.secret").length < 2) {

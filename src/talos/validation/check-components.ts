@@ -6,7 +6,7 @@ import { auditPolicyType, kubeletKeysSince, kubeletType, schedulerType } from ".
 import { checkNodeRestriction } from "./check-node-restriction.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { convertsTo, refuse } from "./converts-to.ts";
-import { each, type Rule, type Rules, sinceVersion, when } from "./rule.ts";
+import { each, type Rule, type Rules, when, withFeature } from "./rule.ts";
 
 /** Checks the flags and configs of the kubelet, the control plane, kube-proxy and etcd, and what a worker may set. */
 export function checkComponents(documents: readonly ConfigValue[]): void {
@@ -40,7 +40,7 @@ const apiServer = [
     kubelet-client-certificate kubelet-client-key proxy-client-cert-file proxy-client-key-file
     requestheader-client-ca-file service-account-key-file service-account-signing-key-file`),
   managedFlags("tls-cert-file tls-private-key-file", "Remove it. To serve another certificate, use tls-sni-cert-key."),
-  sinceVersion("1.14", managedFlags("tls-min-version")),
+  withFeature("manages-tls-version", managedFlags("tls-min-version")),
 ];
 
 const controllerManager = managedFlags(`authentication-kubeconfig authorization-kubeconfig cluster-signing-cert-file
@@ -58,12 +58,12 @@ const etcd = [
   managedFlags(`auto-tls cert-file client-cert-auth data-dir key-file name peer-auto-tls peer-cert-file
     peer-client-cert-auth peer-key-file peer-trusted-ca-file trusted-ca-file`),
   managedFlags("listen-client-urls listen-peer-urls", "Remove it, and use cluster.etcd.listenSubnets."),
-  sinceVersion(
-    "1.14",
+  withFeature(
+    "manages-etcd-gates",
     managedFlags("feature-gates listen-client-http-urls tls-min-version watch-progress-notify-interval"),
   ),
   when(
-    (section) => section.before("1.14"),
+    (section) => section.lacks("manages-etcd-gates"),
     managedFlags(`experimental-compact-hash-check-enabled experimental-initial-corrupt-check
       experimental-watch-progress-notify-interval`),
   ),

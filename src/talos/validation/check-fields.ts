@@ -3,9 +3,9 @@
 import type { Suggestion } from "../../shared/nearest-name.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { Field } from "../fields/field.ts";
-import { existsIn, findField, firstUnknownVersion, talosPatches } from "../fields/find-field.ts";
+import { existsIn, findField } from "../fields/find-field.ts";
 import { parseNumber } from "../fields/parse-scalar.ts";
-import { parseTalosVersion } from "../images/talos-version.ts";
+import { type Feature, firstWith, knownOnlyUpTo } from "../releases.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
 import { SubtreeCache } from "../tree/subtree-cache.ts";
 import type { ConfigValue } from "./config-value.ts";
@@ -48,7 +48,7 @@ function checkField(value: ConfigValue, isActive: boolean): void {
     checkScalar(value, node, field, isActive);
   }
 
-  if (field.kind === "string-or-list" && shape === "list") requireVersion(value, "1.13", "as a list");
+  if (field.kind === "string-or-list" && shape === "list") requireFeature(value, "argument-lists", "as a list");
 }
 
 /** How findings name the three shapes of YAML. */
@@ -82,25 +82,32 @@ function checkObject(value: ConfigValue, fields: ReadonlyMap<string, Field>, isA
   for (const [key, field] of fields) if (field.required) value.at(key).require();
 }
 
-/** Reports an unknown name. It is only a warning if the Talos version may know it. */
+/** Reports an unknown name as an error, unless the Talos version may know it. */
 export function reportUnknown(value: ConfigValue, code: RefusalCode, problem: string, advice: Suggestion): void {
   const { nearest, hint = nearest && `Did you mean ${nearest}?` } = advice;
-  const limit = limitOfTable(value, nearest);
+  if (warnIfUnchecked(value, code)) return;
 
-  if (limit === undefined) value.error(code, problem, hint);
-  else value.warn(code, `${problem} ${limit}`, hint);
+  if (value.validation.mayBeNewer && nearest === undefined) value.warn(code, problem, hint);
+  else value.error(code, problem, hint);
 }
 
 /**
- * Says where the table ends, if the Talos version is newer and may know a name: `before Talos 1.15`.
- * In a patch release, a name that resembles a known one is far more likely a typing error.
+ * Says that an unknown name isn't checked, if Talos is newer than our tables, and returns whether it is.
+ *
+ * It suggests no other name, because a new name often resembles an old one: `primary` came after `primaryReselect`.
  */
-export function limitOfTable(value: ConfigValue, nearest: string | undefined): string | undefined {
-  if (value.since(firstUnknownVersion)) return `before Talos ${firstUnknownVersion}`;
+export function warnIfUnchecked(value: ConfigValue, code: string): boolean {
+  const known = knownOnlyUpTo(value.validation.talosVersion ?? "");
+  if (known === undefined) return false;
 
-  const { minor = 0, patch = 0 } = parseTalosVersion(value.validation.talosVersion ?? "") ?? {};
-  const known = talosPatches[minor] ?? patch;
-  return patch > known && nearest === undefined ? `up to Talos 1.${minor}.${known}` : undefined;
+  const problem = `is not checked: Talos ${known} would refuse it, and talos-chatops doesn't know your newer Talos`;
+  value.warn(code, problem, "Look it up in the docs of your Talos version, or update talos-chatops.");
+  return true;
+}
+
+/** Reports a value that needs a feature which the Talos version lacks. */
+export function requireFeature(value: ConfigValue, feature: Feature, usage = ""): void {
+  requireVersion(value, firstWith(feature, value.validation.talosVersion), usage);
 }
 
 /** Reports a value that the Talos version is too old for, and returns whether the version is new enough. */

@@ -1,11 +1,9 @@
 import type { Note } from "../../shared/errors.ts";
-import { firstUnknownVersion } from "../fields/find-field.ts";
-import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
-import { kubernetesRange } from "./kubernetes-matrix.ts";
+import { firstUnknownVersion, isNewerMinor, kubernetesRange } from "../releases.ts";
 
 /** Names the checks that can't be made for a Talos that is newer than our tables. */
 export function checkNewerTalos(version: string, { isGenerated }: { readonly isGenerated: boolean }): readonly Note[] {
-  if (parseTalosVersion(version) === undefined || !atLeast(version, firstUnknownVersion)) return [];
+  if (!isNewerMinor(version)) return [];
 
   const matrix = kubernetesRange(version) === undefined ? ", and which Kubernetes versions it supports" : "";
   const form = isGenerated

@@ -26,7 +26,7 @@ export function checkNodeRestriction(documents: readonly ConfigValue[]): void {
   const registered = find("kubelet.extraConfig.registerWithTaints", "KubeletConfig", "config.registerWithTaints");
   for (const taint of find("nodeTaints.*", "KubeNodeConfig", "taints.*")) {
     // From 1.14 on, Talos adds the taints to registerWithTaints, unless the flag is set.
-    const isAddedByTalos = flag === undefined && taint.since("1.14");
+    const isAddedByTalos = flag === undefined && taint.has("registers-with-taints");
     if (isAddedByTalos || [flag, ...registered].some((taints) => taints && mayName(taint.key, taints))) continue;
 
     const hint =

@@ -4,6 +4,7 @@ import { childField, existsIn, findField } from "../fields/find-field.ts";
 import { parseBoolean, parseDuration, parseNumber } from "../fields/parse-scalar.ts";
 import { sopsValue } from "../references/check-references.ts";
 import { findReferences } from "../references/find-references.ts";
+import { type Feature, firstWith } from "../releases.ts";
 import { type ConfigNode, type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
 import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
@@ -12,6 +13,8 @@ import { type controllerCode, finding, type RefusalCode } from "./finding.ts";
 /** What all values of one config share. */
 export interface Validation {
   readonly talosVersion: string | undefined;
+  /** An unknown name is only a warning, unless it resembles a known one. */
+  readonly mayBeNewer?: boolean;
   readonly secretSchemes: readonly string[];
   readonly notes: Note[];
   readonly ignores?: (value: ConfigValue) => boolean;
@@ -142,13 +145,18 @@ export class ConfigValue {
     return names.includes(this.text.toLowerCase());
   }
 
-  /** Checks for this Talos version or a newer one. `since` and `before` are both false if the version is unknown. */
-  since(version: string): boolean {
-    return this.validation.talosVersion !== undefined && existsIn({ since: version }, this.validation.talosVersion);
+  /** Checks whether the config's Talos has a feature. `has` and `lacks` are both false if the version is unknown. */
+  has(feature: Feature): boolean {
+    return this.validation.talosVersion !== undefined && !this.lacks(feature);
   }
 
+  lacks(feature: Feature): boolean {
+    return this.before(firstWith(feature, this.validation.talosVersion));
+  }
+
+  /** Checks whether the config's Talos is older than a version from our tables. False if it is unknown. */
   before(version: string): boolean {
-    return this.validation.talosVersion !== undefined && !this.since(version);
+    return !existsIn({ since: version }, this.validation.talosVersion);
   }
 
   /** Reports an error. `problem` continues a sentence that starts with the value's name. */

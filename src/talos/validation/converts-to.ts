@@ -1,11 +1,11 @@
 /** Judges free YAML like `FromUnstructuredWithValidation` of Kubernetes, which Talos' controllers call. */
 import { nearestName } from "../../shared/nearest-name.ts";
 import type { ComponentType, ScalarType } from "../fields/component-types.ts";
-import { firstUnknownVersion } from "../fields/find-field.ts";
 import { parseDuration, parseNumber } from "../fields/parse-scalar.ts";
+import { firstUnknownVersion, isNewerMinor } from "../releases.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
 import { hasPlaceholder } from "../tree/placeholder.ts";
-import { limitOfTable, maxSuggestions, shapes } from "./check-fields.ts";
+import { maxSuggestions, shapes, warnIfUnchecked } from "./check-fields.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { controllerCode } from "./finding.ts";
 import type { Rule } from "./rule.ts";
@@ -28,7 +28,7 @@ const consequence = "Talos would store the config, but its controller would refu
 
 /** Reports what a controller refuses. It is only a warning if Talos is newer than our tables. */
 export function refuse(value: ConfigValue, problem: string, hint?: string): void {
-  if (value.since(firstUnknownVersion))
+  if (isNewerMinor(value.validation.talosVersion ?? ""))
     value.warn(controllerCode, `${problem} before Talos ${firstUnknownVersion}`, hint);
   else value.error(controllerCode, `${problem}. ${consequence}`, hint);
 }
@@ -64,12 +64,13 @@ function checkKey(value: ConfigValue, fields: ReadonlyMap<string, ComponentType>
 }
 
 function reportUnknownKey(value: ConfigValue, names: readonly string[]): void {
+  if (warnIfUnchecked(value, controllerCode)) return;
+
   const nearest = value.validation.notes.length < maxSuggestions ? nearestName(value.key, names) : undefined;
   const hint = nearest === undefined ? "Remove it, or check its indentation." : `Did you mean ${nearest}?`;
-  const limit = limitOfTable(value, nearest);
 
-  if (limit === undefined) refuse(value, "is an unknown key", hint);
-  else value.warn(controllerCode, `is an unknown key ${limit}`, hint);
+  if (value.validation.mayBeNewer && nearest === undefined) value.warn(controllerCode, "is an unknown key", hint);
+  else refuse(value, "is an unknown key", hint);
 }
 
 /** Go also reads `1_000` and `0b11` as numbers. Without a type to guide it, it reads `yes` and `off` as text. */

@@ -2,7 +2,8 @@
 
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
 import { nearestName } from "../../shared/nearest-name.ts";
-import { requireVersion } from "./check-fields.ts";
+import type { Feature } from "../releases.ts";
+import { requireFeature } from "./check-fields.ts";
 import type { ConfigValue, ExpressionScope } from "./config-value.ts";
 
 /** Names, separated by spaces, by CEL type. */
@@ -38,10 +39,10 @@ const types: Readonly<Record<string, Declarations>> = {
   },
 };
 
-const laterFields = new Map([
-  ["disk.symlinks", "1.10"],
-  ["volume.offset", "1.12"],
-  ["disk.firmware_version", "1.14"],
+const laterFields = new Map<string, Feature>([
+  ["disk.symlinks", "selects-by-symlink"],
+  ["volume.offset", "selects-by-offset"],
+  ["disk.firmware_version", "selects-by-firmware"],
 ]);
 
 const units = "kB MB GB TB PB EB KiB MiB GiB TiB PiB EiB";
@@ -167,7 +168,8 @@ const extraMethods =
 function checkNode(value: ConfigValue, node: ASTNode): void {
   if (node.op === ".") {
     const name = value.text.slice(node.start, node.end);
-    requireVersion(value, laterFields.get(name), `with ${name}`);
+    const feature = laterFields.get(name);
+    if (feature !== undefined) requireFeature(value, feature, `with ${name}`);
   }
   if (node.op === "rcall" && extraMethods.test(node.args[0])) report(value, "an unknown function", node.start);
   if (node.op === "<" || node.op === "<=" || node.op === ">" || node.op === ">=") {

@@ -1,27 +1,10 @@
 import type { Note } from "../../shared/errors.ts";
 import { parseImageReference } from "../images/image-reference.ts";
 import { componentPlaces } from "../images/kubernetes-images.ts";
-import { parseTalosVersion } from "../images/talos-version.ts";
+import { kubernetesRange } from "../releases.ts";
 import { type ScalarNode, scalarAt } from "../tree/config-node.ts";
 import { formatDocumentId, type MachineConfig } from "../tree/machine-config.ts";
 import { finding } from "./finding.ts";
-
-/** Kubernetes minor versions that a Talos 1.x supports: https://www.talos.dev/latest/introduction/support-matrix/ */
-const supported: Readonly<Record<number, { readonly oldest: number; readonly newest: number }>> = {
-  9: { oldest: 27, newest: 32 },
-  10: { oldest: 28, newest: 33 },
-  11: { oldest: 29, newest: 34 },
-  12: { oldest: 30, newest: 35 },
-  13: { oldest: 31, newest: 36 },
-  14: { oldest: 32, newest: 37 },
-  15: { oldest: 33, newest: 38 },
-};
-
-/** Returns the Kubernetes minor versions that a Talos version supports, or undefined for an unknown one. */
-export function kubernetesRange(talosVersion: string) {
-  const talos = parseTalosVersion(talosVersion);
-  return talos?.major === 1 ? supported[talos.minor] : undefined;
-}
 
 const imagePaths = new Map<string, readonly string[]>([
   ["v1alpha1", Object.values(componentPlaces).map(({ section }) => `${section}.image`)],

@@ -14,9 +14,9 @@ import {
   type Rules,
   reportConflict,
   requireUnique,
-  sinceVersion,
   unique,
   when,
+  withFeature,
 } from "./rule.ts";
 
 export const networkAddress: Format = { name: "a subnet without host bits", test: (text) => !hasHostBits(text) };
@@ -70,7 +70,10 @@ export const networkRules: Rules = {
   HTTPProbeConfig: [checkProbe, each("url", urlScheme("http", "https"), urlWithHost)],
   LinkAliasConfig: [
     each("selector.match", expression("linkSelector")),
-    sinceVersion("1.13", each("name", matching(/^([^%]+(%d)?)?$/, "a name like net0, or a pattern like net%d"))),
+    withFeature(
+      "link-alias-patterns",
+      each("name", matching(/^([^%]+(%d)?)?$/, "a name like net0, or a pattern like net%d")),
+    ),
   ],
   LinkConfig: linkRules,
   NetworkRuleConfig: [each("portSelector.ports", checkPorts)],
@@ -78,7 +81,7 @@ export const networkRules: Rules = {
     each("hostDNS", needs("forwardKubeDNSToHost", "enabled"), needs("resolveMemberNames", "enabled")),
     each(
       "nameservers.*",
-      sinceVersion("1.14", atLeastOne("address")),
+      withFeature("checks-nameservers", atLeastOne("address")),
       onlyWith("tlsServerName", "protocol", "dot", "doh"),
       when(usesEncryptedDns, needs("protocol", "tlsServerName")),
     ),
@@ -127,8 +130,7 @@ function checkAutoHostname(document: ConfigValue): void {
   if (auto.is("stable") && hostname.isSet)
     hostname.error("value_conflict", `can't be used together with ${auto.reference}`, "Set auto to off.");
 
-  const needsHostname = document.before(document.since("1.13") ? "1.13.3" : "1.12.9");
-  if (auto.is("off") && needsHostname) hostname.require("if auto is off");
+  if (auto.is("off") && document.lacks("hostname-optional")) hostname.require("if auto is off");
 }
 
 function checkPorts(ports: ConfigValue): void {

@@ -1,7 +1,7 @@
 /** Rules of the v1alpha1 document. */
 
 import { parseByteSize } from "../fields/parse-scalar.ts";
-import { requireVersion } from "./check-fields.ts";
+import { requireFeature } from "./check-fields.ts";
 import { checkInterfaces } from "./check-interfaces.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { endpointUrl, matching, urlScheme, urlWithHost, urlWithoutPath } from "./formats.ts";
@@ -16,9 +16,9 @@ import {
   onlyWith,
   type Rules,
   reportConflict,
-  sinceVersion,
   unique,
   when,
+  withFeature,
 } from "./rule.ts";
 import { checkEncryption } from "./storage-rules.ts";
 import { checkRuntimeSpec } from "./system-rules.ts";
@@ -58,11 +58,11 @@ const machineRules = each(
   each("logging.destinations.*.endpoint", urlScheme("tcp", "udp"), urlWithHost),
   each("network.interfaces", checkInterfaces),
   each("baseRuntimeSpecOverrides", checkRuntimeSpec),
-  sinceVersion("1.13", each("features.hostDNS", needs("forwardKubeDNSToHost", "enabled"))),
+  withFeature("checks-host-dns", each("features.hostDNS", needs("forwardKubeDNSToHost", "enabled"))),
   deprecated("install.extensions", "Add the extensions to the Image Factory schematic."),
   deprecated("network.interfaces.*.cidr", "Use addresses."),
-  sinceVersion(
-    "1.14",
+  withFeature(
+    "file-documents",
     deprecated("files", "Use EtcFileConfig or CRICustomizationConfig."),
     deprecated("baseRuntimeSpecOverrides", "Use CRIBaseRuntimeSpecConfig."),
   ),
@@ -152,15 +152,15 @@ function checkDiscovery(root: ConfigValue): void {
 function checkKubeSpan(root: ConfigValue): void {
   const mtu = root.at("machine.network.kubespan.mtu");
   if (mtu.number !== 0 && mtu.number < 1280) mtu.invalid("at least 1280");
-  if (!root.before("1.14")) return;
+  if (!root.lacks("kubernetes-documents")) return;
   for (const key of ["discovery.enabled", "id", "secret"]) needs("machine.network.kubespan", `cluster.${key}`)(root);
 }
 
 function checkApiAccess(root: ConfigValue): void {
   const access = root.at("machine.features.kubernetesTalosAPIAccess");
   if (isWorker(root)) access.forbid("on a worker");
-  if (root.before("1.12")) needs("kubernetesTalosAPIAccess", "rbac")(root.at("machine.features"));
+  if (root.lacks("always-checks-roles")) needs("kubernetesTalosAPIAccess", "rbac")(root.at("machine.features"));
   for (const role of access.all("allowedRoles.*")) {
-    if (role.is("os:image:verifier", "os:meta:writer")) requireVersion(role, "1.13");
+    if (role.is("os:image:verifier", "os:meta:writer")) requireFeature(role, "verifier-and-meta-roles");
   }
 }

@@ -1,5 +1,6 @@
 /** What rules are made of. A rule checks what the field table can't express. */
 
+import type { Feature } from "../releases.ts";
 import type { ConfigValue, ExpressionScope, Format } from "./config-value.ts";
 import { alternatives } from "./formats.ts";
 
@@ -27,8 +28,8 @@ export function when(condition: (value: ConfigValue) => boolean | undefined, ...
   };
 }
 
-/** Applies rules from a Talos version on, and never if the version is unknown. */
-export const sinceVersion = (version: string, ...rules: Rule[]) => when((value) => value.since(version), ...rules);
+/** Applies rules only if Talos has a feature, and never if the version is unknown. */
+export const withFeature = (feature: Feature, ...rules: Rule[]) => when((value) => value.has(feature), ...rules);
 
 /** Forbids the values at the patterns. `condition` completes "… isn't allowed". */
 export const forbidden = (patterns: string, condition: string, hint?: string) =>

@@ -1,5 +1,6 @@
 import { parseByteSize } from "../fields/parse-scalar.ts";
-import { requireVersion } from "./check-fields.ts";
+import type { Feature } from "../releases.ts";
+import { requireFeature } from "./check-fields.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { matching } from "./formats.ts";
 import {
@@ -15,8 +16,8 @@ import {
   type Rule,
   type Rules,
   requireUnique,
-  sinceVersion,
   when,
+  withFeature,
 } from "./rule.ts";
 
 const checkVolumeName = each("name", matching(/^[a-z\d-]{0,34}$/i, "at most 34 letters, digits or dashes"));
@@ -45,10 +46,10 @@ const hasName =
   (...names: string[]) =>
   (volume: ConfigValue) =>
     names.includes(volume.at("name").text);
-const introducedIn =
-  (version: string): Rule =>
+const needsFeature =
+  (feature: Feature): Rule =>
   (value) =>
-    requireVersion(value, version);
+    requireFeature(value, feature);
 
 export const storageRules: Rules = {
   ExistingVolumeConfig: [
@@ -80,7 +81,7 @@ export const storageRules: Rules = {
       "filesystem.type",
       when(
         (type) => type.is("btrfs"),
-        (type) => requireVersion(type, "1.14", "set to btrfs"),
+        (type) => requireFeature(type, "btrfs", "set to btrfs"),
       ),
     ),
     when(hasType("", "partition"), requireDisk, requireSize),
@@ -91,16 +92,16 @@ export const storageRules: Rules = {
     ...volumeRules,
     when(
       hasName("STATE"),
-      introducedIn("1.11"),
+      needsFeature("state-volume-config"),
       forbidden("provisioning", "for this volume"),
       each(
         "encryption.keys.*.lockToState",
         when(isUsed, (lock) => lock.forbid("for this volume")),
       ),
     ),
-    when(hasName("STATE", "IMAGECACHE"), sinceVersion("1.14", forbidden("mount", "for this volume"))),
+    when(hasName("STATE", "IMAGECACHE"), withFeature("system-volumes", forbidden("mount", "for this volume"))),
     when(hasName("IMAGECACHE"), forbidden("filesystem", "for this volume")),
-    when(hasName("ETCD", "CRI", "KUBELET", "LOG"), introducedIn("1.14"), needs("mount", "provisioning")),
+    when(hasName("ETCD", "CRI", "KUBELET", "LOG"), needsFeature("system-volumes"), needs("mount", "provisioning")),
   ],
 };
 
@@ -113,8 +114,8 @@ export function checkEncryption(encryption: ConfigValue): void {
 
 function checkSizes(provisioning: ConfigValue): void {
   const [min, max] = [provisioning.at("minSize"), provisioning.at("maxSize")];
-  if (max.text.startsWith("-")) requireVersion(max, "1.13", "as a negative size");
-  else if (max.text.endsWith("%")) requireVersion(max, "1.12", "as a percentage");
+  if (max.text.startsWith("-")) requireFeature(max, "negative-sizes", "as a negative size");
+  else if (max.text.endsWith("%")) requireFeature(max, "percent-sizes", "as a percentage");
   else if (Number(parseByteSize(min.text)) > Number(parseByteSize(max.text)))
     min.error("value_conflict", `is greater than ${max.reference}`);
 }

@@ -1,6 +1,7 @@
 import { posix } from "node:path";
+import { existsIn } from "../fields/find-field.ts";
 import { parseImageReference } from "../images/image-reference.ts";
-import { requireVersion } from "./check-fields.ts";
+import { requireFeature } from "./check-fields.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { matching, urlScheme, urlWith, urlWithoutPath } from "./formats.ts";
 import { labelNameFormat } from "./kubernetes-rules.ts";
@@ -15,7 +16,6 @@ import {
   notNegative,
   type Rules,
   reportConflict,
-  sinceVersion,
   unique,
 } from "./rule.ts";
 
@@ -64,10 +64,9 @@ export const systemRules: Rules = {
     each("cgroupRankingExpression", expression("oomRanking")),
     each("sampleInterval", notNegative),
     // The field came with a patch release of two minor versions. The table has the older one.
-    sinceVersion(
-      "1.13",
-      each("strictCgroupClassOrdering", (value) => requireVersion(value, "1.13.4")),
-    ),
+    each("strictCgroupClassOrdering", (value) => {
+      if (existsIn(value.field ?? {}, value.validation.talosVersion)) requireFeature(value, "strict-oom-ordering");
+    }),
   ],
   RegistryAuthConfig: [atMostOne("username", "identityToken", "auth")],
   RegistryMirrorConfig: [each("endpoints.*.url", urlScheme("http", "https"))],

@@ -4,8 +4,9 @@ import { type Note, UserError } from "../../shared/errors.ts";
 import { nearestName } from "../../shared/nearest-name.ts";
 import { documentFields } from "../fields/find-field.ts";
 import { type InstallImage, readInstallImage } from "../images/image-reference.ts";
-import { atLeast, parseTalosVersion } from "../images/talos-version.ts";
+import { parseTalosVersion } from "../images/talos-version.ts";
 import { knownSchemes } from "../references/find-references.ts";
+import { hasFeature } from "../releases.ts";
 import type { Role } from "../role.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { hasPlaceholder } from "../tree/placeholder.ts";
@@ -25,6 +26,8 @@ import { systemRules } from "./system-rules.ts";
 export interface ValidationContext {
   /** `v1.13.8` or `1.13`. Without a version, only what every version refuses is an error. */
   readonly talosVersion: string | undefined;
+  /** Set it without a version, if Talos may be newer than our tables. Only a misspelt name is then an error. */
+  readonly mayBeNewer?: boolean;
   /** The node's role in the settings. */
   readonly role?: Role;
   /** Schemes of the cluster's secret stores. The content of a secret isn't checked. */
@@ -42,6 +45,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   const secretSchemes = [...knownSchemes, ...(context.secretSchemes ?? [])];
   const validation: Validation = {
     talosVersion,
+    mayBeNewer: context.mayBeNewer,
     secretSchemes,
     notes: [],
     expressions: new Map(),
@@ -169,7 +173,7 @@ function checkInstallImage(config: MachineConfig): readonly Note[] {
 }
 
 function checkPublished({ repository, tag = "", origin }: InstallImage): readonly Note[] {
-  const isDiscontinued = parseTalosVersion(tag) !== undefined && atLeast(tag, "1.14");
+  const isDiscontinued = parseTalosVersion(tag) !== undefined && hasFeature(tag, "factory-installers-only");
   if (repository !== "ghcr.io/siderolabs/installer" || !isDiscontinued) return [];
 
   const message = `${repository} isn't published for Talos 1.14 and later`;

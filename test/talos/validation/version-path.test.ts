@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkVersionPath } from "../../../src/talos/images/talos-version.ts";
+import { checkVersionPath } from "../../../src/talos/validation/version-path.ts";
 
 describe("checkVersionPath()", () => {
   test.each([

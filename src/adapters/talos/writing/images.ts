@@ -4,6 +4,7 @@ import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl, PullOptions } from "../../../operations/ports/node-control.ts";
 import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
+import { hasFeature } from "../../../talos/releases.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
 import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.ts";
 import { ImageService } from "../proto/machine/image_pb.ts";
@@ -30,7 +31,7 @@ const stores = {
 export function createImages({ execute, workMs }: { readonly execute: Execute; readonly workMs: number }): Images {
   const isModern = async (node: Node, signal: AbortSignal) => {
     const { version } = await execute(node, { ...versionCall, roles: ["os:reader", "os:operator"] }, { signal });
-    return hasLifecycleService(version);
+    return hasFeature(version, "install-api");
   };
 
   return {
@@ -55,13 +56,6 @@ export function createImages({ execute, workMs }: { readonly execute: Execute; r
       await execute(node, call, { signal });
     },
   };
-}
-
-/** Tells whether Talos has LifecycleService and ImageService, which 1.13 added. An unparsable version counts as new. */
-function hasLifecycleService(version: string): boolean {
-  const [, major, minor] = /^v?(\d+)\.(\d+)\./.exec(version) ?? [];
-  if (major === undefined || minor === undefined) return true;
-  return Number(major) > 1 || Number(minor) >= 13;
 }
 
 const isUnsupported = (error: unknown): boolean => error instanceof UserError && error.code === "operation_unsupported";

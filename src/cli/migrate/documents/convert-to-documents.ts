@@ -6,7 +6,7 @@ import type { Desired } from "../../../desired/layouts/desire-nodes.ts";
 import { layoutOf } from "../../../desired/layouts/table.ts";
 import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { readInstallImage } from "../../../talos/images/image-reference.ts";
-import { atLeast } from "../../../talos/images/talos-version.ts";
+import { hasFeature } from "../../../talos/releases.ts";
 import { scalarsOf } from "../../../talos/tree/config-node.ts";
 import { type Conversion, type Expectation, isError, renderAll, withWrites } from "../prove.ts";
 import { moveLines } from "./move-lines.ts";
@@ -106,7 +106,7 @@ async function tryMove(
 
 function nextSteps(versions: readonly string[]): readonly string[] {
   const steps = ["Review the files, then run talos-chatops sync."];
-  if (!versions.every((version) => atLeast(version, "1.14"))) {
+  if (!versions.every((version) => hasFeature(version, "kubernetes-documents"))) {
     steps.push("After the upgrade to Talos 1.14, run migrate again. That version has more documents.");
   }
   return steps;

@@ -19,7 +19,7 @@ import type { TalhelperEnvironment } from "../../../desired/layouts/talhelper/va
 import { talosVersion } from "../../../desired/layouts/talhelper/versions.ts";
 import { proposeTopfFile } from "../../../desired/layouts/topf/propose-topf.ts";
 import { readSettings } from "../../../desired/settings/read-settings.ts";
-import { atLeast } from "../../../talos/images/talos-version.ts";
+import { hasFeature } from "../../../talos/releases.ts";
 import { nodeAt } from "../../../talos/tree/config-node.ts";
 import { validateConfig } from "../../../talos/validation/validate-config.ts";
 import { type Conversion, isError, withWrites } from "../prove.ts";
@@ -100,7 +100,7 @@ async function readSource(request: TalhelperRequest, files: RepositoryFiles, rem
   checkSource(await readTalhelperFile(file, files), file, remarks);
 
   const version = talosVersion(talconfig);
-  if (atLeast(version.text, "1.14"))
+  if (hasFeature(version.text, "kubernetes-documents"))
     throw refusal(
       version,
       "talhelper has no released form of the config for Talos 1.14",

@@ -1,6 +1,6 @@
 /** The fields of talconfig.yaml come in. Patches that do the same for one node go out. */
 
-import { atLeast } from "../../../talos/images/talos-version.ts";
+import { hasFeature } from "../../../talos/releases.ts";
 import { buildMap, type MapData } from "../../../talos/tree/build-map.ts";
 import {
   type ConfigNode,
@@ -52,7 +52,7 @@ function withoutEmpty(node: ConfigNode): ConfigNode | undefined {
   return isEmpty(rest) && !isWritten ? undefined : rest;
 }
 
-const hasLinkDocuments = (talconfig: Talconfig) => atLeast(versionContract(talconfig).text, "1.12");
+const hasLinkDocuments = (talconfig: Talconfig) => hasFeature(versionContract(talconfig).text, "network-documents");
 
 async function clusterDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<readonly Draft[]> {
   const { root, variables } = talconfig;
@@ -135,7 +135,8 @@ async function nodeDrafts(node: TalhelperNode, talconfig: Talconfig): Promise<re
 
 /** Converts a node's labels. `nodeLabels` replaces the generated label of a control plane node. */
 function labels(node: TalhelperNode, talconfig: Talconfig): MapData {
-  const hasGenerated = node.role === "controlplane" && atLeast(versionContract(talconfig).text, "1.8");
+  const hasGenerated =
+    node.role === "controlplane" && hasFeature(versionContract(talconfig).text, "generates-load-balancer-label");
   const isReplaced = hasGenerated && nodeAt(node.fields, "nodeLabels") !== undefined;
   const deletion = { "node.kubernetes.io/exclude-from-external-load-balancers": { $patch: "delete" } };
   const nodeLabels = rendered("nodeLabels", node, talconfig);

@@ -3,7 +3,7 @@
 import { blobId } from "../../../shared/blob-id.ts";
 import { type Note, UserError } from "../../../shared/errors.ts";
 import { once } from "../../../shared/memoize.ts";
-import { atLeast } from "../../../talos/images/talos-version.ts";
+import { hasFeature } from "../../../talos/releases.ts";
 import { type ConfigNode, scalarAt } from "../../../talos/tree/config-node.ts";
 import { hasPlaceholder, placeholder } from "../../../talos/tree/placeholder.ts";
 import type { Cluster, Node } from "../../cluster/cluster.ts";
@@ -110,7 +110,7 @@ function checkVersion(talconfig: Talconfig): readonly Note[] {
     const message = `talosVersion is unknown, so the configs have the form of Talos ${versionContract(talconfig).text}`;
     return [{ code: "layout_gap", severity: "info", message, location }];
   }
-  if (!atLeast(version.text, "1.14")) return [];
+  if (!hasFeature(version.text, "kubernetes-documents")) return [];
 
   const message =
     "talhelper knows only an alpha of Talos 1.14. Here, the configs keep the form of 1.13, which 1.14 accepts";
@@ -127,7 +127,7 @@ const newerKind = /\b(Kube(?!Span|StaticPod|\w+Manifest)\w+|Discovery\w+|Unatten
  */
 function refuseNewerForm(steps: readonly PatchStep[], talconfig: Talconfig): void {
   const version = talosVersion(talconfig);
-  const isOlder = !isUnknown(version) && !atLeast(version.text, "1.14");
+  const isOlder = !isUnknown(version) && !hasFeature(version.text, "kubernetes-documents");
   if (isOlder || !talconfig.allowsPlaceholders) return;
 
   const kinds = steps.flatMap(({ patch }) => patch.documents.map((root) => scalarAt(root, "kind")?.text));

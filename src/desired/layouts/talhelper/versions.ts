@@ -1,4 +1,5 @@
 import { atLeast } from "../../../talos/images/talos-version.ts";
+import { hasFeature } from "../../../talos/releases.ts";
 import { buildScalar } from "../../../talos/tree/build-map.ts";
 import { type ScalarNode, withGuess, withText } from "../../../talos/tree/config-node.ts";
 import { hasPlaceholder, placeholder } from "../../../talos/tree/placeholder.ts";
@@ -47,8 +48,8 @@ export function versionContract(talconfig: Talconfig): ScalarNode {
 }
 
 function formOf(version: string, { allowsPlaceholders }: Talconfig): string {
-  if (atLeast(version, "1.14")) return newestForm;
+  if (hasFeature(version, "kubernetes-documents")) return newestForm;
 
-  const isTooOld = /^v1\.[0-3]\./.test(version);
+  const isTooOld = version.startsWith("v1.") && !hasFeature(version, "generates-known-form");
   return isTooOld && allowsPlaceholders ? oldestForm : version;
 }

@@ -1,9 +1,7 @@
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
-import { firstUnknownVersion } from "../../../talos/fields/find-field.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
-import { atLeast } from "../../../talos/images/talos-version.ts";
-import { kubernetesRange } from "../../../talos/validation/kubernetes-matrix.ts";
+import { isNewerMinor, kubernetesRange } from "../../../talos/releases.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Names what an upgrade can't check, because it involves a Talos that is newer than our tables. */
@@ -16,7 +14,7 @@ export function gateNewerTalos({ intent, prepared, rounds = [] }: ExecutablePlan
   });
 
   const unchecked = [...new Set([...steps, ...reached])].filter((version) => kubernetesRange(version) === undefined);
-  const guessed = steps.filter((version) => atLeast(version, firstUnknownVersion));
+  const guessed = steps.filter(isNewerMinor);
 
   const base = { code: "version_unchecked", severity: "warning", evidence: [] } as const;
   return [

@@ -1,0 +1,336 @@
+/**
+ * What we know of each minor release of Talos. Other files ask `hasFeature`, and never compare a version with a number.
+ * Only the tables in `fields/` have versions too. CONTRIBUTING.md says how to add a release.
+ */
+import { atLeast, parseTalosVersion, releaseOf } from "./images/talos-version.ts";
+
+interface Release<Name extends string = Feature> extends FeatureRow<Name> {
+  /** The minor versions of Kubernetes that it supports. Source: `compatibility/` in Talos' machinery. */
+  readonly kubernetes: { readonly oldest: number; readonly newest: number };
+  /**
+   * One entry for each patch release that our tables cover, from .0 on: the patch number of its default Kubernetes.
+   * The minor version of that default is `kubernetes.newest`. Source: `DefaultKubernetesVersion` at each tag.
+   */
+  readonly defaultPatches: readonly number[];
+  /** The minor version of its default etcd 3. Source: `DefaultEtcdVersion`. */
+  readonly etcd: number;
+  /** The oldest minor version of Talos that its installer upgrades. Source: `MinimumHostUpgradeVersion`. */
+  readonly upgradesFrom: number;
+}
+
+interface FeatureRow<Name extends string = Feature> {
+  readonly minor: number;
+  /** What starts with this release, by patch number. A backported feature is in the row of each release that got it. */
+  readonly features: Readonly<Record<number, readonly Name[]>>;
+}
+
+/** We don't operate these releases. But a repository can keep the form of config that they generated. */
+const earlierForms = [
+  {
+    minor: 4,
+    features: {
+      0: [
+        /** The oldest form of config that we can generate. */
+        "generates-known-form",
+      ],
+    },
+  },
+  {
+    minor: 5,
+    features: {
+      0: [
+        /** A generated config turns on `diskQuotaSupport`. */
+        "generates-disk-quota",
+      ],
+    },
+  },
+  {
+    minor: 6,
+    features: {
+      0: [
+        /** A generated config turns on KubePrism. */
+        "generates-kube-prism",
+      ],
+    },
+  },
+  {
+    minor: 7,
+    features: {
+      0: [
+        /** A generated config turns on the host's DNS cache. */
+        "generates-host-dns",
+      ],
+    },
+  },
+  {
+    minor: 8,
+    features: {
+      0: [
+        /** A generated config forwards the cluster's DNS to the host. */
+        "generates-dns-forwarding",
+        /** A generated config keeps external load balancers away from a control plane node, by a label. */
+        "generates-load-balancer-label",
+      ],
+    },
+  },
+] as const satisfies readonly FeatureRow<string>[];
+
+const table = [
+  {
+    minor: 9,
+    kubernetes: { oldest: 27, newest: 32 },
+    defaultPatches: [0, 0, 0, 1, 2, 3, 4],
+    etcd: 5,
+    upgradesFrom: 8,
+    features: {},
+  },
+  {
+    minor: 10,
+    kubernetes: { oldest: 28, newest: 33 },
+    defaultPatches: [0, 0, 0, 1, 1, 2, 3, 4, 6, 6],
+    etcd: 5,
+    upgradesFrom: 8,
+    features: {
+      0: [
+        /** The Image Factory has an installer for each platform, such as `metal-installer`. */
+        "platform-installers",
+        /** A CEL expression can read `disk.symlinks`. */
+        "selects-by-symlink",
+      ],
+    },
+  },
+  {
+    minor: 11,
+    kubernetes: { oldest: 29, newest: 34 },
+    defaultPatches: [0, 0, 1, 1, 1, 1, 1],
+    etcd: 6,
+    upgradesFrom: 9,
+    features: {
+      0: [
+        /** A `VolumeConfig` can have the name STATE. */
+        "state-volume-config",
+      ],
+    },
+  },
+  {
+    minor: 12,
+    kubernetes: { oldest: 30, newest: 35 },
+    defaultPatches: [0, 0, 0, 0, 0, 2, 2, 4, 4, 4, 4, 4],
+    etcd: 6,
+    upgradesFrom: 10,
+    features: {
+      0: [
+        /** The hostname, links and routes have documents of their own. A generated config has a `HostnameConfig`. */
+        "network-documents",
+        /** The roles of the Talos API are always checked, so `features.rbac` isn't needed. */
+        "always-checks-roles",
+        /** A generated config lets GRUB use the kernel arguments of the image. */
+        "generates-uki-cmdline",
+        /** A generated config lacks `rbac`, `stableHostname`, `disablePodSecurityPolicy` and the endpoint's SAN. */
+        "generates-fewer-defaults",
+        /** The `maxSize` of a volume can be a percentage. A patch that omits it no longer clears it. */
+        "percent-sizes",
+        /** A CEL expression can read `volume.offset`. */
+        "selects-by-offset",
+        /** A patch can set a Go pointer to its zero value. */
+        "patch-sets-zero",
+        /** A patch can delete a key inside free YAML. */
+        "patch-deletes-in-free-yaml",
+      ],
+      9: [
+        /** A `HostnameConfig` with `auto: off` needs no hostname. */
+        "hostname-optional",
+        /** An `OOMConfig` has `strictCgroupClassOrdering`. */
+        "strict-oom-ordering",
+      ],
+    },
+  },
+  {
+    minor: 13,
+    kubernetes: { oldest: 31, newest: 36 },
+    defaultPatches: [0, 0, 0, 1, 1, 2, 2, 2, 2, 3],
+    etcd: 6,
+    upgradesFrom: 11,
+    features: {
+      0: [
+        /** LifecycleService and ImageService install an image without a drain or a reboot. */
+        "install-api",
+        /** Talos keeps an inventory of the Kubernetes objects from its manifests. */
+        "manifest-inventory",
+        /** A value of `extraArgs` can be a list, and a patch replaces each value as a whole. */
+        "argument-lists",
+        /** The `maxSize` of a volume can be negative, to leave that much free. */
+        "negative-sizes",
+        /** The name of a link alias can be a pattern, such as `net%d`. */
+        "link-alias-patterns",
+        /** The roles `os:image:verifier` and `os:meta:writer` exist. */
+        "verifier-and-meta-roles",
+        /** Talos refuses `forwardKubeDNSToHost` unless the host's DNS cache is on. */
+        "checks-host-dns",
+        /** A generated config has no empty `machine.network`. */
+        "generates-no-network-section",
+      ],
+      3: ["hostname-optional"],
+      4: ["strict-oom-ordering"],
+    },
+  },
+  {
+    minor: 14,
+    kubernetes: { oldest: 32, newest: 37 },
+    defaultPatches: [0, 0],
+    etcd: 7,
+    upgradesFrom: 12,
+    features: {
+      0: [
+        /** Kubernetes, discovery and the install have documents of their own, and a generated config uses them. */
+        "kubernetes-documents",
+        /** Documents replace `machine.files` and `machine.baseRuntimeSpecOverrides`, which are deprecated. */
+        "file-documents",
+        /** Applying a config never reboots the node, and a dry run doesn't say whether a reboot is needed. */
+        "applies-without-reboot",
+        /** Talos restarts containerd when the credentials of a registry change. */
+        "reloads-registry-auth",
+        /** Talos adds a node's taints to the kubelet's `registerWithTaints`. */
+        "registers-with-taints",
+        /** Talos refuses `tls-min-version` among the flags of the API server. */
+        "manages-tls-version",
+        /** Talos sets etcd's feature gates, TLS version and HTTP listener, in place of its experimental flags. */
+        "manages-etcd-gates",
+        /** Only the Image Factory has installers: `ghcr.io/siderolabs/installer` isn't published. */
+        "factory-installers-only",
+        /** A user volume can have btrfs. */
+        "btrfs",
+        /** ETCD, CRI, KUBELET and LOG can be volumes. STATE and IMAGECACHE refuse `mount`. */
+        "system-volumes",
+        /** A CEL expression can read `disk.firmware_version`. */
+        "selects-by-firmware",
+        /** Talos refuses a nameserver without an address. */
+        "checks-nameservers",
+        /** A patch can change a `RoutingRuleConfig` that exists. */
+        "patch-merges-routing-rules",
+        /** A patch replaces the search domains, instead of adding to them. */
+        "patch-replaces-search-domains",
+        /** A patch that deletes in a missing document does nothing, instead of adding an empty document. */
+        "patch-skips-missing-document",
+        /** A patch can have the same document twice. */
+        "patch-repeats-documents",
+      ],
+    },
+  },
+  {
+    // From Talos' main branch. It isn't released, so our tables don't claim to be complete for it.
+    minor: 15,
+    kubernetes: { oldest: 33, newest: 38 },
+    defaultPatches: [],
+    etcd: 7,
+    upgradesFrom: 13,
+    features: {},
+  },
+] as const satisfies readonly Release<string>[];
+
+type FeaturesOf<Row> = Row extends { readonly features: infer ByPatch }
+  ? Extract<ByPatch[keyof ByPatch], readonly string[]>[number]
+  : never;
+
+/** Something that Talos does from a certain release on. */
+export type Feature = FeaturesOf<(typeof earlierForms | typeof table)[number]>;
+
+/** The oldest release first. */
+export const releases: readonly Release[] = table;
+
+const rows: readonly FeatureRow[] = [...earlierForms, ...releases];
+
+/** The versions that bring each feature, the oldest first. */
+const starts = Map.groupBy(
+  rows.flatMap(({ minor, features }) =>
+    Object.entries(features).flatMap(([patch, names]) =>
+      names.map((name) => ({ name, minor, version: patch === "0" ? `1.${minor}` : `1.${minor}.${patch}` })),
+    ),
+  ),
+  ({ name }) => name,
+);
+
+/** Checks whether a Talos version has a feature. A pre-release counts as its release, and an invalid version has all. */
+export function hasFeature(version: string, feature: Feature): boolean {
+  return atLeast(version, firstWith(feature, version));
+}
+
+/**
+ * Returns the Talos version that brings a feature, such as `1.13` or `1.13.4`.
+ *
+ * A backported feature has several. Then `version` chooses the one of its own minor release, or else the next one.
+ */
+export function firstWith(feature: Feature, version = ""): string {
+  const minor = parseTalosVersion(version)?.minor ?? 0;
+  const found = starts.get(feature) ?? [];
+  const start = found.find((start) => start.minor >= minor) ?? found.at(-1);
+  if (start === undefined) throw new Error(`No release has the feature ${feature}`);
+  return start.version;
+}
+
+const covered = releases.filter(({ defaultPatches }) => defaultPatches.length > 0);
+const newestMinor = Math.max(...covered.map(({ minor }) => minor));
+
+/** The newest release that all our tables cover, such as `v1.14.1`. */
+export const newestTalos = lastKnownPatch(newestMinor);
+
+/** The first minor release that our tables don't cover, such as `1.15`. */
+export const firstUnknownVersion = `1.${newestMinor + 1}`;
+
+/** Returns the last patch release of a minor version that we know of, such as `v1.13.9`. Default: its first release. */
+export function lastKnownPatch(minor: number): string {
+  const count = covered.find((release) => release.minor === minor)?.defaultPatches.length ?? 1;
+  return `v1.${minor}.${count - 1}`;
+}
+
+/** Checks whether a version is from a later minor release than our tables cover. An invalid version isn't. */
+export function isNewerMinor(version: string): boolean {
+  return parseTalosVersion(version) !== undefined && atLeast(version, firstUnknownVersion);
+}
+
+/** Returns the release with which our tables end, if a version is newer. Also a patch release can add a field. */
+export function knownOnlyUpTo(version: string): string | undefined {
+  if (isNewerMinor(version)) return newestTalos;
+
+  const release = findRelease(version);
+  const last = release && lastKnownPatch(release.minor);
+  return last === undefined || atLeast(last, version) ? undefined : last;
+}
+
+/** Returns the Kubernetes minor versions that a Talos version supports, or undefined for an unknown one. */
+export function kubernetesRange(version: string): Release["kubernetes"] | undefined {
+  return findRelease(version)?.kubernetes;
+}
+
+/** Returns the version of a Kubernetes component whose config names no image. Undefined for an unknown release. */
+export function defaultKubernetes(version: string): string | undefined {
+  const talos = parseTalosVersion(releaseOf(version));
+  const release = findRelease(version);
+  if (talos?.suffix !== "" || release === undefined) return undefined;
+
+  const patch = release.defaultPatches[talos.patch];
+  return patch === undefined ? undefined : `1.${release.kubernetes.newest}.${patch}`;
+}
+
+/** Says what we know of a release's default Kubernetes: `1.37.0`, `1.37.x` for a later patch release, or `unknown`. */
+export function describeDefaultKubernetes(version: string): string {
+  const release = findRelease(version);
+  const isLaterPatch = release !== undefined && !isNewerMinor(version) && knownOnlyUpTo(version) !== undefined;
+  return isLaterPatch ? `1.${release.kubernetes.newest}.x` : (defaultKubernetes(version) ?? "unknown");
+}
+
+/** Returns the minor version of a Talos' default etcd 3. A version outside the table gets that of the nearest row. */
+export function defaultEtcd(version: string): number {
+  const { etcd } = releases.findLast(({ minor }) => atLeast(version, `1.${minor}`)) ?? table[0];
+  return etcd;
+}
+
+/** Returns the oldest minor version of Talos that an installer upgrades. Outside the table, that is two before its own. */
+export function oldestUpgradable(minor: number): number {
+  return releases.find((release) => release.minor === minor)?.upgradesFrom ?? minor - 2;
+}
+
+function findRelease(version: string): Release | undefined {
+  const talos = parseTalosVersion(version);
+  return talos?.major === 1 ? releases.find(({ minor }) => minor === talos.minor) : undefined;
+}
