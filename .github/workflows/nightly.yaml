@@ -27,6 +27,61 @@ jobs:
       - run: npm ci
       - run: npm run bench
 
+  talos-schema:
+    if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      issues: write
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
+        with:
+          persist-credentials: false
+      # The script needs no packages, so none runs in a job that can write.
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+
+      - name: Compare our tables with Talos' newest release and its main branch
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          report="$RUNNER_TEMP/report.md"
+          schema="$RUNNER_TEMP/config.schema.json"
+          newest=$(gh release list --repo siderolabs/talos --exclude-drafts --exclude-pre-releases --json tagName --jq '.[].tagName' |
+            grep -E '^v[0-9]+\.[0-9]+\.[0-9]+$' | sort --version-sort | tail -1)
+          known=$(node --print 'require("./src/talos/releases.ts").newestTalos')
+          if [ "$newest" != "$known" ]; then
+            printf 'Talos %s is released, and our tables end at %s.\n\n' "$newest" "$known" >> "$report"
+          fi
+          for ref in "$newest" main; do
+            curl --fail --silent --show-error --location --output "$schema" \
+              "https://raw.githubusercontent.com/siderolabs/talos/$ref/pkg/machinery/config/schemas/config.schema.json"
+            if missing=$(node scripts/compare-schema.ts "$schema"); then continue; fi
+            # Without a list, the script itself has failed.
+            test -n "$missing"
+            printf 'Talos %s has these, and our table lacks them:\n\n~~~\n%s\n~~~\n\n' "$ref" "$missing" >> "$report"
+          done
+
+      - name: Open or update the issue
+        env:
+          GH_TOKEN: ${{ github.token }}
+          TITLE: Our tables are behind Talos
+        run: |
+          report="$RUNNER_TEMP/report.md"
+          test -s "$report" || exit 0
+          echo 'Follow "Add a Talos version" in CONTRIBUTING.md.' >> "$report"
+          number=$(gh issue list --author app/github-actions --limit 100 --json number,title --jq 'map(select(.title == env.TITLE))[0].number // empty')
+          if [ -n "$number" ]; then
+            gh issue edit "$number" --body-file "$report"
+          else
+            gh issue create --title "$TITLE" --body-file "$report"
+          fi
+
   real-talos:
     name: Talos ${{ matrix.talos }}, shard ${{ matrix.shard }}
     if: github.event_name == 'workflow_dispatch' || !github.event.repository.fork
