@@ -198,6 +198,8 @@ const table = [
         "manages-etcd-gates",
         /** Only the Image Factory has installers: `ghcr.io/siderolabs/installer` isn't published. */
         "factory-installers-only",
+        /** A user volume that is a directory can have `mount.secure`. */
+        "directory-mounts",
         /** A user volume can have btrfs. */
         "btrfs",
         /** ETCD, CRI, KUBELET and LOG can be volumes. STATE and IMAGECACHE refuse `mount`. */
@@ -224,7 +226,12 @@ const table = [
     defaultPatches: [],
     etcd: 7,
     upgradesFrom: 13,
-    features: {},
+    features: {
+      0: [
+        /** A bond can have a primary link, and Talos warns of `primaryReselect` without one. */
+        "bond-primary",
+      ],
+    },
   },
 ] as const satisfies readonly Release<string>[];
 

@@ -144,6 +144,7 @@ export const networkFields = {
       adActorSysPrio: pointer(uint16),
       adUserPortKey: pointer(uint16),
       adLACPActive: pointer(oneOf("off", "on")),
+      primary: since("1.15", pointer("string")),
       primaryReselect: pointer(oneOf("always", "better", "failure")),
       resendIGMP: pointer(uint32),
       minLinks: pointer(uint32),

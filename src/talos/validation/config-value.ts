@@ -22,7 +22,13 @@ export interface Validation {
   readonly expressions: Map<ConfigValue, ExpressionScope>;
 }
 
-export type ExpressionScope = "diskSelector" | "volumeSelector" | "linkSelector" | "oomTrigger" | "oomRanking";
+export type ExpressionScope =
+  | "diskSelector"
+  | "volumeSelector"
+  | "memberSelector"
+  | "linkSelector"
+  | "oomTrigger"
+  | "oomRanking";
 
 export interface Format {
   /** Completes "… must be". */

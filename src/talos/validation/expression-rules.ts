@@ -60,6 +60,10 @@ const scopes: Readonly<Record<ExpressionScope, Scope>> = {
     functions: [glob],
   },
   volumeSelector: { variables: { Disk: "disk", Volume: "volume", uint: units } },
+  memberSelector: {
+    variables: { Disk: "disk", Volume: "volume", string: "volume_id", bool: "system_disk", uint: units },
+    functions: [glob],
+  },
   linkSelector: { variables: { Link: "link" }, functions: [glob, "mac(bytes): string"] },
   oomTrigger: {
     variables: {

@@ -54,7 +54,7 @@ export const networkRules: Rules = {
     each("importRoutes.*.prefixes.*", networkAddress),
     checkBgp,
   ],
-  BondConfig: [...linkRules, checkLinkMonitoring],
+  BondConfig: [...linkRules, checkLinkMonitoring, withFeature("bond-primary", checkPrimary)],
   BridgeConfig: linkRules,
   DHCPv4Config: dhcpRules,
   DHCPv6Config: dhcpRules,
@@ -123,6 +123,17 @@ function checkLinkMonitoring(bond: ConfigValue): void {
   const missing = ["miimon", "updelay", "downdelay"].filter((key) => !bond.at(key).isSet);
   if (bond.at("bondMode").is("802.3ad") && missing.length > 0)
     bond.warn("value_doubtful", `uses 802.3ad without ${missing.join(", ")}`);
+}
+
+function checkPrimary(bond: ConfigValue): void {
+  const modes = ["active-backup", "balance-tlb", "balance-alb"];
+  const [primary, reselect, links] = [bond.at("primary"), bond.at("primaryReselect"), bond.all("links.*")];
+  onlyWith("primary", "bondMode", ...modes)(bond);
+
+  const mayBeLink = primary.isSecret || links.some((link) => link.isSecret || link.text === primary.text);
+  if (primary.isSet && !mayBeLink) primary.invalid("one of the bond's links");
+  if (reselect.isSet && !primary.isSet && bond.at("bondMode").is(...modes))
+    reselect.warn("value_doubtful", "has no effect without primary");
 }
 
 function checkAutoHostname(document: ConfigValue): void {

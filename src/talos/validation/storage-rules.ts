@@ -22,7 +22,7 @@ import {
 
 const checkVolumeName = each("name", matching(/^[a-z\d-]{0,34}$/i, "at most 34 letters, digits or dashes"));
 const checkLvmName = each("name", matching(/^[\w-]{0,63}$/, "at most 63 letters, digits, dashes or underscores"));
-const checkMembers = each("provisioning.volumeSelector.match", expression("volumeSelector"));
+const checkMembers = each("provisioning.volumeSelector.match", expression("memberSelector"));
 const requireSize = atLeastOne("provisioning.minSize", "provisioning.maxSize");
 const requireDisk = atLeastOne("provisioning.diskSelector.match");
 
@@ -86,7 +86,7 @@ export const storageRules: Rules = {
     ),
     when(hasType("", "partition"), requireDisk, requireSize),
     when(hasType("disk"), requireDisk, each("provisioning", forbidden("minSize maxSize grow", "with volumeType disk"))),
-    when(hasType("directory"), forbidden("provisioning encryption filesystem mount", "with volumeType directory")),
+    when(hasType("directory"), checkDirectory),
   ],
   VolumeConfig: [
     ...volumeRules,
@@ -110,6 +110,11 @@ export function checkEncryption(encryption: ConfigValue): void {
   const keys = encryption.all("keys.*");
   requireUnique(keys.map((key) => key.at("slot")));
   keys.forEach(atLeastOne("nodeID", "static", "kms", "tpm"));
+}
+
+function checkDirectory(volume: ConfigValue): void {
+  const mount = volume.lacks("directory-mounts") ? "mount" : "mount.disableAccessTime";
+  forbidden(`provisioning encryption filesystem ${mount}`, "with volumeType directory")(volume);
 }
 
 function checkSizes(provisioning: ConfigValue): void {

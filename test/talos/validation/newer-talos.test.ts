@@ -26,3 +26,23 @@ test.each(resemblingNames.flatMap((change) => ["v1.13.99", "v1.99.0"].map((versi
     ]);
   },
 );
+
+// These are from Talos' source. No talosctl has confirmed them, so they aren't in cases.ts.
+const bond = (fields: string) => `BondConfig {name: bond0, links: [eth0, eth1], ${fields}}`;
+const directory = (mount: string) => `UserVolumeConfig {name: a, volumeType: directory, mount: {${mount}}}`;
+const members = `LVMVolumeGroupConfig {name: a, provisioning: {volumeSelector: {match: "glob('r-*', volume_id) && !system_disk"}}}`;
+
+test.each([
+  [bond("bondMode: active-backup, primary: eth0"), "v1.15.0", []],
+  [bond("bondMode: active-backup, primary: eth0"), "v1.14.1", ["talos_too_old"]],
+  [bond("bondMode: active-backup, primary: eth2"), "v1.15.0", ["value_invalid"]],
+  [bond("bondMode: balance-rr, primary: eth0"), "v1.15.0", ["value_forbidden"]],
+  [bond("bondMode: active-backup, primaryReselect: better"), "v1.15.0", ["value_doubtful"]],
+  [bond("bondMode: active-backup, primaryReselect: better"), "v1.14.1", []],
+  [directory("secure: true"), "v1.13.9", ["value_forbidden"]],
+  [directory("secure: true"), "v1.14.1", []],
+  [directory("disableAccessTime: true"), "v1.14.1", ["value_forbidden"]],
+  [members, "v1.14.1", []],
+])("validateConfig() finds in %s for %s: %j", async (change, version, codes) => {
+  expect((await validate(change, version)).map(({ code }) => code)).toEqual(codes);
+});
