@@ -14,9 +14,9 @@ import {
   type Rules,
   reportConflict,
   requireUnique,
-  sinceVersion,
   unique,
   when,
+  withFeature,
 } from "./rule.ts";
 
 export const networkAddress: Format = { name: "a subnet without host bits", test: (text) => !hasHostBits(text) };
@@ -54,7 +54,7 @@ export const networkRules: Rules = {
     each("importRoutes.*.prefixes.*", networkAddress),
     checkBgp,
   ],
-  BondConfig: [...linkRules, checkLinkMonitoring],
+  BondConfig: [...linkRules, checkLinkMonitoring, withFeature("bond-primary", checkPrimary)],
   BridgeConfig: linkRules,
   DHCPv4Config: dhcpRules,
   DHCPv6Config: dhcpRules,
@@ -70,7 +70,10 @@ export const networkRules: Rules = {
   HTTPProbeConfig: [checkProbe, each("url", urlScheme("http", "https"), urlWithHost)],
   LinkAliasConfig: [
     each("selector.match", expression("linkSelector")),
-    sinceVersion("1.13", each("name", matching(/^([^%]+(%d)?)?$/, "a name like net0, or a pattern like net%d"))),
+    withFeature(
+      "link-alias-patterns",
+      each("name", matching(/^([^%]+(%d)?)?$/, "a name like net0, or a pattern like net%d")),
+    ),
   ],
   LinkConfig: linkRules,
   NetworkRuleConfig: [each("portSelector.ports", checkPorts)],
@@ -78,7 +81,7 @@ export const networkRules: Rules = {
     each("hostDNS", needs("forwardKubeDNSToHost", "enabled"), needs("resolveMemberNames", "enabled")),
     each(
       "nameservers.*",
-      sinceVersion("1.14", atLeastOne("address")),
+      withFeature("checks-nameservers", atLeastOne("address")),
       onlyWith("tlsServerName", "protocol", "dot", "doh"),
       when(usesEncryptedDns, needs("protocol", "tlsServerName")),
     ),
@@ -122,13 +125,23 @@ function checkLinkMonitoring(bond: ConfigValue): void {
     bond.warn("value_doubtful", `uses 802.3ad without ${missing.join(", ")}`);
 }
 
+function checkPrimary(bond: ConfigValue): void {
+  const modes = ["active-backup", "balance-tlb", "balance-alb"];
+  const [primary, reselect, links] = [bond.at("primary"), bond.at("primaryReselect"), bond.all("links.*")];
+  onlyWith("primary", "bondMode", ...modes)(bond);
+
+  const mayBeLink = primary.isSecret || links.some((link) => link.isSecret || link.text === primary.text);
+  if (primary.isSet && !mayBeLink) primary.invalid("one of the bond's links");
+  if (reselect.isSet && !primary.isSet && bond.at("bondMode").is(...modes))
+    reselect.warn("value_doubtful", "has no effect without primary");
+}
+
 function checkAutoHostname(document: ConfigValue): void {
   const [auto, hostname] = [document.at("auto"), document.at("hostname")];
   if (auto.is("stable") && hostname.isSet)
     hostname.error("value_conflict", `can't be used together with ${auto.reference}`, "Set auto to off.");
 
-  const needsHostname = document.before(document.since("1.13") ? "1.13.3" : "1.12.9");
-  if (auto.is("off") && needsHostname) hostname.require("if auto is off");
+  if (auto.is("off") && document.lacks("hostname-optional")) hostname.require("if auto is off");
 }
 
 function checkPorts(ports: ConfigValue): void {
