@@ -21,6 +21,7 @@ import type { CommandEvent } from "./command/command-event.ts";
 import { type PlannedOperation, parseOperation } from "./command/planned-operation.ts";
 import { mergeNoticePlace } from "./command/post-merge-notice.ts";
 import { writeStatus } from "./command/show-status.ts";
+import { updateReviews } from "./dashboard/update-dashboards.ts";
 import { findCluster } from "./job/find-clusters.ts";
 import type { Job } from "./job/open-job.ts";
 import { wasReported } from "./job/tell.ts";
@@ -145,6 +146,7 @@ async function showUnstarted(operation: PlannedOperation, rejectedBy: string | u
     footerLine([], publisher.links),
   ];
   await writeStatus(await placeOf(operation, task, job), status.join("\n\n"), publisher);
+  if (operation.environment !== "") await updateReviews(cluster, job);
 }
 
 async function placeOf({ cluster, number, push, audience }: PlannedOperation, task: Task, job: Job) {

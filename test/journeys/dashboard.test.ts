@@ -105,11 +105,27 @@ describe.concurrent("a push to the default branch", () => {
       async review(run, environment) {
         expect(scene.dashboard().comments.at(-1)?.body).toContain("vm.dirty_ratio");
         expect(scene.cluster.writes()).toEqual([]);
+        expect(section("reviews", scene.dashboard())).toMatch(new RegExp(`\`sync.*/runs/${run.id}\\)`));
         scene.world.review(run, environment, "bob", "approved");
       },
     });
     expect(jobs.at(-1)).toMatchObject({ environment: "talos-main", state: "done" });
     expect([scene.nodesWith("vm.dirty_ratio"), scene.dashboard().comments]).toEqual([3, []]);
+    expect(section("reviews", scene.dashboard())).toBe("");
+  });
+
+  it("is shown as waiting by other runs too, until the reviewer rejects it", async () => {
+    const scene = await start("    onMerge: sync\n");
+    await scene.bot.stop();
+    await scene.push(...newSysctl, {
+      closes: true,
+      async review(run, environment) {
+        await scene.sayWithoutBot(scene.dashboard(), "/talos status");
+        expect(section("reviews", scene.dashboard())).toMatch(new RegExp(`\`sync.*/runs/${run.id}\\)`));
+        scene.world.review(run, environment, "bob", "rejected");
+      },
+    });
+    expect([section("reviews", scene.dashboard()), scene.cluster.writes()]).toEqual(["", []]);
   });
 
   it("isn't drift while it waits for its window", async () => {

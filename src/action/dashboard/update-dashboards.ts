@@ -2,18 +2,37 @@
 
 import { readDefaultBranch } from "../../adapters/github/commits.ts";
 import { updateDashboard } from "../../adapters/github/dashboard-issue.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "../job/open-job.ts";
 import { dashboardOf } from "../job/post-problem.ts";
 import { redactionFailed } from "../job/publisher.ts";
+import { readReviews } from "./read-reviews.ts";
 import { readSections } from "./read-sections.ts";
 
-/**
- * Reads the clusters that the job has opened once more, as the default branch describes them.
- */
-export async function updateDashboards(job: Job): Promise<void> {
-  const { connector, publisher, repository } = job;
+type Branch = { readonly name: string; readonly sha: string };
+
+/** Reads the clusters that the job has opened once more, as the default branch describes them. */
+export function updateDashboards(job: Job): Promise<void> {
+  return update([...job.connector.opened], job, async (cluster, { name, sha }) => ({
+    ...job.publisher.news.get(cluster.name),
+    ...(await readSections(cluster, sha, job)),
+    reviews: await readReviews(cluster, name, job),
+  }));
+}
+
+/** Updates only what waits for a reviewer, for a job that can't reach the cluster. */
+export function updateReviews(clusterName: string, job: Job): Promise<void> {
+  return update([clusterName], job, async (cluster, { name }) => ({ reviews: await readReviews(cluster, name, job) }));
+}
+
+async function update(
+  names: readonly string[],
+  job: Job,
+  read: (cluster: Cluster, branch: Branch) => Promise<Sections>,
+) {
+  const { publisher, repository } = job;
   const { github, run, signal } = repository;
   try {
     const { name, sha } = await readDefaultBranch(github, { signal });
@@ -21,9 +40,8 @@ export async function updateDashboards(job: Job): Promise<void> {
     if (run.ref !== `refs/heads/${name}`) return;
 
     const { clusters } = await repository.settingsAt(sha);
-    for (const cluster of clusters.filter((one) => one.dashboard && connector.opened.has(one.name))) {
-      const noted = publisher.news.get(cluster.name);
-      const sections = onlyClean({ ...noted, ...(await readSections(cluster, sha, job)) }, job);
+    for (const cluster of clusters.filter((one) => one.dashboard && names.includes(one.name))) {
+      const sections = onlyClean(await read(cluster, { name, sha }), job);
       await updateDashboard(github, dashboardOf(cluster, sections, publisher), { signal });
     }
   } catch (error) {

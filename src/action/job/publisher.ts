@@ -12,6 +12,7 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { UserError } from "../../shared/errors.ts";
 import { visibleText } from "../../shared/plain-text.ts";
+import type { PlannedOperation } from "../command/planned-operation.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Publisher {
@@ -26,6 +27,8 @@ export interface Publisher {
   readonly concluded: Set<number>;
   /** By cluster: the sections of its dashboard that this job has found out. */
   readonly news: Map<string, Sections>;
+  /** The operations that this job passes to the operate phase. */
+  readonly planned: PlannedOperation[];
   /** Anyone can read what the job posts. */
   readonly isPublished: boolean;
   /** The login to mention if no person has asked for the work. */
@@ -98,6 +101,7 @@ export function createPublisher(
     failures,
     concluded: new Set(),
     news: new Map(),
+    planned: [],
     isPublished: options.isPublished,
     caretaker,
     notify,

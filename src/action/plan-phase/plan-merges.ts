@@ -42,6 +42,7 @@ export async function planMerges(job: Job): Promise<boolean> {
     }
   }
 
+  publisher.planned.push(...operations);
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
   // A failed plan job would skip the syncs of the other clusters.
   if (operations.length === 0) publisher.conclude(failures);

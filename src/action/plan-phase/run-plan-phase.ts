@@ -29,6 +29,7 @@ export async function runPlanPhase(event: CommandEvent, job: Job): Promise<Phase
   const diffs = results.flatMap((result) => result.diffs ?? []);
 
   await writeSummary(results.flatMap(({ summary }) => summary ?? []).join("\n\n"));
+  publisher.planned.push(...operations);
   writeOutputs({ operate: String(operations.length > 0), operations: encodeOperations(operations) });
   if (diffs.length > 0) {
     const { writeDiffOutputs } = await import("./write-diff-outputs.ts");

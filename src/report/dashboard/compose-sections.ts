@@ -38,6 +38,18 @@ export function composeNodes(
   return pack([...pieces, ...line], "Read", context);
 }
 
+/** Lists the commands that wait for a reviewer. Empty if there are none. */
+export function composeReviews(
+  reviews: readonly { readonly command: SafeText; readonly runUrl: string }[],
+  context: SectionContext,
+): string {
+  const lines = reviews.map(({ command, runUrl }) => {
+    const name = codeSpan(withoutAddresses(command, context));
+    return paragraph(`✋ ${name} waits for a reviewer in ${link("its workflow run", runUrl)}.`, "a review");
+  });
+  return lines.length === 0 ? "" : pack(lines, "Read", context);
+}
+
 /** Says which nodes differ. The diff itself is in the job summary, because it has addresses. */
 export function composeGit(given: SafePlan, drift: Drift, context: SectionContext): string {
   const plan = withoutAddresses(given, context);

@@ -9,6 +9,7 @@ import { codeSpan } from "../text/escape-markdown.ts";
 import { link, type ReportContext } from "../text/markdown.ts";
 
 const sections = {
+  reviews: { title: "Needs approval", unread: "" },
   nodes: { title: "Nodes", unread: "Not read yet." },
   git: { title: "Git", unread: "Not compared yet. The nightly run does that, and so does a `/talos diff` here." },
   operations: { title: "Last operations", unread: "Not read yet." },
@@ -24,17 +25,18 @@ export type Sections = Partial<Record<SectionName, string>>;
 /** Writes the issue's title. */
 export const dashboardTitle = ({ name }: Pick<Cluster, "name">): string => `Talos dashboard: ${name}`;
 
-/** Renders the issue's text, from new sections and the others of its earlier text. */
+/** Renders the issue's text, from new sections and the others of its earlier text. An empty section is left out. */
 export function renderDashboard(cluster: Cluster, news: Sections, earlier: string, context: ReportContext): string {
-  const parts = Object.entries(sections).map(([name, { title, unread }]) => {
+  const parts = Object.entries(sections).flatMap(([name, { title, unread }]) => {
     const text = news[name as SectionName] ?? findSection(name, earlier) ?? unread; // Object.entries loses the key type
+    if (text === "") return [];
     return `## ${title}\n\n<!-- ${name} -->\n\n${text.trim()}\n\n<!-- /${name} -->`;
   });
   return `${[...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
 }
 
 /** All sections fit into the 65,536 characters of an issue. */
-export const maxSectionLength = 12_000;
+export const maxSectionLength = 10_000;
 
 /** A longer text isn't ours, and could keep the issue from being saved. */
 function findSection(name: string, body: string): string | undefined {
