@@ -12,6 +12,9 @@ import {
   usageOf,
 } from "../../src/chatops/format-command.ts";
 
+type Flag = CommandSpec["flags"][number];
+
+const allFlags = commandTable.flatMap(({ flags }) => flags);
 const sourceNames = { comment: "comments", label: "labels", cli: "the command line", dispatch: "workflow_dispatch" };
 const risks: Readonly<Record<Risk, string>> = {
   none: "Shows information about talos-chatops. Anyone who can run a command can use it.",
@@ -77,12 +80,18 @@ export function commandsPage(): string {
     "This protects you from a push that you haven't seen: `/talos upgrade all @3f9a1c2`.",
     "`help`, `whoami`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals name a plan by its id.",
     "",
+    "## Shared flags",
+    "",
+    "| Flag | Description |",
+    "|---|---|",
+    ...new Set(allFlags.filter(isShared).map(flagRow)),
+    "",
     ...commandTable.flatMap(section),
   ].join("\n")}`.trimEnd()}\n`;
 }
 
 function section(entry: CommandSpec): readonly string[] {
-  const { name, aliases, risk, description, examples } = entry;
+  const { name, aliases, description, examples } = entry;
   const also = aliases.length === 0 ? "" : ` Also available as ${aliases.map((alias) => `\`${alias}\``).join(", ")}.`;
   return [
     `## ${name}`,
@@ -91,22 +100,31 @@ function section(entry: CommandSpec): readonly string[] {
     ...examples.map(({ line }) => `${prefixOf(entry)} ${line}`),
     "```",
     "",
-    `${description}${also} Risk: ${risk}. Available from ${entry.sources.map((source) => sourceNames[source]).join(", ")}.`,
+    `${description}${also} Available from ${entry.sources.map((source) => sourceNames[source]).join(", ")}.`,
     "",
     ...table(entry),
   ];
 }
 
 function table({ args, flags }: CommandSpec): readonly string[] {
+  const shared = flags.filter(isShared).map(({ name }) => `\`--${name}\``);
   const rows = [
     ...args.map((arg) => `| \`${argumentForm(arg)}\` | ${arg.description.replaceAll("<", "&lt;")} |`),
-    ...flags.map((flag) => {
-      const fallback = fallbackOf(flag);
-      const suffix = fallback === undefined ? "" : ` (default: \`${fallback}\`)`;
-      return `| \`${escapePipes(flagForm(flag))}\` | ${flag.description.replaceAll("<", "&lt;")}${suffix} |`;
-    }),
+    ...flags.filter((flag) => !isShared(flag)).map(flagRow),
+    ...(shared.length === 0 ? [] : [`| ${shared.join(", ")} | [shared](#shared-flags) |`]),
   ];
   return rows.length === 0 ? [] : ["| Argument or flag | Description |", "|---|---|", ...rows, ""];
+}
+
+/** A flag that means the same in many commands is described only once. */
+function isShared(flag: Flag): boolean {
+  return allFlags.filter((other) => flagRow(other) === flagRow(flag)).length >= 5;
+}
+
+function flagRow(flag: Flag): string {
+  const fallback = fallbackOf(flag);
+  const suffix = fallback === undefined ? "" : ` (default: \`${fallback}\`)`;
+  return `| \`${escapePipes(flagForm(flag))}\` | ${flag.description.replaceAll("<", "&lt;")}${suffix} |`;
 }
 
 function labelCell(entry: CommandSpec): string {
