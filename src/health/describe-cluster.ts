@@ -151,7 +151,7 @@ function notesOn(facts: NodeFacts): readonly string[] {
   for (const { name, reason } of facts.unmetConditions) notes.push(`${name}: ${reason}`);
   for (const { id, state } of unhealthyServices(facts)) notes.push(`${id} is ${state}`);
   if (facts.stagedConfig) notes.push("another config is staged");
-  if (facts.virtualAddresses.length > 0) notes.push(`holds ${facts.virtualAddresses.join(", ")}`);
+  if (facts.virtualAddresses.length > 0) notes.push(`holds the virtual IP ${facts.virtualAddresses.join(", ")}`);
   return notes;
 }
 

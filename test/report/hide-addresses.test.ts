@@ -13,3 +13,7 @@ it.each([
 it.each(["v1.13.8 → v1.13.9", "talos-m01", "2026-12-28T09:24:00.000Z", "Saturday 02:00"])("keeps %s", (text) => {
   expect(hide(text)).toBe(text);
 });
+
+it("leaves out an address that stands alone in brackets", () => {
+  expect(hide("m1 (10.0.0.5) is up")).toBe("m1 is up");
+});

@@ -7,6 +7,7 @@ import { isMissingAnswer, type Symptom, stateOf } from "../../health/node-sympto
 import type { KubernetesReading, NodeFacts, NodeReading } from "../../health/observation.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
 import { type Problem, UserError } from "../../shared/errors.ts";
+import { durationText } from "../../shared/plain-text.ts";
 import { watchForDeadEnd } from "../execution/dead-end.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
@@ -51,7 +52,7 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
   if (back !== undefined) return back;
 
   throw new UnhealthyNodeError(
-    `${node.name} is not back after ${seconds} seconds without progress: ${symptoms[0]?.text}`,
+    `${node.name} is not back after ${durationText(seconds * 1000)} without progress: ${symptoms[0]?.text}`,
     {
       code: "node_timeout",
       hint: symptoms.some(isMissingAnswer)

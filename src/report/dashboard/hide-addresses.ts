@@ -26,6 +26,8 @@ export function withoutAddresses<Value>(
 
   const hosts = nodes.flatMap(({ name, address }) => (address?.includes(".") && address !== name ? [address] : []));
   const hide = (text: string) =>
-    [...patterns, ...hosts].reduce<string>((rest, pattern) => rest.replaceAll(pattern, "(address)"), text);
+    [...patterns, ...hosts]
+      .reduce<string>((rest, pattern) => rest.replaceAll(pattern, "(address)"), text)
+      .replaceAll(" ((address))", "");
   return redactData(value, hide as (text: string) => SafeText) as Value; // only texts change, and they were safe
 }

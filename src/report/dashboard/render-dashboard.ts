@@ -49,5 +49,5 @@ function explainCommands(cluster: Cluster, { docsUrl }: ReportContext): string {
   const [status, diff, sync] = ["status", "diff", "sync"].map((name) => codeSpan(`/talos ${name}${scope}`));
   const more = docsUrl ? ` ${link("About this issue", `${docsUrl}/guides/dashboard.md`)}.` : "";
   const commands = `Comment ${status}, ${diff}, ${sync} or ${codeSpan("/talos help")} here. Commands use the default branch.`;
-  return `---\n\n${commands} What needs you is a new comment.${more}`;
+  return `---\n\n${commands} If something needs you, you get a new comment.${more}`;
 }

@@ -275,7 +275,7 @@ function composeNextCommands(progress: Progress, { remaining }: ProgressContext)
   if (remaining !== undefined) return [paragraph(describeRemaining(remaining, progress), "the next commands")];
 
   const resume = resumeCommand(progress);
-  if (resume === undefined && progress.state !== "succeeded" && progress.state !== "failed") return [];
+  if (resume === undefined && progress.state !== "failed") return [];
 
   const commands = commandBlock(resume === undefined ? ["status"] : ["status", resume], progress);
   return [paragraph(`Next, post a new comment:\n\n${commands}`, "the next commands")];
