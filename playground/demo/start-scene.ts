@@ -54,7 +54,7 @@ export async function startScene(scenario: string, options: SceneOptions): Promi
   const isEmpty = scenario === "empty";
   const hasBadFlag = scenario === badFlag.name;
   const hasWorkers = scenario === "workers";
-  const settings = [scenario === "tutorial" ? "" : syncSettings, phoneSettings, accident ? accidentSettings : ""];
+  const settings = [syncSettings, phoneSettings, accident ? accidentSettings : ""];
   const pace = (text: string, names: readonly string[]) => withPace(text, names, timeLapse);
   const jobs = watchJobs();
   const { signal } = new AbortController();

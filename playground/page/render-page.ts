@@ -58,6 +58,7 @@ export function renderDashboard({ dashboard, repository, url }: PageModel, { sty
 <h1>${escapeHtml(title)} <span class="quiet">${number === undefined ? "" : `#${number}`}</span></h1>
 <article class="bot"><div class="body">${renderMarkdown(body, links)}</div></article>
 ${comments.map((comment) => renderComment(comment, links, [])).join("\n")}
+<p class="quiet">On GitHub, you can comment here. In this demo, comment on <a href="/">the pull request</a>.</p>
 </section></main>
 </body></html>`;
 }
