@@ -12,7 +12,6 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { UserError } from "../../shared/errors.ts";
 import { visibleText } from "../../shared/plain-text.ts";
-import type { PlannedOperation } from "../command/planned-operation.ts";
 import type { RunLog } from "./run-log.ts";
 
 export interface Publisher {
@@ -28,7 +27,7 @@ export interface Publisher {
   /** By cluster: the sections of its dashboard that this job has found out. */
   readonly news: Map<string, Sections>;
   /** The operations that this job passes to the operate phase. */
-  readonly planned: PlannedOperation[];
+  readonly planned: { readonly cluster: string; readonly command: string; readonly environment: string }[];
   /** Anyone can read what the job posts. */
   readonly isPublished: boolean;
   /** The login to mention if no person has asked for the work. */
