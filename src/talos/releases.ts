@@ -204,6 +204,8 @@ const table = [
         "btrfs",
         /** ETCD, CRI, KUBELET and LOG can be volumes. STATE and IMAGECACHE refuse `mount`. */
         "system-volumes",
+        /** EPHEMERAL is mounted with nosuid and nodev only if it has a `VolumeConfig`. */
+        "secures-var-by-document",
         /** A CEL expression can read `disk.firmware_version`. */
         "selects-by-firmware",
         /** Talos refuses a nameserver without an address. */

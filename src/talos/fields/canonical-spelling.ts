@@ -9,6 +9,16 @@ export function canonicalSpelling(text: string, field: Field): string {
   return spellings[field.kind]?.(text) ?? text;
 }
 
+/**
+ * Spells a key or certificate as PEM without white space.
+ *
+ * The root document has keys in base64, the newer documents as plain text. Offline, both are references.
+ */
+export function spellKey(text: string): string {
+  const decoded = /^[A-Za-z\d+/=\s]*$/.test(text) ? Buffer.from(text, "base64").toString("latin1") : text;
+  return decoded.replace(/\s/g, "").replace(/\|b64dec$/, "");
+}
+
 /** Returns the canonical spelling of Go's zero value for a scalar field. */
 export function zeroSpelling(field: Field): string {
   return field.zero ?? zeros[field.kind] ?? "";

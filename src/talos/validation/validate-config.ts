@@ -13,6 +13,7 @@ import { hasPlaceholder } from "../tree/placeholder.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
 import { checkComponents } from "./check-components.ts";
 import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
+import { checkStartup } from "./check-startup.ts";
 import { ConfigValue, type Format, type Validation } from "./config-value.ts";
 import { finding } from "./finding.ts";
 import { formats, matching } from "./formats.ts";
@@ -62,6 +63,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
   checkAcrossDocuments(documents);
   checkComponents(documents);
+  checkStartup(documents);
 
   if (validation.expressions.size > 0) {
     const { checkExpressions } = await import("./expression-rules.ts");

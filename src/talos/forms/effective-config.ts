@@ -1,0 +1,48 @@
+/** A config comes in, in either form or a mix of both. What Talos makes of it goes out, in the form of documents. */
+
+import { type MapNode, revealTextAt } from "../tree/config-node.ts";
+import { type ConfigDocument, documentId, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import type { FormPair, Source } from "./form.ts";
+import { kubernetesForms } from "./kubernetes-forms.ts";
+import { linkForms } from "./link-forms.ts";
+import { systemForms } from "./system-forms.ts";
+import { without } from "./values.ts";
+
+export const formPairs: readonly FormPair[] = [...systemForms, ...linkForms, ...kubernetesForms];
+
+/** No release that has both forms reads these. */
+const ignoredFields = [
+  "version",
+  "persist",
+  "machine.features.rbac",
+  "machine.features.apidCheckExtKeyUsage",
+  "machine.install.bootloader",
+  "cluster.apiServer.disablePodSecurityPolicy",
+];
+
+/**
+ * Rewrites a config so that two configs are equal if Talos does the same with them, whichever form they have.
+ * The result has Talos' defaults and isn't a valid config. Its values can be secrets, so only compare them.
+ *
+ * @param pairs what to rewrite. The rest stays as it is.
+ */
+export function effectiveConfig(config: MachineConfig, pairs = formPairs): MachineConfig {
+  const root = rootDocument(config);
+  const byKind = Map.groupBy(config.documents, ({ id }) => id.kind);
+  const source: Source = {
+    root: root?.root,
+    isControlPlane: !["worker", "join"].includes(revealTextAt(root?.root, "machine.type") ?? ""),
+    documents: (kind) => byKind.get(kind)?.map((document) => without(document.root, "apiVersion")) ?? [],
+  };
+
+  const read = pairs.filter((pair) => source.isControlPlane || !pair.isControlPlaneOnly);
+  const rest = root && {
+    ...root,
+    root: without(root.root, ...ignoredFields, ...pairs.flatMap(({ fields }) => fields)),
+  };
+  const kinds = new Set(pairs.flatMap((pair) => pair.kinds));
+  const others = config.documents.filter(({ id }) => id.kind !== undefined && !kinds.has(id.kind));
+  return { documents: [rest ?? [], read.flatMap((pair) => pair.read(source)).map(toDocument), others].flat() };
+}
+
+const toDocument = (root: MapNode): ConfigDocument => ({ id: documentId(root), root });

@@ -1,0 +1,340 @@
+/**
+ * The settings of Kubernetes in both forms. Source: the accessors in `config/types/k8s` and `config/types/v1alpha1` of
+ * Talos 1.14, and the controllers that read them.
+ */
+
+import type { MapData } from "../tree/build-map.ts";
+import { type ConfigNode, itemsAt, type MapNode, mapScalars, nodeAt, scalarAt } from "../tree/config-node.ts";
+import { behaviour, enabled, type FormPair, implied, keep, named, type Source, same, single } from "./form.ts";
+import {
+  asKey,
+  asSet,
+  build,
+  derive,
+  flagOf,
+  hiddenName,
+  textOf,
+  update,
+  without,
+  withSets,
+  withValue,
+  writtenAt,
+} from "./values.ts";
+
+export const controlPlaneRole = "node-role.kubernetes.io/control-plane";
+/** What the probes of the API server ask for. Talos' generator also opens `/healthz`. */
+export const probePaths = ["/livez", "/readyz"];
+
+const isControlPlaneOnly = true;
+const component = ["image", "extraArgs", "env", "resources"];
+const prism = "machine.features.kubePrism";
+const access = "machine.features.kubernetesTalosAPIAccess";
+const scheduling = ["cluster.allowSchedulingOnControlPlanes", "cluster.allowSchedulingOnMasters"];
+const encryptionSecrets = ["cluster.secretboxEncryptionSecret", "cluster.aescbcEncryptionSecret"];
+
+const has = (path: string) => (root: MapNode | undefined) => nodeAt(root, path) !== undefined;
+const isEnabled = (path: string) => (root: MapNode | undefined) => flagOf(root, `${path}.enabled`) === true;
+/** Talos sets these two itself, or Kubernetes has only one value for them. */
+const withoutType = (path: string) => (settings: MapNode) => without(settings, `${path}.apiVersion`, `${path}.kind`);
+
+const nodeForms: readonly FormPair[] = [
+  single("KubeClusterConfig", [...keep("cluster", "clusterName"), ...keep("cluster.controlPlane", "endpoint")]),
+  single("KubePrismConfig", [implied(`${prism}.enabled`), ...keep(prism, "port")], {
+    inRoot: isEnabled(prism),
+    defaults: { port: 7445 },
+  }),
+  single(
+    "KubeNetworkConfig",
+    [
+      implied("cluster.network.cni.name", "none"),
+      ...keep("cluster.network", "dnsDomain", "podSubnets", "serviceSubnets"),
+    ],
+    {
+      defaults: {
+        dnsDomain: "cluster.local",
+        podSubnets: ["10.244.0.0/16"],
+        serviceSubnets: ["10.96.0.0/12"],
+        nodeCIDRMaskSizeIPv4: 24,
+        nodeCIDRMaskSizeIPv6: 64,
+      },
+      inRoot: has("cluster.network"),
+    },
+  ),
+  single(
+    "KubeletConfig",
+    [
+      ...keep("machine.kubelet", "image", "clusterDNS", "extraArgs", "defaultRuntimeSeccompProfileEnabled"),
+      same("machine.kubelet.extraConfig", "config"),
+    ],
+    { defaults: { defaultRuntimeSeccompProfileEnabled: false } },
+  ),
+  behaviour(
+    "static pods from /etc/kubernetes/manifests",
+    { needs: ["KubeletConfig"], fields: ["machine.kubelet.disableManifestsDirectory"] },
+    ({ root, documents }) =>
+      documents("KubeletConfig").length === 0 && !flagOf(root, "machine.kubelet.disableManifestsDirectory"),
+  ),
+  single("KubeCredentialProviderConfig", [same("machine.kubelet.credentialProviderConfig", "configuration")]),
+  single(
+    "KubeNodeConfig",
+    [
+      ...keep("machine.kubelet", "skipNodeRegistration", "registerWithFQDN", "nodeIP"),
+      same("machine.nodeLabels", "labels"),
+      same("machine.nodeAnnotations", "annotations"),
+      same("machine.nodeTaints", "taints"),
+    ],
+    {
+      alsoReads: scheduling,
+      rootAdds: roleOfNode,
+      defaults: { skipNodeRegistration: false, registerWithFQDN: false },
+      spell: (settings) => update(settings, "taints", (taints) => mapScalars(taints, spellTaint)),
+    },
+  ),
+  named("KubeStaticPodConfig", ["machine.pods"], {
+    fromRoot: (root) => itemsAt(root, "machine.pods").map((pod) => ({ pod })),
+    spell: (settings) => renamed(settings, "(a pod)", nodeAt(settings, "pod.metadata.name")),
+  }),
+];
+
+/** The root document gives a control plane node its label and taint. A KubeNodeConfig has to list them. */
+function roleOfNode({ root, isControlPlane }: Source): MapData {
+  if (!isControlPlane) return {};
+  const runsPods = scheduling.map((path) => flagOf(root, path)).find((flag) => flag !== undefined);
+  return { labels: { [controlPlaneRole]: "" }, taints: runsPods ? undefined : { [controlPlaneRole]: "NoSchedule" } };
+}
+
+const spellTaint = (taint: ConfigNode) => derive([taint], (text) => text.replace(/^:/, ""));
+
+/** Identifies a document by something else than its name, which Talos ignores. */
+function renamed(settings: MapNode, fallback: string, key: ConfigNode | undefined): MapNode {
+  return withValue(settings, "name", hiddenName(scalarAt(settings, "name")?.text ?? fallback, key));
+}
+
+const componentForms: readonly FormPair[] = [
+  single(
+    "KubeAPIServerConfig",
+    [
+      ...keep("cluster.apiServer", ...component),
+      same("cluster.apiServer.certSANs", "certExtraSANs"),
+      same("cluster.controlPlane.localAPIServerPort", "apiPort"),
+    ],
+    {
+      isControlPlaneOnly,
+      defaults: { apiPort: 6443 },
+      // The probes come with the document, and change nothing that the API server does.
+      spell: (settings) => without(withSets("certExtraSANs")(settings), "startupProbes", "extraArgs.anonymous-auth"),
+    },
+  ),
+  behaviour(
+    "anonymous requests to the API server",
+    { needs: ["KubeAPIServerConfig", "KubeAuthenticationConfig"], isControlPlaneOnly },
+    allowsAnonymous,
+  ),
+  { kinds: ["KubeAuthenticationConfig"], fields: [], isControlPlaneOnly, read: authentication },
+  {
+    kinds: ["KubeAuthorizerConfig"],
+    needs: ["KubeAPIServerConfig"],
+    fields: ["cluster.apiServer.authorizationConfig"],
+    isControlPlaneOnly,
+    read: authorizers,
+  },
+  named("KubeAdmissionControlConfig", ["cluster.apiServer.admissionControl"], {
+    isControlPlaneOnly,
+    fromRoot: (root) => itemsAt(root, "cluster.apiServer.admissionControl").map(pick("name", "configuration")),
+  }),
+  single("KubeAuditPolicyConfig", [same("cluster.apiServer.auditPolicy", "configuration")], {
+    isControlPlaneOnly,
+    rootAdds: () => ({ configuration: { rules: [{ level: "Metadata" }] } }),
+    spell: withoutType("configuration"),
+  }),
+  single(
+    "KubeControllerManagerConfig",
+    [...keep("cluster.controllerManager", ...component), enabled("machine.controlPlane.controllerManager")],
+    { isControlPlaneOnly, defaults: { enabled: true } },
+  ),
+  single(
+    "KubeSchedulerConfig",
+    [...keep("cluster.scheduler", ...component, "config"), enabled("machine.controlPlane.scheduler")],
+    { isControlPlaneOnly, defaults: { enabled: true }, spell: withoutType("config") },
+  ),
+  single(
+    "KubeTalosAPIAccessConfig",
+    [implied(`${access}.enabled`), ...keep(access, "allowedRoles", "allowedKubernetesNamespaces")],
+    {
+      isControlPlaneOnly,
+      inRoot: isEnabled(access),
+      spell: withSets("allowedRoles", "allowedKubernetesNamespaces"),
+    },
+  ),
+];
+
+function pick(...keys: readonly string[]): (parent: ConfigNode) => MapData {
+  return (parent) => Object.fromEntries(keys.map((key) => [key, nodeAt(parent, key)]));
+}
+
+const hasApiServerDocument = ({ documents }: Source) => documents("KubeAPIServerConfig").length > 0;
+
+/** Requests for the API server's health don't count. Kubernetes allows the others, unless it is told not to. */
+function allowsAnonymous(source: Source): boolean {
+  if (!hasApiServerDocument(source)) return flagOf(source.root, "cluster.apiServer.extraArgs.anonymous-auth") === true;
+
+  const [document] = source.documents("KubeAuthenticationConfig");
+  const anonymous = nodeAt(document, "configuration.anonymous");
+  if (anonymous === undefined) return document !== undefined;
+
+  const paths = itemsAt(anonymous, "conditions").map((condition) => textOf(nodeAt(condition, "path")));
+  const isLimited = paths.length > 0 && paths.every((path) => [...probePaths, "/healthz"].includes(path));
+  return flagOf(anonymous, "enabled") === true && !isLimited;
+}
+
+/** Talos ignores the document unless the API server has one too. */
+function authentication(source: Source): readonly MapNode[] {
+  const kind = "KubeAuthenticationConfig";
+  if (!hasApiServerDocument(source)) return [build({ kind })];
+
+  return source.documents(kind).map((document) => {
+    const jwt = itemsAt(document, "configuration.jwt");
+    return build({ kind, configuration: jwt.length === 0 ? undefined : { jwt } });
+  });
+}
+
+/** Talos adds Node and RBAC, unless the API server has a document. Only the position of a webhook has an effect. */
+function authorizers(source: Source): readonly MapNode[] {
+  const kind = "KubeAuthorizerConfig";
+  const documents = source.documents(kind);
+  const all = [...(documents.length > 0 ? documents : itemsAt(source.root, "cluster.apiServer.authorizationConfig"))];
+  const typeOf = (authorizer: ConfigNode) => textOf(nodeAt(authorizer, "type"));
+
+  for (const [position, type] of ["Node", "RBAC"].entries()) {
+    const isAdded = !hasApiServerDocument(source) && !all.some((one) => typeOf(one) === type);
+    if (isAdded) all.splice(position, 0, build({ type }));
+  }
+  return all.map((one, position) =>
+    typeOf(one) === "Webhook"
+      ? build({ kind, ...pick("name", "webhook")(one), position })
+      : build({ kind, name: nodeAt(one, "type") }),
+  );
+}
+
+const manifestForms: readonly FormPair[] = [
+  single("KubeCoreDNSConfig", [enabled("cluster.coreDNS"), ...keep("cluster.coreDNS", "image")], {
+    isControlPlaneOnly,
+    defaults: { enabled: true },
+  }),
+  single("KubeProxyConfig", [enabled("cluster.proxy"), ...keep("cluster.proxy", "image", "mode", "extraArgs")], {
+    isControlPlaneOnly,
+    defaults: { enabled: true, mode: "nftables" },
+    spell: withoutType("config"),
+  }),
+  behaviour(
+    "a config file for kube-proxy, which then ignores most flags",
+    { needs: ["KubeProxyConfig"], isControlPlaneOnly },
+    ({ documents }) =>
+      documents("KubeProxyConfig").some((proxy) => flagOf(proxy, "enabled") !== false && has("extraArgs")(proxy)),
+  ),
+  single("KubeFlannelCNIConfig", keep("cluster.network.cni.flannel", "extraArgs", "kubeNetworkPoliciesEnabled"), {
+    isControlPlaneOnly,
+    needs: ["KubeNetworkConfig"],
+    alsoReads: ["cluster.network.cni.name"],
+    inRoot: (root) => has("cluster.network")(root) && ["", "flannel"].includes(cniOf(root)),
+    rootAdds: () => ({ backendType: "vxlan", backendPort: 4789 }),
+    defaults: { kubeNetworkPoliciesEnabled: false },
+  }),
+  named("KubeInlineManifestConfig", ["cluster.inlineManifests"], {
+    isControlPlaneOnly,
+    fromRoot: (root) =>
+      itemsAt(root, "cluster.inlineManifests").map((one) => ({
+        ...pick("name")(one),
+        manifest: nodeAt(one, "contents"),
+      })),
+    spell: (settings) => update(settings, "manifest", (text) => derive([text], (manifest) => manifest.trim())),
+  }),
+  named(
+    "KubeExternalManifestConfig",
+    ["cluster.extraManifests", "cluster.extraManifestHeaders", "cluster.network.cni.urls"],
+    {
+      isControlPlaneOnly,
+      fromRoot: (root) => [
+        ...(cniOf(root) === "custom" ? itemsAt(root, "cluster.network.cni.urls") : []).map((url) => ({ url })),
+        ...itemsAt(root, "cluster.extraManifests").map((url) => ({
+          url,
+          headers: nodeAt(root, "cluster.extraManifestHeaders"),
+        })),
+      ],
+      spell: (settings) => renamed(settings, "(a URL)", nodeAt(settings, "url")),
+    },
+  ),
+];
+
+const cniOf = (root: MapNode | undefined) => textOf(nodeAt(root, "cluster.network.cni.name"));
+
+const keyForms: readonly FormPair[] = [
+  authority("KubeAPIServerCAConfig", "cluster.ca", "cluster.acceptedCAs"),
+  { ...authority("KubeAggregatorCAConfig", "cluster.aggregatorCA"), isControlPlaneOnly },
+  single("KubeServiceAccountConfig", [same("cluster.serviceAccount.key", "issuer.privateKey")], {
+    isControlPlaneOnly,
+    inRoot: has("cluster.serviceAccount"),
+    rootAdds: ({ root }) => ({ issuer: { issuerURL: nodeAt(root, "cluster.controlPlane.endpoint") } }),
+    spell: (settings) => withDefaultAudience(update(settings, "issuer.privateKey", asKey)),
+  }),
+  single("KubeEtcdEncryptionConfig", [], {
+    isControlPlaneOnly,
+    alsoReads: encryptionSecrets,
+    inRoot: (root) => encryptionSecrets.some((path) => scalarAt(root, path)),
+    rootAdds: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
+    spell: withoutType("config"),
+  }),
+];
+
+/** A CA always accepts its own certificate. A worker has no key, and so issues nothing. */
+function authority(kind: string, issuing: string, accepted?: string): FormPair {
+  const read = ({ root, documents, isControlPlane }: Source) => {
+    const [document] = documents(kind);
+    const cert = scalarAt(document, "issuingCA.cert") ?? scalarAt(root, `${issuing}.crt`);
+    const key = scalarAt(document, "issuingCA.key") ?? scalarAt(root, `${issuing}.key`);
+    const inRoot = accepted === undefined ? [] : itemsAt(root, accepted).map((one) => nodeAt(one, "crt"));
+    const certs = [cert, ...(document ? itemsAt(document, "acceptedCAs") : inRoot)].filter((one) => one !== undefined);
+    if (certs.length === 0) return [];
+
+    const issuingCA = isControlPlane && key ? { cert: asKey(cert), key: asKey(key) } : undefined;
+    return [build({ kind, issuingCA, acceptedCAs: asSet(certs.map(asKey)) })];
+  };
+  return { kinds: [kind], fields: accepted === undefined ? [issuing] : [issuing, accepted], read };
+}
+
+function withDefaultAudience(settings: MapNode): MapNode {
+  const [only, ...others] = itemsAt(settings, "accepted.audiences");
+  const isDefault =
+    only?.kind === "scalar" && others.length === 0 && only.text === writtenAt(settings, "issuer.issuerURL");
+  return isDefault ? without(settings, "accepted.audiences") : settings;
+}
+
+/** The names of the keys are stored with each Secret, so a document has to repeat them. */
+function providersOf(root: MapNode | undefined): readonly MapData[] {
+  const keys = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) => {
+    const secret = scalarAt(root, `cluster.${provider}EncryptionSecret`);
+    return secret === undefined ? [] : [{ [provider]: { keys: [{ name, secret }] } }];
+  });
+  return [...keys, { identity: {} }];
+}
+
+const discovers = (root: MapNode | undefined, registry: string) =>
+  isEnabled("cluster.discovery")(root) && !flagOf(root, `cluster.discovery.registries.${registry}.disabled`);
+
+const discoveryForms: readonly FormPair[] = [
+  single("DiscoveryIdentityConfig", [same("cluster.id", "clusterID"), same("cluster.secret", "clusterSecret")], {
+    inRoot: has("cluster.id"),
+  }),
+  named("DiscoveryServiceConfig", ["cluster.discovery"], {
+    fromRoot: (root) =>
+      discovers(root, "service") ? [{ endpoint: scalarAt(root, "cluster.discovery.registries.service.endpoint") }] : [],
+    defaults: { endpoint: "https://discovery.talos.dev/" },
+    spell: (settings) => {
+      const endpoint = derive([nodeAt(settings, "endpoint")], (url) => url.replace(/\/$/, ""));
+      return without(renamed(settings, "(of cluster.discovery)", endpoint), "endpoint");
+    },
+  }),
+  behaviour("discovery through Kubernetes", {}, ({ root }) => discovers(root, "kubernetes")),
+];
+
+export const kubernetesForms = [...nodeForms, ...componentForms, ...manifestForms, ...keyForms, ...discoveryForms];

@@ -1,0 +1,200 @@
+/** `machine.network.interfaces` and the documents that replace it. Source: the network controllers of Talos 1.14. */
+
+import type { MapData } from "../tree/build-map.ts";
+import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt, scalarsOf } from "../tree/config-node.ts";
+import { behaviour, type FormPair, moveFields, type Source, same } from "./form.ts";
+import { spellLinkSelector, spellMatch } from "./selectors.ts";
+import {
+  asSet,
+  build,
+  derive,
+  flagOf,
+  hiddenName,
+  overlay,
+  textOf,
+  update,
+  updateItems,
+  without,
+  withSets,
+  writtenAt,
+} from "./values.ts";
+
+const interfaces = "machine.network.interfaces";
+const linkKinds = ["Link", "Bond", "Bridge", "VLAN", "Wireguard", "DummyLink"].map((name) => `${name}Config`);
+const dhcpKinds = ["DHCPv4Config", "DHCPv6Config"];
+const kinds = [...linkKinds, ...dhcpKinds, "Layer2VIPConfig", "HCloudVIPConfig"];
+const endsDefaultDhcp = [...linkKinds, ...dhcpKinds, "VRFConfig", "VethConfig"];
+
+export const linkForms: readonly FormPair[] = [
+  { kinds: [...kinds, "LinkAliasConfig"], fields: [interfaces], read: readLinks },
+  behaviour("DHCP on the links that the config doesn't name", { needs: endsDefaultDhcp }, ({ documents }) =>
+    endsDefaultDhcp.every((kind) => documents(kind).length === 0),
+  ),
+];
+
+function readLinks(source: Source): readonly MapNode[] {
+  const devices = itemsAt(source.root, interfaces).filter((device) => !flagOf(device, "ignore"));
+  const written = kinds.flatMap(source.documents);
+  const links = [...devices.flatMap(convertDevice), ...written.map((document) => resolveNames(document, source))];
+
+  const names = new Set(written.flatMap(scalarsOf).flatMap(({ text }) => aliasNamesOf(text)));
+  const otherAliases = source.documents("LinkAliasConfig").filter((alias) => !names.has(nameOf(alias)));
+  return [...links.filter((link) => !onlyNamesLink(link)).map(spell), ...otherAliases];
+}
+
+const nameOf = (document: MapNode) => writtenAt(document, "name");
+
+/** The alias `net%d` names the links `net0`, `net1` and so on. */
+const aliasNamesOf = (link: string) => [link, link.replace(/\d+$/, "%d")];
+
+/** Talos brings up every physical link anyway. */
+function onlyNamesLink(document: MapNode): boolean {
+  if (writtenAt(document, "kind") !== "LinkConfig" || flagOf(document, "up") === false) return false;
+  const hasItems = ["addresses", "routes"].some((key) => itemsAt(document, key).length > 0);
+  return !hasItems && ["mtu", "multicast", "bridgePort"].every((key) => nodeAt(document, key) === undefined);
+}
+
+const bySelector = (selector: ConfigNode) => hiddenName("(of a deviceSelector)", spellLinkSelector(selector));
+
+function convertDevice(device: ConfigNode): readonly MapNode[] {
+  const selector = nodeAt(device, "deviceSelector");
+  const name = selector === undefined ? nodeAt(device, "interface") : bySelector(selector);
+  const vlans = itemsAt(device, "vlans").flatMap((vlan) => {
+    const vlanID = nodeAt(vlan, "vlanId");
+    return convertLink(vlan, { kind: "VLANConfig", name: vlanName(name, vlanID), parent: name, vlanID });
+  });
+  return [...convertLink(device, { name, ...convertType(device) }), ...vlans];
+}
+
+const vlanName = (parent: ConfigNode | undefined, id: ConfigNode | undefined) =>
+  derive([parent, id], (link, number) => `${link}.${number}`);
+
+const renamedInBond = {
+  mode: "bondMode",
+  arpIPTarget: "arpIpTargets",
+  resendIgmp: "resendIGMP",
+  tlbDynamicLb: "tlbLogicalLb",
+  peerNotifyDelay: "peerNotifDelay",
+};
+
+function convertType(device: ConfigNode): MapData {
+  const [bond, bridge, wireguard] = ["bond", "bridge", "wireguard"].map((key) => nodeAt(device, key));
+  if (bond?.kind === "map") {
+    const options = without(bond, "interfaces", "deviceSelectors", ...Object.keys(renamedInBond));
+    const renamed = moveFields(
+      bond,
+      Object.entries(renamedInBond).map(([from, to]) => same(from, to)),
+    );
+    const links = [...itemsAt(bond, "interfaces"), ...itemsAt(bond, "deviceSelectors").map(bySelector)];
+    return { kind: "BondConfig", ...Object.fromEntries([...options.entries, ...renamed.entries]), links };
+  }
+  if (bridge !== undefined) {
+    const vlan = { filtering: nodeAt(bridge, "vlan.vlanFiltering") };
+    return { kind: "BridgeConfig", links: itemsAt(bridge, "interfaces"), stp: nodeAt(bridge, "stp"), vlan };
+  }
+  if (wireguard?.kind === "map") return { kind: "WireguardConfig", ...Object.fromEntries(wireguard.entries) };
+  return { kind: flagOf(device, "dummy") ? "DummyLinkConfig" : "LinkConfig", bridgePort: nodeAt(device, "bridgePort") };
+}
+
+const routeMoves = [
+  same("network", "destination"),
+  ...["gateway", "source", "metric", "mtu"].map((key) => same(key, key)),
+];
+
+/** Converts what an interface and a VLAN have in common. */
+function convertLink(link: ConfigNode, head: MapData): readonly MapNode[] {
+  const addresses = [...itemsAt(link, "addresses"), scalarAt(link, "cidr") ?? []].flat().map(withPrefix);
+  const routes = itemsAt(link, "routes").map((route) => moveFields(route, routeMoves));
+  const document = build({ ...head, mtu: nodeAt(link, "mtu"), addresses, routes });
+  return [document, ...convertDhcp(link, head).map(build), ...convertVip(link, head).map(build)];
+}
+
+function withPrefix(address: ConfigNode): MapData {
+  const complete = (text: string) => (/^[\d.]+$/.test(text) ? `${text}/32` : text.replace(/^[\da-f:]+$/i, "$&/128"));
+  return { address: derive([address], complete) };
+}
+
+/** An interface sends no client identifier. A document sends the MAC address, so the server may lease another IP. */
+function convertDhcp(link: ConfigNode, { name }: MapData): readonly MapData[] {
+  if (!flagOf(link, "dhcp")) return [];
+
+  const duidRaw = scalarAt(link, "dhcpOptions.duidv6");
+  const common = { name, routeMetric: nodeAt(link, "dhcpOptions.routeMetric"), clientIdentifier: "none" };
+  return [
+    flagOf(link, "dhcpOptions.ipv4") === false ? [] : { kind: "DHCPv4Config", ...common },
+    flagOf(link, "dhcpOptions.ipv6")
+      ? { kind: "DHCPv6Config", ...common, ...(duidRaw && { clientIdentifier: "duid", duidRaw }) }
+      : [],
+  ].flat();
+}
+
+function convertVip(link: ConfigNode, { name: linkName }: MapData): readonly MapData[] {
+  const name = scalarAt(link, "vip.ip");
+  if (name === undefined) return [];
+
+  const [apiToken, equinixMetal] = ["vip.hcloud.apiToken", "vip.equinixMetal"].map((path) => nodeAt(link, path));
+  return [{ kind: apiToken ? "HCloudVIPConfig" : "Layer2VIPConfig", name, link: linkName, apiToken, equinixMetal }];
+}
+
+/** Replaces each alias by what it selects, because the root document has no aliases. */
+function resolveNames(document: MapNode, source: Source): MapNode {
+  const resolve = (name: ConfigNode) => resolveName(name, source);
+  const resolved = ["name", "parent", "link"].reduce((map, key) => update(map, key, resolve), document);
+  return overlay(resolved, nodeAt(document, "links") && build({ links: itemsAt(document, "links").map(resolve) }));
+}
+
+function resolveName(name: ConfigNode, { documents }: Source): ConfigNode {
+  const title = name.kind === "scalar" ? name.text : "";
+  const selectorOf = (link: string) => {
+    const alias = documents("LinkAliasConfig").find((one) => aliasNamesOf(link).includes(nameOf(one)));
+    return alias && spellMatch(nodeAt(alias, "selector.match"));
+  };
+
+  // The root document names a VLAN after its parent, whose real name no config has.
+  const vlan = documents("VLANConfig").find((one) => nameOf(one) === title);
+  const parent = selectorOf(writtenAt(vlan, "parent"));
+  const key = parent === undefined ? selectorOf(title) : vlanName(parent, nodeAt(vlan, "vlanID"));
+  return key === undefined ? name : hiddenName(title, key);
+}
+
+const dhcpDefaults = { routeMetric: 1024, ignoreHostname: false, clientIdentifier: "mac" };
+
+const defaults: Readonly<Record<string, MapData>> = {
+  BondConfig: {
+    bondMode: "balance-rr",
+    xmitHashPolicy: "layer2",
+    lacpRate: "slow",
+    useCarrier: true,
+    miimon: 0,
+    updelay: 0,
+    downdelay: 0,
+  },
+  BridgeConfig: { stp: { enabled: false }, vlan: { filtering: false } },
+  VLANConfig: { vlanMode: "802.1q" },
+  DHCPv4Config: { ...dhcpDefaults, ignoreRoutes: false },
+  DHCPv6Config: dhcpDefaults,
+};
+
+function spell(document: MapNode): MapNode {
+  const kind = writtenAt(document, "kind");
+  const written = textOf(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
+  const settings = overlay(build({ ...defaults[kind], up: linkKinds.includes(kind) || undefined }), written);
+  return withSets("addresses", "links")(withSortedRoutes(updateItems(settings, "routes", spellRoute)));
+}
+
+/** A route without a destination is the default route. */
+function spellRoute(route: MapNode): MapNode {
+  const isDefault = /^(0\.0\.0\.0|::)\/0$/.test(textOf(nodeAt(route, "destination")));
+  const hasGateway = scalarAt(route, "gateway") !== undefined;
+  return overlay(
+    build({ metric: 1024, table: "main" }),
+    isDefault && hasGateway ? without(route, "destination") : route,
+  );
+}
+
+function withSortedRoutes(settings: MapNode): MapNode {
+  const keys = ["destination", "gateway", "source", "metric", "mtu", "table"];
+  const ordered = (route: ConfigNode) => build(Object.fromEntries(keys.map((key) => [key, nodeAt(route, key)])));
+  const routes = asSet(itemsAt(settings, "routes").map(ordered));
+  return routes.length === 0 ? settings : overlay(settings, build({ routes }));
+}

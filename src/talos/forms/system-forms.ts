@@ -1,0 +1,251 @@
+/** The settings of the host in both forms. Source: the accessors of `config/container` in Talos 1.14. */
+
+import { parse as parseToml, TomlError } from "smol-toml";
+import type { MapData } from "../tree/build-map.ts";
+import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt } from "../tree/config-node.ts";
+import { Secret } from "../tree/secret.ts";
+import { behaviour, enabled, type FormPair, keep, moveFields, named, type Source, same, single } from "./form.ts";
+import { spellDiskSelector, spellMatch } from "./selectors.ts";
+import {
+  asKey,
+  build,
+  derive,
+  entriesAt,
+  flagOf,
+  overlay,
+  textOf,
+  update,
+  updateItems,
+  without,
+  withSets,
+  withValue,
+  writtenAt,
+} from "./values.ts";
+
+const hostForms: readonly FormPair[] = [
+  single("HostnameConfig", keep("machine.network", "hostname"), {
+    alsoReads: ["machine.features.stableHostname"],
+    rootAdds: ({ root }) => ({ auto: flagOf(root, "machine.features.stableHostname") ? "stable" : "addr" }),
+    defaults: { auto: "off" },
+    spell: (settings) =>
+      build({ kind: "HostnameConfig", hostname: scalarAt(settings, "hostname") ?? nodeAt(settings, "auto") }),
+  }),
+  single(
+    "ResolverConfig",
+    [
+      { kind: "addresses", from: "machine.network.nameservers", to: "nameservers" },
+      same("machine.network.searchDomains", "searchDomains.domains"),
+      same("machine.network.disableSearchDomain", "searchDomains.disableDefault"),
+      ...keep("machine.features", "hostDNS"),
+    ],
+    {
+      defaults: {
+        searchDomains: { disableDefault: false },
+        hostDNS: { enabled: false, forwardKubeDNSToHost: false, resolveMemberNames: false },
+      },
+    },
+  ),
+  single(
+    "TimeSyncConfig",
+    [enabled("machine.time"), ...keep("machine.time", "bootTimeout"), same("machine.time.servers", "ntp.servers")],
+    { defaults: { enabled: true, ntp: { useNTS: false } }, spell: withClocksAsServers },
+  ),
+  single(
+    "KubeSpanConfig",
+    keep(
+      "machine.network.kubespan",
+      ...["enabled", "advertiseKubernetesNetworks", "allowDownPeerBypass", "harvestExtraEndpoints", "mtu", "filters"],
+    ),
+    {
+      defaults: {
+        enabled: false,
+        advertiseKubernetesNetworks: false,
+        allowDownPeerBypass: false,
+        harvestExtraEndpoints: false,
+        mtu: 1420,
+        filters: {},
+      },
+    },
+  ),
+  named("StaticHostConfig", ["machine.network.extraHostEntries"], {
+    fromRoot: staticHosts,
+    spell: withSets("hostnames"),
+  }),
+  single("SysctlConfig", [same("machine.sysctls", "params")]),
+  single("SysfsConfig", [same("machine.sysfs", "params")]),
+  single("UdevRulesConfig", keep("machine.udev", "rules")),
+  single("EnvironmentConfig", [same("machine.env", "variables")]),
+  named("KernelModuleConfig", ["machine.kernel.modules"], {
+    fromRoot: (root) =>
+      itemsAt(root, "machine.kernel.modules").map((one) => ({
+        name: nodeAt(one, "name"),
+        parameters: nodeAt(one, "parameters"),
+      })),
+  }),
+];
+
+/** The root document lists a PTP device among the servers. */
+function withClocksAsServers(settings: MapNode): MapNode {
+  const devices = nodeAt(settings, "ptp.devices");
+  return devices === undefined ? settings : withValue(without(settings, "ptp"), "ntp.servers", devices);
+}
+
+function staticHosts(root: MapNode | undefined): readonly MapData[] {
+  const entries = itemsAt(root, "machine.network.extraHostEntries");
+  return [...Map.groupBy(entries, (entry) => scalarAt(entry, "ip")?.text).values()].map((alike) => ({
+    name: nodeAt(alike[0], "ip"),
+    hostnames: alike.flatMap((entry) => itemsAt(entry, "aliases")),
+  }));
+}
+
+const registryForms: readonly FormPair[] = [
+  single("ImageCacheConfig", [same("machine.features.imageCache.localEnabled", "local.enabled")], {
+    defaults: { local: { enabled: false } },
+  }),
+  single("CRIBaseRuntimeSpecConfig", [same("machine.baseRuntimeSpecOverrides", "overrides")]),
+  named("RegistryMirrorConfig", ["machine.registries.mirrors"], {
+    fromRoot: (root) =>
+      entriesAt(root, "machine.registries.mirrors").map(([name, mirror]) => ({
+        name,
+        endpoints: itemsAt(mirror, "endpoints").map((url) => ({ url, overridePath: nodeAt(mirror, "overridePath") })),
+        skipFallback: nodeAt(mirror, "skipFallback"),
+      })),
+    defaults: { skipFallback: false },
+    spell: (settings) => updateItems(settings, "endpoints", (one) => overlay(build({ overridePath: false }), one)),
+  }),
+  named("RegistryAuthConfig", ["machine.registries.config"], { fromRoot: ofRegistries("auth") }),
+  named("RegistryTLSConfig", ["machine.registries.config"], {
+    fromRoot: ofRegistries("tls"),
+    defaults: { insecureSkipVerify: false },
+    spell: (settings) => {
+      const cert = nodeAt(settings, "clientIdentity.cert") ?? nodeAt(settings, "clientIdentity.crt");
+      const identity = () => build({ cert: asKey(cert), key: asKey(nodeAt(settings, "clientIdentity.key")) });
+      return update(update(settings, "ca", asKey), "clientIdentity", identity);
+    },
+  }),
+];
+
+function ofRegistries(section: string) {
+  return (root: MapNode | undefined): readonly MapData[] =>
+    entriesAt(root, "machine.registries.config").flatMap(([name, config]) => {
+      const settings = nodeAt(config, section);
+      return settings?.kind === "map" ? [{ ...Object.fromEntries(settings.entries), name }] : [];
+    });
+}
+
+const criCustomization = "/etc/cri/conf.d/20-customization.part";
+
+const fileForms: readonly FormPair[] = [
+  { kinds: ["EtcFileConfig", "machine.files"], fields: ["machine.files"], read: files },
+  { kinds: ["CRICustomizationConfig"], fields: ["machine.files"], read: customization },
+];
+
+const pathOf = (file: ConfigNode) => textOf(nodeAt(file, "path"));
+
+/** A document writes a whole file in /etc. Any other entry of `machine.files` has only that form. */
+function files({ root, documents }: Source): readonly MapNode[] {
+  const inRoot = itemsAt(root, "machine.files").flatMap((file) => {
+    if (file.kind !== "map" || pathOf(file) === criCustomization) return [];
+    const path = nodeAt(file, "path");
+    const isWhole = pathOf(file).startsWith("/etc/") && textOf(nodeAt(file, "op")) !== "append";
+    if (!isWhole) return [overlay(build({ kind: "machine.files", name: path }), without(file, "path"))];
+
+    const name = derive([path], (text) => text.replace(/^\/etc\//, ""));
+    return [overlay(build({ name }), moveFields(file, [same("content", "contents"), same("permissions", "mode")]))];
+  });
+  return [...inRoot, ...documents("EtcFileConfig")].map((file) =>
+    writtenAt(file, "kind") === "machine.files" ? file : overlay(build({ kind: "EtcFileConfig", mode: "0o644" }), file),
+  );
+}
+
+/** Talos merges all parts into one config, so their names and their layout don't count. */
+function customization({ root, documents }: Source): readonly MapNode[] {
+  const kind = "CRICustomizationConfig";
+  const inRoot = itemsAt(root, "machine.files").filter((file) => pathOf(file) === criCustomization);
+  const parts = [
+    ...inRoot.map((file) =>
+      withValue(
+        file,
+        "name",
+        derive([], () => "customization"),
+      ),
+    ),
+    ...documents(kind),
+  ]
+    .toSorted((a, b) => (writtenAt(a, "name") < writtenAt(b, "name") ? -1 : 1))
+    .map((part) => nodeAt(part, "content"));
+  // Whether text with a secret is valid TOML would tell a pull request something about the secret.
+  const hasSecret = parts.some((part) => part?.kind === "scalar" && part.value instanceof Secret);
+  return parts.length === 0 ? [] : [build({ kind, content: derive(parts, hasSecret ? joinParts : spellToml) })];
+}
+
+function spellToml(...parts: readonly string[]): string {
+  try {
+    const values = new Map(parts.flatMap((part) => flatten(parseToml(part))));
+    return JSON.stringify([...values].sort());
+  } catch (error) {
+    if (!(error instanceof TomlError)) throw error;
+    return joinParts(...parts);
+  }
+}
+
+const joinParts = (...parts: readonly string[]) => parts.map((part) => part.trim()).join("\n");
+
+function flatten(value: unknown, path = ""): readonly (readonly [string, string])[] {
+  const isTable = typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Date);
+  if (!isTable) return [[path, JSON.stringify(value)]];
+  return Object.entries(value).flatMap(([key, child]) => flatten(child, `${path}\n${key}`));
+}
+
+const diskForms: readonly FormPair[] = [
+  single(
+    "UnattendedInstallConfig",
+    [same("machine.install.image", "installer.image"), same("machine.install.wipe", "provisioning.wipe")],
+    {
+      alsoReads: ["machine.install.disk", "machine.install.diskSelector"],
+      inRoot: (root) => nodeAt(root, "machine.install") !== undefined,
+      rootAdds: ({ root }) => ({ provisioning: { wipe: false, diskSelector: { match: installDisk(root) } } }),
+      defaults: { provisioning: { wipe: true } },
+      spell: (settings) => update(settings, "provisioning.diskSelector.match", spellMatch),
+    },
+  ),
+  // Without extra arguments, GRUB gets the same ones either way.
+  behaviour(
+    "machine.install.extraKernelArgs for GRUB",
+    { fields: ["machine.install.grubUseUKICmdline"] },
+    ({ root }) =>
+      itemsAt(root, "machine.install.extraKernelArgs").length > 0 && !flagOf(root, "machine.install.grubUseUKICmdline"),
+  ),
+  { kinds: ["VolumeConfig"], fields: ["machine.systemDiskEncryption"], read: systemVolumes },
+  behaviour(
+    "nosuid and nodev for /var",
+    { needs: ["VolumeConfig"], since: "secures-var-by-document" },
+    ({ documents }) =>
+      documents("VolumeConfig").some(
+        (volume) => writtenAt(volume, "name") === "EPHEMERAL" && flagOf(volume, "mount.secure") !== false,
+      ),
+  ),
+];
+
+function installDisk(root: MapNode | undefined): ConfigNode | undefined {
+  const selector = nodeAt(root, "machine.install.diskSelector");
+  if (selector !== undefined) return spellDiskSelector(selector);
+
+  const disk = scalarAt(root, "machine.install.disk");
+  return disk && derive([disk], (path) => `disk.dev_path == "${path}"`);
+}
+
+function systemVolumes({ root, documents }: Source): readonly MapNode[] {
+  const kind = "VolumeConfig";
+  const encryptable = ["STATE", "EPHEMERAL"];
+
+  const encrypted = encryptable.map((name) => {
+    const encryption = nodeAt(root, `machine.systemDiskEncryption.${name.toLowerCase()}`);
+    const written = documents(kind).filter((one) => writtenAt(one, "name") === name);
+    const volume = overlay(build({ kind, name, encryption }), ...written);
+    return updateItems(volume, "encryption.keys", (key) => overlay(build({ lockToState: false }), key));
+  });
+  return [...encrypted, ...documents(kind).filter((one) => !encryptable.includes(writtenAt(one, "name")))];
+}
+
+export const systemForms = [...hostForms, ...registryForms, ...fileForms, ...diskForms];

@@ -1,0 +1,128 @@
+/** Reads and builds the values of effective settings. They can hold secrets, so they are compared and never shown. */
+
+import { spellKey } from "../fields/canonical-spelling.ts";
+import { parseBoolean } from "../fields/parse-scalar.ts";
+import { buildMap, type MapData } from "../tree/build-map.ts";
+import {
+  type ConfigNode,
+  isEmpty,
+  isNull,
+  itemsAt,
+  type MapNode,
+  mapChildren,
+  nodeAt,
+  type Origin,
+  type ScalarNode,
+  scalarAt,
+} from "../tree/config-node.ts";
+import { Secret } from "../tree/secret.ts";
+import { toPlain } from "../tree/to-plain.ts";
+
+/** The origin of what Talos assumes, and no config says. */
+export const byDefault: Origin = { file: "", basis: "default" };
+
+/** Builds a map. Its plain values count as Talos' defaults. */
+export const build = (data: MapData): MapNode => buildMap(data, byDefault);
+
+/** Reads the text of a scalar, also of a secret. Anything else has none. */
+export function textOf(node: ConfigNode | undefined): string {
+  if (node?.kind !== "scalar" || isNull(node)) return "";
+  return node.value instanceof Secret ? node.value.reveal() : node.text;
+}
+
+/** Reads the text at a path as Git has it. Use it to compare values of one config, one of which may be a guess. */
+export const writtenAt = (parent: ConfigNode | undefined, path: string): string => scalarAt(parent, path)?.text ?? "";
+
+/** Checks whether a value is `true`, in any spelling. */
+export const isOn = (node: ConfigNode | undefined): boolean => parseBoolean(textOf(node)) === true;
+
+/** Reads the boolean at a path. Undefined if it is absent or unreadable. */
+export const flagOf = (parent: ConfigNode | undefined, path: string) => parseBoolean(textOf(nodeAt(parent, path)));
+
+/** Computes a value from others. It is a secret, or a pull request's text, if one of them is. */
+export function derive(from: readonly (ConfigNode | undefined)[], write: (...texts: string[]) => string): ScalarNode {
+  const scalars = from.map((node) => (node?.kind === "scalar" ? node : undefined));
+  const text = write(...scalars.map((node) => node?.text ?? ""));
+  const hasSecret = scalars.some((node) => node?.value instanceof Secret);
+  return {
+    kind: "scalar",
+    text,
+    value: hasSecret ? new Secret(write(...scalars.map(textOf)), []) : text,
+    quoted: true,
+    isProposed: scalars.some((node) => node?.isProposed),
+    origin: scalars.find((node) => node?.origin)?.origin,
+  };
+}
+
+/** Spells a key or certificate so that both forms are equal. */
+export const asKey = (node: ConfigNode | undefined) => derive([node], spellKey);
+
+/** Builds a document's name that is compared by `key`, and shown as `title`. */
+export function hiddenName(title: string, key: ConfigNode | undefined): ScalarNode {
+  return { ...derive([key], () => title), value: new Secret(textOf(key), []) };
+}
+
+/** Lists the entries of a map. Nothing marks the keys that a pull request wrote, so each may be one. */
+export function entriesAt(parent: ConfigNode | undefined, path: string): readonly [ScalarNode, ConfigNode][] {
+  const map = nodeAt(parent, path);
+  if (map?.kind !== "map") return [];
+  return [...map.entries].map(([key, value]) => [{ ...derive([value], () => key), isProposed: true }, value]);
+}
+
+/** Merges maps from left to right. Any other value replaces the one before, unless it is null. */
+export function overlay(first: MapNode, ...others: readonly (MapNode | undefined)[]): MapNode {
+  const entries = new Map(first.entries);
+  for (const [key, value] of others.flatMap((map) => [...(map?.entries ?? [])])) {
+    const old = entries.get(key);
+    if (old?.kind === "map" && value.kind === "map") entries.set(key, overlay(old, value));
+    else if (old === undefined || !isNull(value)) entries.set(key, value);
+  }
+  const written = [first, ...others].findLast((map) => map !== undefined && map.origin !== byDefault);
+  return { kind: "map", entries, origin: (written ?? first).origin };
+}
+
+/** Sets the value at a path. */
+export function withValue(map: ConfigNode | undefined, path: string, value: ConfigNode): MapNode {
+  const [key = "", ...rest] = path.split(".");
+  const parent = map?.kind === "map" ? map : build({});
+  const child = rest.length === 0 ? value : withValue(parent.entries.get(key), rest.join("."), value);
+  return { ...parent, entries: new Map(parent.entries).set(key, child) };
+}
+
+/** Removes the values at these paths, and the maps on the way that are empty then. */
+export function without(map: MapNode, ...paths: readonly string[]): MapNode {
+  const remove = (parent: MapNode, [step, ...rest]: readonly string[]): MapNode =>
+    mapChildren(parent, (child, key) => {
+      if (key !== step) return child;
+      const remaining = rest.length > 0 && child.kind === "map" ? remove(child, rest) : undefined;
+      return remaining && !isEmpty(remaining) ? remaining : undefined;
+    });
+  return paths.reduce((parent, path) => remove(parent, path.split(".")), map);
+}
+
+/** Replaces the value at a path, if there is one. */
+export function update(map: MapNode, path: string, change: (value: ConfigNode) => ConfigNode): MapNode {
+  const value = nodeAt(map, path);
+  return value === undefined ? map : withValue(map, path, change(value));
+}
+
+/** Replaces each map in the list at a path. */
+export function updateItems(settings: MapNode, path: string, change: (item: MapNode) => MapNode): MapNode {
+  return update(settings, path, (list) =>
+    list.kind === "list" ? mapChildren(list, (item) => (item.kind === "map" ? change(item) : item)) : list,
+  );
+}
+
+/** Sorts items and drops repeated ones, for a list whose order Talos ignores. */
+export function asSet(items: readonly ConfigNode[]): readonly ConfigNode[] {
+  const byText = new Map(items.map((item) => [JSON.stringify(toPlain(item)), item]));
+  return [...byText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
+}
+
+/** Returns a function that makes a set of the list at each path. */
+export function withSets(...paths: readonly string[]): (settings: MapNode) => MapNode {
+  return (settings) =>
+    paths.reduce((map, path) => update(map, path, (list) => asList(list, asSet(itemsAt(map, path)))), settings);
+}
+
+const asList = ({ origin }: ConfigNode, items: readonly ConfigNode[]): ConfigNode => ({ kind: "list", items, origin });
