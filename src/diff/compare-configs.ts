@@ -2,11 +2,8 @@ import { canonicalSpelling, zeroSpelling } from "../talos/fields/canonical-spell
 import type { Field } from "../talos/fields/field.ts";
 import { childField, findField } from "../talos/fields/find-field.ts";
 import { parseNumber } from "../talos/fields/parse-scalar.ts";
-import { hasFeature } from "../talos/releases.ts";
 import {
   type ConfigNode,
-  type ConfigPath,
-  formatPath,
   isEmpty,
   isNull,
   type ListNode,
@@ -19,9 +16,8 @@ import { type ConfigDocument, type MachineConfig, resolvedKey } from "../talos/t
 import { Secret } from "../talos/tree/secret.ts";
 import { SubtreeCache } from "../talos/tree/subtree-cache.ts";
 import { compareTrees, needsQuotes } from "./compare-trees.ts";
-import { findDelays } from "./delayed-changes.ts";
 import { hasProposal, matchItems } from "./limit-guesses.ts";
-import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
+import type { DocumentDiff } from "./node-diff.ts";
 
 /** Returns the changed documents in the desired order, then the removed ones. Reordering isn't a change. */
 export function compareConfigs(desired: MachineConfig, live: MachineConfig): readonly DocumentDiff[] {
@@ -77,35 +73,6 @@ function orderNode(node: ConfigNode, model: ConfigNode | undefined): ConfigNode 
   if (node.kind === "map" && model?.kind === "map") return orderLike(node, model);
   if (node.kind !== "list" || model?.kind !== "list") return node;
   return { ...node, items: node.items.map((item, index) => orderNode(item, model.items[index])) };
-}
-
-/** Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
-export function forecastReboot(documents: readonly DocumentDiff[], talosVersion: string): RebootForecast {
-  const pathsOf = (matches: (document: DocumentDiff, change: Change) => boolean) =>
-    documents.flatMap((document) => {
-      const { kind } = document.id;
-      const changes = document.changes.filter((change) => matches(document, change));
-      return changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path]));
-    });
-
-  const forced = hasFeature(talosVersion, "applies-without-reboot")
-    ? []
-    : pathsOf(({ id }, { path }) => forcesReboot(id.kind, path));
-  const delayed = pathsOf((document, change) =>
-    findDelays(document, change, talosVersion).some(({ waitsFor }) => waitsFor === "reboot"),
-  );
-
-  const paths = [...new Set([...forced, ...delayed])];
-  if (paths.length === 0) return { kind: "none" };
-  return { kind: forced.length > 0 ? "automatic" : "manual", paths };
-}
-
-function forcesReboot(kind: string | undefined, path: ConfigPath): boolean {
-  return kind === undefined && !fieldsAlong(kind, path).some((field) => field?.immediate);
-}
-
-function fieldsAlong(kind: string | undefined, path: ConfigPath) {
-  return Array.from({ length: path.length + 1 }, (_, depth) => findField(kind, path.slice(0, depth)));
 }
 
 /**

@@ -7,13 +7,15 @@ import { defaultKubernetes } from "../talos/releases.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";
-import { compareConfigs, forecastReboot } from "./compare-configs.ts";
+import { compareConfigs } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges, type KubernetesChange } from "./compare-kubernetes.ts";
 import { describeDanger } from "./dangers/danger.ts";
 import { findDesiredDangers } from "./dangers/find-dangers.ts";
 import { describeGrant } from "./dangers/find-grants.ts";
+import { describeForms } from "./describe-forms.ts";
 import { describeInactive } from "./describe-inactive.ts";
+import { forecastReboot } from "./forecast-reboot.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
@@ -36,6 +38,7 @@ export function compareNode(
     { hasConfig: desired.config !== undefined },
   );
   const image = compareImages(desired, live);
+  const version = image.desiredVersion ?? live.version;
   const differs = { config: documents.length > 0, image: image.upgrade !== "none" };
   const { dangers, grants } = findDesiredDangers(desired, { ...live, config: liveConfig.config }, differs, schematic);
 
@@ -45,6 +48,9 @@ export function compareNode(
     notes: [
       ...desired.notes,
       ...grants.map(describeGrant),
+      ...(desired.config
+        ? describeForms({ desired: desired.config, live: liveConfig.config }, documents, version)
+        : []),
       ...dangers.map(describeDanger),
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),

@@ -2,6 +2,7 @@
 
 import type { Trigger } from "../talos/changes/delay-rules.ts";
 import type { Role } from "../talos/role.ts";
+import { withoutPureMoves } from "./compare-forms.ts";
 import { findDelays } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
@@ -41,7 +42,7 @@ export function describeInactive(
   documents: readonly DocumentDiff[],
   { role, version, planned = [], isOffline }: InactiveOptions,
 ): readonly InactiveNote[] {
-  const delays = documents.flatMap((document) =>
+  const delays = withoutPureMoves(documents).flatMap((document) =>
     document.changes.flatMap((change) => findDelays(document, change, version)),
   );
   // Only control plane nodes apply manifests.

@@ -1,6 +1,7 @@
 /** Looks up what shows that the changes of a diff are in effect. */
 
 import { type EffectName, effectNames, effectTable } from "../talos/changes/effect-table.ts";
+import { withoutPureMoves } from "./compare-forms.ts";
 import { findDelays, touchedBy } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
@@ -28,21 +29,25 @@ export function expectEffects(documents: readonly DocumentDiff[], options: Effec
     return name !== "none" && !(needsImage && awaitsImage) && !(needsMachine && platform === "container");
   };
 
-  const found = documents.flatMap((document) =>
+  const names = [...new Set(listRows(documents, version).map(({ name }) => name))];
+  const unverified = listRows(withoutPureMoves(documents), version).filter(
+    ({ name, isInactive }) => !isAvailable(name) && !isInactive,
+  );
+  return {
+    names: names.filter(isAvailable),
+    excused: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
+    unverified: [...new Set(unverified.map(({ field }) => field))],
+  };
+}
+
+function listRows(documents: readonly DocumentDiff[], version: string) {
+  return documents.flatMap((document) =>
     document.changes.flatMap((change) => {
       // Such a change has its own warning.
       const isInactive = findDelays(document, change, version).some(({ waitsFor }) => waitsFor !== "reboot");
       return findRows(touchedBy(document, change)).map((row) => ({ ...row, isInactive }));
     }),
   );
-
-  const names = [...new Set(found.map(({ name }) => name))];
-  const unverified = found.filter(({ name, isInactive }) => !isAvailable(name) && !isInactive);
-  return {
-    names: names.filter(isAvailable),
-    excused: awaitsImage ? names.flatMap((name) => effectTable[name].needsImage ?? []) : [],
-    unverified: [...new Set(unverified.map(({ field }) => field))],
-  };
 }
 
 function findRows(touches: (field: string) => boolean): readonly { name: EffectName; field: string }[] {

@@ -6,6 +6,7 @@ import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { hasConfig } from "../desired/config/desired-node.ts";
 import { templateNotes } from "../desired/layouts/desire-nodes.ts";
 import { grantCode } from "../diff/dangers/find-grants.ts";
+import { settingCode } from "../diff/describe-forms.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
@@ -73,7 +74,8 @@ export async function planChanges(
 
   // They quote only Git. Redacting one would confirm a guess at a secret.
   const notes = [...plan.nodes, ...(plan.files ?? [])].flatMap((diff) => ("notes" in diff ? diff.notes : []));
-  redactor.addVisible([...new Set(notes.filter(({ code }) => code === grantCode).map(({ message }) => message))]);
+  const quoting = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
+  redactor.addVisible([...new Set(quoting.map(({ message }) => message))]);
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
   return { plan, safe: redactor.plan(plan), configs: base === undefined ? configs : [], redactor };

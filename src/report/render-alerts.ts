@@ -1,39 +1,46 @@
-/** The first section of every plan: the changes that grant access. */
+/** The first sections of every plan: the changes that grant access, and what a change of form does. */
 
 import { grantCode } from "../diff/dangers/find-grants.ts";
+import { settingCode } from "../diff/describe-forms.ts";
 import type { Problem } from "../shared/errors.ts";
 import { hintText } from "./text/escape-markdown.ts";
 import type { Piece } from "./text/pack-pieces.ts";
 import { logLine, paint, type TerminalOptions, wrapText } from "./text/terminal.ts";
 
-export interface GrantLine extends Problem {
+export interface AlertLine extends Problem {
+  readonly code: string;
   /** The nodes and the template's line, already written for the output's format. */
   readonly where: string;
 }
 
-const title = "Grants access";
+const sections = [
+  { code: grantCode, title: "Grants access", name: "changes that grant access" },
+  { code: settingCode, title: "What changes for Talos, defaults included", name: "changed settings" },
+];
 
-/** Checks whether a note or a finding belongs in this section. */
-export function isGrant({ code }: { readonly code: string }): boolean {
-  return code === grantCode;
+/** Checks whether a note or a finding belongs in one of these sections. */
+export function isAlert(note: { readonly code: string }): boolean {
+  return sections.some(({ code }) => code === note.code);
 }
 
-/** Writes the section as an alert, which can continue in the next comment. */
-export function composeGrants(lines: readonly GrantLine[]): readonly Piece[] {
-  const wrappers = [{ open: `> [!WARNING]\n> **${title}**\n>\n`, close: "\n" }];
-  return lines.map((line) => ({
-    wrappers,
-    text: `> - ${lineText(line, hintText)}\n`,
-    name: "changes that grant access",
-  }));
+/** Writes each section as an alert, which can continue in the next comment. */
+export function composeAlerts(lines: readonly AlertLine[]): readonly Piece[] {
+  return sections.flatMap(({ code, title, name }) => {
+    const wrappers = [{ open: `> [!WARNING]\n> **${title}**\n>\n`, close: "\n" }];
+    const own = lines.filter((line) => line.code === code);
+    return own.map((line) => ({ wrappers, text: `> - ${lineText(line, hintText)}\n`, name }));
+  });
 }
 
-/** Writes the section for a terminal. It is empty without lines. */
-export function terminalGrants(lines: readonly GrantLine[], options: TerminalOptions): string {
-  const items = lines.map((line) => wrapText(`  - ${lineText(line, logLine)}`, options.width, "    "));
-  return items.length === 0 ? "" : [paint(`${title}:`, "yellow", options), ...items].join("\n");
+/** Writes the sections that have lines for a terminal. */
+export function terminalAlerts(lines: readonly AlertLine[], options: TerminalOptions): readonly string[] {
+  return sections.flatMap(({ code, title }) => {
+    const own = lines.filter((line) => line.code === code);
+    const items = own.map((line) => wrapText(`  - ${lineText(line, logLine)}`, options.width, "    "));
+    return items.length === 0 ? [] : [paint(`${title}:`, "yellow", options), ...items].join("\n");
+  });
 }
 
-function lineText({ message, hint, where }: GrantLine, write: (text: string) => string): string {
+function lineText({ message, hint, where }: AlertLine, write: (text: string) => string): string {
   return `${write(message)}${where === "" ? "" : ` (${where})`}${hint === undefined ? "" : `. ${write(hint)}`}`;
 }

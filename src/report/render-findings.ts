@@ -5,7 +5,7 @@ import { isAbsence } from "../health/absent-workers.ts";
 import type { GateFinding } from "../health/gate.ts";
 import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
 import { logText } from "../shared/plain-text.ts";
-import { isGrant } from "./render-grants.ts";
+import { isAlert } from "./render-alerts.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
 import { alertBlock, bulletList, foldedList, paragraph } from "./text/markdown.ts";
 import { isLarge, listNames } from "./text/node-tables.ts";
@@ -109,10 +109,10 @@ export function terminalFindings(
   });
 }
 
-/** Grants have a section of their own. */
+/** Alerts have a section of their own. */
 function errorsFirst(findings: Findings): Findings {
   return findings
-    .filter((finding) => !isGrant(finding))
+    .filter((finding) => !isAlert(finding))
     .toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
 }
 

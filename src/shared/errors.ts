@@ -113,7 +113,9 @@ export type Product = "Talos" | "Kubernetes";
 /** What a report has to know about a note, besides its code. No code reads that from the message. */
 export type NoteSubject =
   | { readonly kind: "version"; readonly product: Product; readonly to?: string }
-  | { readonly kind: "foreign-installer" };
+  | { readonly kind: "foreign-installer" }
+  /** The message has keys from a node, and maybe the name of one of its documents. */
+  | { readonly kind: "live-setting"; readonly name?: string };
 
 export interface UserErrorOptions {
   readonly code: ErrorCode;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { compareConfigs, forecastReboot } from "../../src/diff/compare-configs.ts";
+import { compareConfigs } from "../../src/diff/compare-configs.ts";
+import { forecastReboot } from "../../src/diff/forecast-reboot.ts";
 import { parseMachineConfig } from "../../src/talos/tree/machine-config.ts";
 
 function forecast(desired: string, live: string, version: string) {

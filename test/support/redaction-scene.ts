@@ -1,7 +1,8 @@
 /** Teaches a redactor the configs of one pull request, in the same order as a live plan. */
 import { markReferences, resolveSecrets } from "../../src/desired/secrets/resolve-secrets.ts";
 import type { SecretStore } from "../../src/desired/secrets/secret-store.ts";
-import { compareConfigs, forecastReboot } from "../../src/diff/compare-configs.ts";
+import { compareConfigs } from "../../src/diff/compare-configs.ts";
+import { forecastReboot } from "../../src/diff/forecast-reboot.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { encodeYaml } from "../../src/talos/tree/encode-yaml.ts";

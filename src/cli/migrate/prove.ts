@@ -7,6 +7,7 @@ import { desireNodes } from "../../desired/layouts/desire-nodes.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { configuredSchemes } from "../../desired/secrets/configured-schemes.ts";
 import { compareConfigs } from "../../diff/compare-configs.ts";
+import { compareSettings } from "../../diff/compare-forms.ts";
 import type { Note } from "../../shared/errors.ts";
 import { firstWith } from "../../talos/releases.ts";
 import { formatPath, mapScalars, withText } from "../../talos/tree/config-node.ts";
@@ -52,7 +53,7 @@ export async function renderAll(cluster: Cluster, files: RepositoryFiles, signal
   return desireNodes(cluster, await identifyNodes(cluster, context), context, { concurrency: 4 });
 }
 
-/** Checks that each converted node renders to its expected config. Differences and errors go to `remarks`. */
+/** Checks that Talos does the same with each converted node as with its expected config. Differences and errors go to `remarks`. */
 export async function prove(
   { writes, cluster, expected }: Conversion,
   files: RepositoryFiles,
@@ -77,26 +78,24 @@ export async function prove(
     }
 
     const { config, notes } = after.desired;
-    const differences = describeDifferences(config, before.config);
+    const [now, old] = [byCiphertext(config), byCiphertext(before.config)];
+    const differences = compareSettings(now, old).length === 0 ? [] : describeDifferences(now, old);
     const errors = notes.filter(isError);
     const obstacles = errors.length > 0 ? errors : await checkUpgrade(config, cluster);
     const secretNotes = notes.filter(({ code }) => code.endsWith("_secret"));
     for (const note of [...differences, ...obstacles, ...secretNotes]) remarks.add(note);
 
-    const result = resultOf(differences, errors, before);
+    const isIdentical = before.explained.length === 0 && compareConfigs(now, old).length === 0;
+    const result = resultOf(differences, errors, isIdentical);
     proofs.push({ name, result, explained: before.explained, accepted: obstacles.length === 0 });
   }
   return proofs;
 }
 
-function resultOf(
-  differences: readonly Note[],
-  errors: readonly Note[],
-  { explained }: Expectation,
-): NodeProof["result"] {
+function resultOf(differences: readonly Note[], errors: readonly Note[], isIdentical: boolean): NodeProof["result"] {
   if (differences.length > 0) return "different";
   if (errors.length > 0) return "invalid";
-  return explained.length > 0 ? "equivalent" : "identical";
+  return isIdentical ? "identical" : "equivalent";
 }
 
 /** Checks whether a note is an error. */
@@ -104,7 +103,7 @@ export const isError = ({ severity }: Note): boolean => severity === "error";
 
 /** Reports each difference as an error. Names only paths, because a value may be a secret. */
 function describeDifferences(after: MachineConfig, before: MachineConfig): readonly Note[] {
-  return compareConfigs(byCiphertext(after), byCiphertext(before)).flatMap(({ id, changes }) =>
+  return compareConfigs(after, before).flatMap(({ id, changes }) =>
     changes.map(({ kind, path, live, origin }) => ({
       code: "config_differs",
       severity: "error",

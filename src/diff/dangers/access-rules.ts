@@ -100,8 +100,12 @@ export const accessRules: readonly ConfigRule[] = [
     reason: "Talos applies the manifest with the rights of an admin.",
     find: showing(
       added(
-        at("cluster.extraManifests.*", "cluster.network.cni.urls.*", "cluster.externalCloudProvider.manifests.*"),
-        at("KubeExternalManifestConfig:url", ...kubeletSetting("staticPodURL"), ...kubeletFlag("manifest-url")),
+        at("cluster.extraManifests.*", "cluster.network.cni.urls.*", "KubeExternalManifestConfig:url"),
+        at(
+          "cluster.externalCloudProvider.manifests.*",
+          ...kubeletSetting("staticPodURL"),
+          ...kubeletFlag("manifest-url"),
+        ),
       ),
       (node) => hostOfUrl(maskedText(node)),
     ),

@@ -15,11 +15,12 @@ import { clusterRules } from "./cluster-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
 import { type Danger, type DangerRule, explainDanger } from "./danger.ts";
 import { findGrants, type Grant } from "./find-grants.ts";
+import { formRules } from "./form-rules.ts";
 import { type ImagePair, imageRules, installerRules } from "./image-rules.ts";
 import { keyRules } from "./key-rules.ts";
 import { machineRules } from "./machine-rules.ts";
 
-const configRules = [...keyRules, ...clusterRules, ...machineRules, ...installerRules];
+const configRules = [...keyRules, ...clusterRules, ...formRules, ...machineRules, ...installerRules];
 
 export const dangerRules: readonly DangerRule[] = [...configRules, ...imageRules];
 

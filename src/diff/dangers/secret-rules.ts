@@ -8,6 +8,7 @@ import type { DocumentId, MachineConfig } from "../../talos/tree/machine-config.
 import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { compareConfigs } from "../compare-configs.ts";
+import { listKeptLines } from "../compare-forms.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
@@ -150,8 +151,9 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
   if (uses.length === 0) return [];
 
   const [inBase, inTrusted] = [placesIn(pair.live), pair.trusted && placesIn(pair.trusted)];
+  const kept = listKeptLines(pair.desired, pair.live);
   const wasThere = (use: SecretUse) => {
-    if (inBase.has(keyOf(use))) return true;
+    if (inBase.has(keyOf(use)) || kept.has(use.node.origin)) return true;
     if (use.replaces?.kind !== "scalar") return false;
     // A node has no references. Searching its value would confirm a guess, so a pull request is judged by Git.
     return inTrusted

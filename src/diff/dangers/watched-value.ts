@@ -1,7 +1,7 @@
 /** Reads values from a config, so that they are equal in whichever document and spelling they are written. */
 
 import { once } from "../../shared/memoize.ts";
-import { canonicalSpelling } from "../../talos/fields/canonical-spelling.ts";
+import { canonicalSpelling, spellKey } from "../../talos/fields/canonical-spelling.ts";
 import type { Field } from "../../talos/fields/field.ts";
 import { childField, findField } from "../../talos/fields/find-field.ts";
 import {
@@ -106,16 +106,5 @@ function comparable(node: ConfigNode, field: Field | undefined): string {
   const text = node.value instanceof Secret ? node.value.reveal() : node.text;
   if (field === undefined) return text;
   if (field.kind === "cel") return text.replace(/\s/g, "").replaceAll("'", '"');
-  return /^(base64|pem)-(certificate|key)$/.test(field.kind) ? asPem(text, field) : canonicalSpelling(text, field);
-}
-
-/**
- * Converts a key or certificate to PEM without white space.
- *
- * The root document has keys in base64, the newer documents as plain text. Offline, both are references.
- */
-function asPem(text: string, { kind }: Field): string {
-  const isEncoded = kind.startsWith("base64") && /^[A-Za-z\d+/=\s]*$/.test(text);
-  const decoded = isEncoded ? Buffer.from(text, "base64").toString("latin1") : text;
-  return decoded.replace(/\s/g, "").replace(/\|b64dec$/, "");
+  return /^(base64|pem)-(certificate|key)$/.test(field.kind) ? spellKey(text) : canonicalSpelling(text, field);
 }

@@ -11,6 +11,7 @@ import { changeText, compareKubernetes, componentsOf } from "../compare-kubernet
 import { type Danger, explainDangers } from "../dangers/danger.ts";
 import { findDesiredDangers, type Risks } from "../dangers/find-dangers.ts";
 import { explainGrant } from "../dangers/find-grants.ts";
+import { describeForms } from "../describe-forms.ts";
 import { describeInactive } from "../describe-inactive.ts";
 import { noteGrants } from "../files/note-grants.ts";
 import { readTalosFile } from "../files/read-talos-file.ts";
@@ -38,6 +39,7 @@ export function noteChanges(head: DesiredNode, base: DesiredNode, documents: rea
   return [
     ...grants.map(explainGrant),
     ...noteSchematicFile(head, base),
+    ...describeForms({ desired: head.config, live: base.config }, documents, talosVersionOf(head)),
     ...describeInactive(unexplained, { role: head.node.role, version, planned, isOffline: true }),
     ...explainDangers(dangers),
     ...noteTalos(head, base, version),

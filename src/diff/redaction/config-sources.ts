@@ -51,6 +51,11 @@ export class ConfigSourceIndex {
     return this.trustedLines.has(valueKey(line, place));
   }
 
+  /** Checks that a trusted revision has this text anywhere, also as a part of a value. */
+  isTrusted(text: string): boolean {
+    return [...this.trustedTexts].some((trusted) => trusted.includes(text));
+  }
+
   hasReferenceAt({ path }: Place): boolean {
     return this.referencePlaces.has(path);
   }

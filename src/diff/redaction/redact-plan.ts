@@ -49,14 +49,14 @@ export function redactPlan(plan: Plan, secrets: KnownSecrets): SafePlan {
     files: plan.files?.map((file) => redactFile(file, secrets)),
     digest: plan.digest.value,
     digestParts: plan.digest.parts,
-    notes: plan.notes.map((note) => redactNote(note, text)),
+    notes: plan.notes.map((note) => redactNote(note, secrets)),
   };
 }
 
 function redactFile(file: FileDiff, secrets: KnownSecrets): SafeFileDiff {
   const { text } = secrets;
   const { kind, content, program, lines } = file;
-  const notes = file.notes.map((note) => redactNote(note, text));
+  const notes = file.notes.map((note) => redactNote(note, secrets));
   const facts = { path: text(file.path), oldPath: redactData(file.oldPath, text), kind, program, lines, notes };
   try {
     return { ...facts, content, documents: redactFileDocuments(file, secrets) };
@@ -91,7 +91,7 @@ function redactNode(node: NodeDiff, secrets: KnownSecrets): SafeNodeDiff {
     name,
     role: node.node.role,
     address: text(node.node.address),
-    notes: node.notes.map((note) => redactNote(note, text)),
+    notes: node.notes.map((note) => redactNote(note, secrets)),
   };
   if (node.kind === "unreachable") {
     return { kind: "unreachable", ...base, reason: node.problem.kind, ...redactMessage(node.problem, text) };
@@ -157,15 +157,23 @@ function redactRebootPaths(paths: readonly string[], documents: readonly Documen
   return paths.map((path) => secrets.text(byPath.get(path) ?? path));
 }
 
-function redactNote(note: Note, text: RedactText): SafeNote {
+function redactNote(note: Note, secrets: KnownSecrets): SafeNote {
+  const { text } = secrets;
   const { code, severity, subject } = note;
+  if (subject?.kind === "live-setting") return { code, severity, message: redactLiveSetting(note, subject, secrets) };
   return { code, severity, subject: subject && redactSubject(subject, text), ...redactMessage(note, text) };
+}
+
+/** As in the diff, a published name has to be in a trusted revision, and a guess uncovers nothing. */
+function redactLiveSetting({ message }: Note, { name = "" }: { name?: string }, secrets: KnownSecrets): SafeText {
+  const isHidden = name !== "" && secrets.hidesUnknown && !secrets.sources.isTrusted(name);
+  const shown = isHidden ? message.replace(/(?<=`\S+ ).*(?=`)/s, "<not in Git>") : message;
+  return showUnknown(secrets.forLive.replace(shown, "text")) as SafeText;
 }
 
 /** Only the texts from the repository are redacted. A secret that equals a kind or a product must not change a report. */
 function redactSubject(subject: NoteSubject, text: RedactText): Safe<NoteSubject> {
-  if (subject.kind === "version") return { ...subject, to: redactData(subject.to, text) };
-  return subject;
+  return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text) } : { kind: subject.kind };
 }
 
 /** Redacts a `UserError`. Any other error loses its text, which may hold a secret. */

@@ -2,10 +2,11 @@
 
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { type DesiredNode, type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
-import { compareConfigs, forecastReboot } from "../../diff/compare-configs.ts";
+import { compareConfigs } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { expectEffects } from "../../diff/effects.ts";
+import { forecastReboot } from "../../diff/forecast-reboot.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import type { DocumentDiff } from "../../diff/node-diff.ts";

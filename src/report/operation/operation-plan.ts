@@ -15,7 +15,8 @@ import type { PlannedStage } from "../../operations/state/planned-stage.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import type { Role } from "../../talos/role.ts";
 import { completeHint, completeHints, inComment, type Reader, withConsents } from "../complete-hint.ts";
-import { type GrantLine, isGrant } from "../render-grants.ts";
+import { collectNotes } from "../plan/plan-facts.ts";
+import { type AlertLine, isAlert } from "../render-alerts.ts";
 import { describeConsequences } from "./describe-consequences.ts";
 
 /** The redacted plan that the approver sees. */
@@ -221,11 +222,12 @@ export function describeScope({ command, nodes, stages, batches }: OperationPlan
   return `${changing.length} nodes, ${pace}; ${down || "none"} ${down === 1 ? "goes" : "go"} down`;
 }
 
-/** Lists the changes that grant access. `write` escapes a node's name for the output format. */
-export function listGrants({ findings }: OperationPlanView, write: (name: SafeText) => string): readonly GrantLine[] {
-  return findings
-    .filter(isGrant)
-    .map(({ message, evidence }) => ({ message, where: shortList(evidence.map(write), 6) }));
+/** Lists what a plan shows first. `write` escapes a node's name for the output format. */
+export function listAlerts(operation: OperationPlanView, write: (name: SafeText) => string): readonly AlertLine[] {
+  const notes = collectNotes(operation.plan).map(({ note, nodes }) => ({ ...note, evidence: nodes }));
+  return [...operation.findings, ...notes]
+    .filter(isAlert)
+    .map(({ code, message, evidence }) => ({ code, message, where: shortList(evidence.map(write), 6) }));
 }
 
 /** Chooses the heading above the consequences, by the command's risk. */

@@ -3,8 +3,8 @@
 import { commandBlock } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
+import { composeAlerts } from "../render-alerts.ts";
 import { composeFindings, splitLead } from "../render-findings.ts";
-import { composeGrants } from "../render-grants.ts";
 import { composeObjects } from "../render-objects.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import {
@@ -22,7 +22,7 @@ import { commandTitle, commentApprovalText, openStates, planMarker, reviewText }
 import { composeUpgrades } from "./compose-upgrades.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { describeJobs } from "./describe-jobs.ts";
-import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
+import { consequencesTitle, describeScope, listAlerts, type OperationPlanView } from "./operation-plan.ts";
 import { orderRows } from "./operation-rows.ts";
 import { composeStagePlan } from "./render-stages.ts";
 
@@ -47,7 +47,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Pa
   const pieces = [
     paragraph(introduction.join("\n\n"), "the introduction"),
     ...composeFindings(findings.lead),
-    ...composeGrants(listGrants(operation, codeSpan)),
+    ...composeAlerts(listAlerts(operation, codeSpan)),
     ...composeFindings(findings.rest),
     ...composeOrder(operation),
     ...composeObjects(operation.objects),

@@ -14,8 +14,8 @@ import { completeHint, inTerminal, type Reader } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { helpLine } from "../help-entries.ts";
 import { footerText, terminalChanges } from "../plan/render-terminal.ts";
+import { terminalAlerts } from "../render-alerts.ts";
 import { isBlocking, splitLead, terminalFindings } from "../render-findings.ts";
-import { terminalGrants } from "../render-grants.ts";
 import { terminalObjects } from "../render-objects.ts";
 import { isLarge, terminalNodeTable } from "../text/node-tables.ts";
 import {
@@ -29,7 +29,7 @@ import {
 } from "../text/terminal.ts";
 import { describeBatches } from "./describe-batches.ts";
 import { describeJobs } from "./describe-jobs.ts";
-import { consequencesTitle, describeScope, listGrants, type OperationPlanView } from "./operation-plan.ts";
+import { consequencesTitle, describeScope, listAlerts, type OperationPlanView } from "./operation-plan.ts";
 import { nodeStates, orderRows } from "./operation-rows.ts";
 import { completeProgress, resumeCommand, totalMs, withoutRepeats } from "./progress-events.ts";
 import { stageCells, terminalStagePlan } from "./render-stages.ts";
@@ -43,7 +43,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
   return joinSections([
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
     ...terminalFindings(findings.lead, options),
-    terminalGrants(listGrants(operation, logText), options),
+    ...terminalAlerts(listAlerts(operation, logText), options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),
     wrapText(logLine(operation.resumes ?? ""), options.width),
     wrapText(logLine(operation.batches ? describeBatches(operation.batches) : ""), options.width),

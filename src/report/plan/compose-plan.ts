@@ -9,7 +9,7 @@ import type {
   SafeText,
 } from "../../diff/redaction/redacted.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
-import { composeGrants, isGrant } from "../render-grants.ts";
+import { composeAlerts, isAlert } from "../render-alerts.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { alertBlock, foldedList, link, paragraph, type ReportContext } from "../text/markdown.ts";
 import { composeNodeTable, isLarge } from "../text/node-tables.ts";
@@ -29,20 +29,20 @@ import {
 } from "./plan-facts.ts";
 import { linkSource } from "./source-lines.ts";
 
-/** Writes what comes before all else in a diff: its base if that is unusual, and the changes that grant access. */
+/** Writes what comes before all else in a diff: its base if that is unusual, and its alerts. */
 export function composeLead(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const notes = collectNotes(plan).filter(({ note }) => isLead(note));
-  const grants = notes
-    .filter(({ note }) => isGrant(note))
+  const alerts = notes
+    .filter(({ note }) => isAlert(note))
     .map(({ note, nodes, locations }) => {
       const where = [nameNodes(nodes, plan, codeSpan).short, linkPlaces(locations, plan, context)];
       return { ...note, where: where.filter(Boolean).join(" · ") };
     });
-  const others = notes.filter(({ note }) => !isGrant(note));
-  return [...composeGrants(grants), ...others.map((note) => paragraph(noteText(note, plan, context), "the base"))];
+  const others = notes.filter(({ note }) => !isAlert(note));
+  return [...composeAlerts(alerts), ...others.map((note) => paragraph(noteText(note, plan, context), "the base"))];
 }
 
-const isLead = (note: SharedNote["note"]) => isGrant(note) || note.code === "other_base";
+const isLead = (note: SharedNote["note"]) => isAlert(note) || note.code === "other_base";
 
 /**
  * Writes what a diff means, its node table and its remarks.
@@ -171,7 +171,8 @@ function imageCell(image: ImageChange | undefined): string {
 /** Writes the remarks of an operation's plan: problems, notes, reboots and upgrades. */
 export function composeRemarks(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const upgrades = groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => groupText(group, plan));
-  return [...composeWarnings(plan, collectNotes(plan), context), ...listSection("Upgrades", upgrades)];
+  const notes = collectNotes(plan).filter(({ note }) => !isAlert(note));
+  return [...composeWarnings(plan, notes, context), ...listSection("Upgrades", upgrades)];
 }
 
 /** Of many problems. The table has the state of every node. */

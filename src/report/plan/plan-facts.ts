@@ -37,7 +37,15 @@ export const topicCodes = ["talos_change", "kubernetes_change", "secrets_reencry
 
 /** Checks whether a note says what the change is. A diff shows such notes first. */
 export function isHighlight({ code }: SafeNote): boolean {
-  return [...topicCodes, "node_added", "node_removed", "node_renamed", "same_configs", "tuppr_version"].includes(code);
+  return [
+    ...topicCodes,
+    "node_added",
+    "node_removed",
+    "node_renamed",
+    "fields_moved",
+    "same_configs",
+    "tuppr_version",
+  ].includes(code);
 }
 
 /** Counts the changes in all documents of a node. */

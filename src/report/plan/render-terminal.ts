@@ -16,7 +16,7 @@ import {
   type HunkLine,
   hunksOf,
 } from "../changes/group-changes.ts";
-import { type GrantLine, isGrant, terminalGrants } from "../render-grants.ts";
+import { type AlertLine, isAlert, terminalAlerts } from "../render-alerts.ts";
 import { isLarge, listNames, terminalNodeTable } from "../text/node-tables.ts";
 import {
   type Cell,
@@ -54,10 +54,10 @@ export function renderTerminal(plan: SafePlan, options: TerminalOptions): string
     options,
   );
   const highlights = listHighlights(plan).map((highlight) => highlightText(highlight, plan, options));
-  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note) && !isGrant(note));
+  const notes = collectNotes(plan).filter(({ note }) => !isHighlight(note) && !isAlert(note));
   return joinSections([
     title,
-    terminalGrants(listGrants(plan), options),
+    ...terminalAlerts(listAlerts(plan), options),
     ...highlights,
     table,
     ...warningTexts(plan, notes, options),
@@ -71,15 +71,19 @@ export function renderTerminal(plan: SafePlan, options: TerminalOptions): string
 /** Renders the remarks and the diffs of an operation's plan. */
 export function terminalChanges(plan: SafePlan, options: TerminalOptions): readonly string[] {
   return [
-    ...warningTexts(plan, collectNotes(plan), options),
+    ...warningTexts(
+      plan,
+      collectNotes(plan).filter(({ note }) => !isAlert(note)),
+      options,
+    ),
     ...groupNodes(plan.nodes.filter(needsUpgrade), upgradeText).map((group) => sectionText(group, plan, options)),
     ...groupChanges(plan).map((group) => groupText(group, plan, options)),
   ];
 }
 
-function listGrants(plan: SafePlan): readonly GrantLine[] {
-  const grants = collectNotes(plan).filter(({ note }) => isGrant(note));
-  return grants.map(({ note, nodes, locations }) => {
+function listAlerts(plan: SafePlan): readonly AlertLine[] {
+  const alerts = collectNotes(plan).filter(({ note }) => isAlert(note));
+  return alerts.map(({ note, nodes, locations }) => {
     const where = [listNodes(nodes, plan), logText(shortList(locations.map(formatLocation), 3))];
     return { ...note, where: where.filter(Boolean).join(" · ") };
   });

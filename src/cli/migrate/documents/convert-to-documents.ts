@@ -4,14 +4,14 @@ import type { RepositoryFiles } from "../../../desired/cluster/repository-files.
 import { type Remarks, refusal } from "../../../desired/config/remarks.ts";
 import type { Desired } from "../../../desired/layouts/desire-nodes.ts";
 import { layoutOf } from "../../../desired/layouts/table.ts";
-import { compareConfigs } from "../../../diff/compare-configs.ts";
+import { compareSettings } from "../../../diff/compare-forms.ts";
+import { nameSetting } from "../../../diff/describe-forms.ts";
 import { readInstallImage } from "../../../talos/images/image-reference.ts";
 import { hasFeature } from "../../../talos/releases.ts";
 import { scalarsOf } from "../../../talos/tree/config-node.ts";
 import { type Conversion, type Expectation, isError, renderAll, withWrites } from "../prove.ts";
 import { moveLines } from "./move-lines.ts";
-import { moveValues, usedFields } from "./move-values.ts";
-import { type Move, movesFor } from "./moves.ts";
+import { type Move, movesFor, usedFields } from "./moves.ts";
 
 interface Templates {
   readonly files: RepositoryFiles;
@@ -86,10 +86,11 @@ async function tryMove(
   const expected = new Map<string, Expectation>();
   for (const after of await renderAll(conversion.cluster, withWrites(files, writes), signal)) {
     const before = conversion.expected.get(after.name);
-    const config = before && moveValues(before.config, move);
-    if (before === undefined || config === undefined) return "the document would have another effect";
-    if (after.kind === "failed" || compareConfigs(after.desired.config, config).length > 0)
+    if (before === undefined || after.kind === "failed" || usedFields(after.desired.config, move).length > 0)
       return "its lines can't be moved as they are written";
+
+    const [difference] = compareSettings(after.desired.config, before.config);
+    if (difference !== undefined) return `that would change ${nameSetting(difference)}`;
     const error = after.desired.notes.find(isError);
     if (error !== undefined) return error.message;
 
@@ -97,7 +98,7 @@ async function tryMove(
       .map(({ field }) => field.from)
       .join(", ");
     expected.set(after.name, {
-      config,
+      config: before.config,
       explained: before.explained.concat(moved ? `${move.kind} replaces ${moved}` : []),
     });
   }

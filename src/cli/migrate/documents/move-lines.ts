@@ -2,7 +2,8 @@
  * Moves fields in a template's text, with their comments, expressions and conditions. A template isn't YAML yet, so this
  * goes by indentation. It can be wrong, and the caller keeps only what renders as expected.
  */
-import type { FieldMove, Move } from "./moves.ts";
+import type { FieldMove } from "../../../talos/forms/form.ts";
+import type { Move } from "./moves.ts";
 
 interface Line {
   readonly text: string;

@@ -1,9 +1,10 @@
 /** Puts back the config and the Talos that a node had before its change, and verifies that. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { compareConfigs, forecastReboot } from "../../../diff/compare-configs.ts";
+import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
+import { forecastReboot } from "../../../diff/forecast-reboot.ts";
 import { runsSystem } from "../../../diff/install-record.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";

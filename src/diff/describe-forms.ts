@@ -1,0 +1,81 @@
+/** The notes on a change of form. They name settings, and never their values. */
+
+import type { Note } from "../shared/errors.ts";
+import { plural } from "../shared/plain-text.ts";
+import { formPairs } from "../talos/forms/effective-config.ts";
+import { hasFeature } from "../talos/releases.ts";
+import { formatPath } from "../talos/tree/config-node.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
+import { compareForms, type Difference, type FormChange } from "./compare-forms.ts";
+import type { DocumentDiff } from "./node-diff.ts";
+
+/** The code of the notes that a plan shows first, one for each setting. */
+export const settingCode = "setting_changes";
+
+/**
+ * Returns one note for each setting that changes, and one that counts the moved fields.
+ * @param version the Talos that will read the desired config. A default of a later one doesn't count.
+ */
+export function describeForms(
+  { desired, live }: Readonly<Record<"desired" | "live", MachineConfig>>,
+  documents: readonly DocumentDiff[],
+  version: string | undefined,
+): readonly Note[] {
+  const { moved, differences: all } = compareForms(desired, live, documents);
+  const differences = all.filter((difference) => isReadBy(version, difference));
+  const settings = differences.filter(({ kind }) => kind !== "version");
+  const ordered = settings.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  return [...ordered.map(describeDifference), ...describeMove({ moved, differences }, settings.length, documents)];
+}
+
+function isReadBy(version: string | undefined, { id }: Difference): boolean {
+  const { since } = formPairs.find(({ kinds }) => kinds.includes(id.kind ?? "")) ?? {};
+  return since === undefined || (version !== undefined && hasFeature(version, since));
+}
+
+const verbs: Readonly<Record<Difference["kind"], string>> = {
+  lost: "Lost",
+  "turned-off": "Turned off",
+  "turned-on": "Turned on",
+  different: "Different",
+  new: "New",
+  version: "New version",
+};
+const order = Object.keys(verbs);
+
+function describeDifference(difference: Difference): Note {
+  const { kind, id, origin } = difference;
+  const isFromNode = kind === "lost" || kind === "turned-off";
+  return {
+    code: settingCode,
+    severity: "warning",
+    message: `${verbs[kind]}: ${nameSetting(difference)}`,
+    location: origin,
+    subject: isFromNode ? { kind: "live-setting", name: id.name } : undefined,
+  };
+}
+
+/** Names a setting as its document would have it, such as `KubeletConfig config.maxPods`. */
+export function nameSetting({ id: { kind = "", name }, path }: Pick<Difference, "id" | "path">): string {
+  if (kind.includes(" ")) return kind;
+
+  const field = path.join() === "enabled" ? "" : formatPath(path);
+  return `\`${[kind, name, field].filter(Boolean).join(" ").replaceAll("`", "'")}\``;
+}
+
+function describeMove({ moved, differences }: FormChange, count: number, documents: readonly DocumentDiff[]) {
+  const fields = (length: number, place: string) =>
+    length === 0 ? [] : `${plural(length, "field")} ${length === 1 ? "moves" : "move"} ${place}`;
+  const moves = [fields(moved.out, "to documents"), fields(moved.back, "back to v1alpha1")].flat();
+  if (moves.length === 0) return [];
+
+  const nothing = differences.length === 0 ? "nothing else changes" : "nothing else changes but versions";
+  const rest = count === 0 ? nothing : `${plural(count, "setting")} ${count === 1 ? "changes" : "change"}`;
+  const message = `${moves.join(", ")}; ${rest}`;
+  return [{ code: "fields_moved", severity: "info", message, hint: probeHint(documents) } satisfies Note];
+}
+
+function probeHint(documents: readonly DocumentDiff[]): string | undefined {
+  const isAdded = documents.some(({ id, kind }) => id.kind === "KubeAPIServerConfig" && kind === "added");
+  return isAdded ? "With its document, the API server answers health probes without a login." : undefined;
+}

@@ -1,0 +1,36 @@
+import { findField } from "../talos/fields/find-field.ts";
+import { hasFeature } from "../talos/releases.ts";
+import { type ConfigPath, formatPath } from "../talos/tree/config-node.ts";
+import { withoutPureMoves } from "./compare-forms.ts";
+import { findDelays } from "./delayed-changes.ts";
+import type { Change, DocumentDiff, RebootForecast } from "./node-diff.ts";
+
+/** Predicts whether a node with `talosVersion` reboots, or needs to, when these changes are applied in mode auto. */
+export function forecastReboot(documents: readonly DocumentDiff[], talosVersion: string): RebootForecast {
+  const forced = hasFeature(talosVersion, "applies-without-reboot")
+    ? []
+    : pathsOf(documents, ({ id }, { path }) => forcesReboot(id.kind, path));
+  const delayed = pathsOf(withoutPureMoves(documents), (document, change) =>
+    findDelays(document, change, talosVersion).some(({ waitsFor }) => waitsFor === "reboot"),
+  );
+
+  const paths = [...new Set([...forced, ...delayed])];
+  if (paths.length === 0) return { kind: "none" };
+  return { kind: forced.length > 0 ? "automatic" : "manual", paths };
+}
+
+function pathsOf(documents: readonly DocumentDiff[], matches: (document: DocumentDiff, change: Change) => boolean) {
+  return documents.flatMap((document) => {
+    const { kind } = document.id;
+    const changes = document.changes.filter((change) => matches(document, change));
+    return changes.map(({ path }) => formatPath(kind === undefined ? path : [kind, ...path]));
+  });
+}
+
+function forcesReboot(kind: string | undefined, path: ConfigPath): boolean {
+  return kind === undefined && !fieldsAlong(kind, path).some((field) => field?.immediate);
+}
+
+function fieldsAlong(kind: string | undefined, path: ConfigPath) {
+  return Array.from({ length: path.length + 1 }, (_, depth) => findField(kind, path.slice(0, depth)));
+}
