@@ -64,14 +64,16 @@ function sortKeys(_key: string, value: unknown): unknown {
 /**
  * Finds the defects that a config causes.
  *
- * `no-such-flag` in a program's settings crashes it. `breaks-<part>` or `breaks-<part>-after-20s` anywhere in the
- * config, such as in a node label, breaks that part. `removes-<static pod>` keeps the pod from being created.
+ * `no-such-flag` in a program's settings crashes it, and so does a feature gate that its version lacks.
+ * `breaks-<part>` or `breaks-<part>-after-20s` anywhere in the config, such as in a node label, breaks that part.
+ * `removes-<static pod>` keeps the pod from being created.
  */
 export function defectsIn(config: Uint8Array | undefined): readonly Defect[] {
   const text = Buffer.from(config ?? []).toString();
   const parts = [...Object.keys(programs), "api", "network", "node"] as Part[]; // Object.keys loses the key type
   return parts.flatMap((part): readonly Defect[] => {
     if (text.includes("no-such-flag") && hasUnknownFlag(config, part)) return [{ part }];
+    if (/feature-?gates/i.test(text) && findUnknownGate(config, part) !== undefined) return [{ part }];
     const [, verb, seconds = 0] = new RegExp(`(breaks|removes)-${part}(?:-after-(\\d+)s)?`).exec(text) ?? [];
     return verb === undefined ? [] : [{ part, afterMs: Number(seconds) * 1000, absent: verb === "removes" }];
   });
@@ -79,6 +81,23 @@ export function defectsIn(config: Uint8Array | undefined): readonly Defect[] {
 
 const hasUnknownFlag = (config: Uint8Array | undefined, program: string) =>
   settingsOf(config, program).includes("no-such-flag");
+
+/** Some real feature gates, with the minor versions of Kubernetes that have them. All others pass. */
+const gates: readonly { readonly name: string; readonly first?: number; readonly last?: number }[] = [
+  { name: "APIPriorityAndFairness", last: 30 },
+  { name: "UserNamespacesPodSecurityStandards", last: 34 },
+  { name: "CSIMigrationPortworx", last: 35 },
+  { name: "GenericWorkload", first: 35 },
+  { name: "PersistentVolumeClaimUnusedSinceTime", first: 36 },
+];
+
+/** Finds a feature gate in a program's settings that the version in its image doesn't have. */
+function findUnknownGate(config: Uint8Array | undefined, program: string): string | undefined {
+  const settings = settingsOf(config, program);
+  const minor = Number(/"image":"[^"]*:v1\.(\d+)\./.exec(settings)?.[1]);
+  const lacking = gates.filter(({ first = minor, last = minor }) => minor < first || minor > last);
+  return lacking.find(({ name }) => settings.includes(name))?.name;
+}
 
 /**
  * Checks whether a controller manager or scheduler exits once it leads. `fails-as-leader` in its settings does that.
@@ -90,6 +109,9 @@ export function failsAsLeader(config: Uint8Array | undefined, program: string): 
 
 /** Returns what a broken program has logged. */
 export function crashLog(config: Uint8Array | undefined, program: string): readonly string[] {
+  const gate = findUnknownGate(config, program);
+  if (gate !== undefined) return [`Error: unrecognized feature gate: ${gate}`];
+
   const reason = hasUnknownFlag(config, program) ? "unknown flag: --no-such-flag" : "context deadline exceeded";
   return [`Starting ${program}`, `Error: ${reason}`];
 }

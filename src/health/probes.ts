@@ -188,7 +188,6 @@ export interface ImageRegistry {
 export interface ComponentFacts {
   /** The enabled components, as Talos is configured to run them. */
   readonly images: Readonly<Partial<Record<StaticPod | "kubelet", string>>>;
-  readonly commands: Readonly<Partial<Record<StaticPod | "kubelet", readonly string[]>>>;
 }
 
 export interface ObjectName {

@@ -6,6 +6,7 @@ import { kubeletKeysSince } from "../../src/talos/fields/component-types.ts";
 import type { Field } from "../../src/talos/fields/field.ts";
 import { documentFields } from "../../src/talos/fields/find-field.ts";
 import { atLeast, parseTalosVersion } from "../../src/talos/images/talos-version.ts";
+import { kubernetesReleases } from "../../src/talos/kubernetes/kubernetes-releases.ts";
 import {
   defaultKubernetes,
   firstUnknownVersion,
@@ -83,6 +84,10 @@ describe("the newest release", () => {
 
     expect(beyond).toEqual([]);
     expect(marks.map(minorOf)).toContain(minorOf(newestTalos));
+  });
+
+  test("has the newest Kubernetes whose flags and feature gates we know", () => {
+    expect(kubernetesReleases.at(-1)?.minor).toBe(kubernetesRange(newestTalos)?.newest);
   });
 
   test("is what the nightly workflow upgrades to", () => {

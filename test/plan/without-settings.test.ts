@@ -434,6 +434,14 @@ describe("red means that the pull request breaks something", () => {
     });
   });
 
+  test("a Kubernetes version that lacks a feature gate of the config is red", async () => {
+    const gate = "machine:\n  kubelet: { extraConfig: { featureGates: { CSIMigrationPortworx: true } } }\n";
+    const base = { ...topf, "talos/all/gate.yaml": gate };
+    const head = edit(base, "talos/topf.yaml", "v1.35.2", "v1.36.1");
+    expect(await diff(base, head)).toMatchObject({ conclusion: "failure" });
+    expect(await diff(base, without(head, "talos/all/gate.yaml"))).toMatchObject({ conclusion: "success" });
+  });
+
   test("an error of the base is only a note, also for a new node", async () => {
     const base = withTypo(jinja);
     expect(await diff(base, { ...withSysctl(base), "talos/nodes/plum.yaml": workerFile("plum") })).toMatchObject({

@@ -14,10 +14,15 @@ export function gateInactiveSync(nodes: readonly (readonly [string, readonly For
 }
 
 function findInactive(forecasts: readonly Forecast[]): readonly InactiveNote[] {
-  const applying = forecasts.findLastIndex(({ gap }) => gap.documents.length > 0);
-  const [apply, ...later] = applying === -1 ? [] : forecasts.slice(applying);
-  if (apply === undefined) return [];
+  const hasChanges = (forecast: Forecast | undefined) => forecast !== undefined && forecast.gap.documents.length > 0;
+  return forecasts.flatMap((forecast, index) => {
+    const later = forecasts.slice(index + 1);
+    const appliesChanges = hasChanges(forecast) && !hasChanges(later[0]);
+    return appliesChanges ? inactiveAfter(forecast, later) : [];
+  });
+}
 
+function inactiveAfter(apply: Forecast, later: readonly Forecast[]): readonly InactiveNote[] {
   const planned: Trigger[] = [];
   if ([apply, ...later].some(({ task }) => task?.intent.disrupts)) planned.push("restart");
   if (later.some(({ task }) => task?.intent.target !== undefined)) planned.push("upgrade");

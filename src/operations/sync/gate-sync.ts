@@ -11,7 +11,6 @@ import { gateKubernetesVersion, gateTalosPath } from "../../health/gates/gate-ve
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { encodeMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import { checkRemoved, gateUpgrade } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
@@ -79,15 +78,8 @@ export async function gateKubernetesRounds(
   ];
 
   for (const [to, group] of Map.groupBy(steps, (step) => step.to)) {
-    const known = group.map(async ({ gap: { desired, documents } }) => ({
-      node: desired.node.name,
-      facts: await access.nodes.components(desired.node, { signal }),
-      nextConfig:
-        desired.config && documents.length === 0
-          ? encodeMachineConfig(desired.config, { secrets: "redact" })
-          : undefined,
-    }));
-    findings.push(...(await checkRemoved(from, to, await Promise.all(known), access.kubernetes, { signal })));
+    const configured = group.map(({ gap }) => ({ node: gap.desired.node, config: gap.current }));
+    findings.push(...(await checkRemoved(from, to, configured, access.kubernetes, { signal })));
     from = to;
   }
   return findings;
@@ -107,26 +99,29 @@ export function gateCanary(name: string, forecasts: readonly Forecast[], runnerN
       hint,
     },
   ];
-  const untilLastTask = forecasts.slice(0, forecasts.findLastIndex(({ task }) => task) + 1);
+  // What follows the node's Talos and config, from a Kubernetes upgrade on, is the same with and without a canary.
+  const nodesAt = forecasts.findIndex(({ round }) => round.kind === "nodes");
+  const end = forecasts.findIndex(({ round }, index) => index > nodesAt && round.kind === "kubernetes");
+  const own = end === -1 ? forecasts : forecasts.slice(0, end);
 
   if (forecasts.length === 0) return refuse("it isn't one of the planned nodes", "Add it to the nodes of the command.");
   if (name === runnerNode) return refuse("the runner is on it", "Choose another node.");
   if (forecasts[0]?.gap.facts.stagedConfig)
     return refuse("it has a staged config, or a config in try mode", "Choose another node.");
-  if (forecasts.every(({ task }) => task?.unchanged ?? true)) {
+  if (own.every(({ task }) => task?.unchanged ?? true)) {
     return refuse(
       "its Talos version and config don't change",
       "Choose a node that changes, or run `<command> without --canary`.",
     );
   }
 
-  if (untilLastTask.some(({ round }) => round.kind === "talos")) {
+  if (own.some(({ round }) => round.kind === "talos")) {
     return refuse(
       "Talos can undo only one upgrade",
       "Sync one minor version at a time, or run `<command> without --canary`.",
     );
   }
-  if (!untilLastTask.some(({ round }) => round.kind === "kubernetes")) return [];
+  if (!own.some(({ round }) => round.kind === "kubernetes")) return [];
   return refuse("Kubernetes has to be upgraded first, which can't be undone", "Run `upgrade-k8s` first.");
 }
 

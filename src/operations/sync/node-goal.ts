@@ -17,14 +17,17 @@ import type { ClusterObservation, NodeFacts } from "../../health/observation.ts"
 import { withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imageOf, imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { withoutOptions } from "../../talos/kubernetes/without-options.ts";
 import { formatPath } from "../../talos/tree/config-node.ts";
 import { encodeMachineConfig, type MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
+import { optionCode } from "../../talos/validation/check-options.ts";
 import { addsUnknownNames, findNewErrors } from "../../talos/validation/find-new-errors.ts";
 import { factsOf, viewOf } from "../execution/node-task.ts";
 import { type ConfigChange, listChanges } from "../steps/verify-config.ts";
 import type { UpgradeTarget } from "../upgrade/upgrade-node.ts";
 import { withImage } from "../upgrade-kubernetes/patch-image.ts";
+import { findPostponed, type PostponedOption, stillPostponed } from "./postpone-options.ts";
 
 /** What the repository says about a node. */
 export interface NodeGoal {
@@ -41,7 +44,13 @@ export interface NodeGoal {
 export interface NodeGap extends NodeGoal {
   readonly facts: NodeFacts;
   readonly live: LiveNode;
+  /** The config that the node has. In a forecast, that is the one from the earlier rounds. */
+  readonly current: MachineConfig;
   /** The desired config with the live Kubernetes versions, or the live config if Git has none. */
+  readonly complete: MachineConfig;
+  /** The flags and feature gates in `complete` that those Kubernetes versions don't know yet. */
+  readonly postponed: readonly PostponedOption[];
+  /** What the node can get now: `complete` without `postponed`. */
   readonly config: MachineConfig;
   readonly documents: readonly DocumentDiff[];
 }
@@ -53,10 +62,21 @@ export interface NodeGap extends NodeGoal {
 export function findGap(goal: NodeGoal, live: LiveNode, observation: ClusterObservation): NodeGap {
   const { node } = goal.desired;
   const facts = factsOf(node, viewOf(node.name, observation, undefined).reading);
-  const liveConfig = parseLiveConfig(node, live).config;
+  const current = parseLiveConfig(node, live).config;
 
-  const config = chooseConfig(goal, liveConfig, observation);
-  return { ...goal, facts, live, config, documents: compareConfigs(config, liveConfig) };
+  const complete = chooseConfig(goal, current, observation);
+  const postponed = findPostponed(goal.desired, complete, current);
+  const config = withoutOptions(complete, postponed);
+  return { ...goal, facts, live, current, complete, postponed, config, documents: compareConfigs(config, current) };
+}
+
+/** Predicts the gap after a Kubernetes upgrade: the node then lacks the options that have waited for this version. */
+export function afterKubernetes(gap: NodeGap, version: string): NodeGap {
+  const postponed = stillPostponed(gap.postponed, version);
+  if (postponed.length === gap.postponed.length) return gap;
+
+  const config = withoutOptions(gap.complete, postponed);
+  return { ...gap, postponed, config, documents: compareConfigs(config, gap.current) };
 }
 
 function chooseConfig({ desired, isDamaged }: NodeGoal, live: MachineConfig, observation: ClusterObservation) {
@@ -181,8 +201,9 @@ export async function isAlsoValid(
   versions: { readonly on: string; readonly writtenFor: string },
 ) {
   if (versions.on === versions.writtenFor) return true;
-  // The rounds of a sync keep Kubernetes within the support matrix.
-  return (await findNewErrors(config, versions)).every(({ code }) => code === "kubernetes_unsupported");
+  // The rounds of a sync keep Kubernetes within the support matrix. Talos itself doesn't check a component's options.
+  const codes = ["kubernetes_unsupported", optionCode];
+  return (await findNewErrors(config, versions)).every(({ code }) => codes.includes(code));
 }
 
 const installerPaths = /^machine\.(registries|install($|\.(extraKernelArgs|grubUseUKICmdline|legacyBIOSSupport)))/;

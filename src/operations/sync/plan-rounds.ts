@@ -6,8 +6,9 @@ import { parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { kubernetesRange, lastKnownPatch } from "../../talos/releases.ts";
 import type { NodeTask } from "../execution/node-task.ts";
 import type { Round } from "../state/operation-record.ts";
+import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { chooseSyncTask } from "./choose-task.ts";
-import { type NodeGap, timeConfig } from "./node-goal.ts";
+import { afterKubernetes, type NodeGap, timeConfig } from "./node-goal.ts";
 
 export interface KubernetesGap {
   /** The versions of all components, lowest first. */
@@ -69,9 +70,62 @@ export async function planRounds(gaps: readonly NodeGap[], kubernetes: Kubernete
       remainingKubernetes.shift();
       running = [version];
     } else {
-      return { rounds: [...rounds, ...remainingTalos], findings: obstacle ? [obstacle] : [] };
+      const ordered = await withOptionRounds([...rounds, ...remainingTalos], gaps);
+      return { rounds: ordered, findings: obstacle ? [obstacle] : [] };
     }
   }
+}
+
+/**
+ * Adds config rounds around each Kubernetes round, so that each version reads only flags and feature gates that it has.
+ *
+ * An option that the new version lacks is dropped before the upgrade. One that the old version lacks follows it.
+ */
+async function withOptionRounds(planned: readonly Round[], start: readonly NodeGap[]): Promise<readonly Round[]> {
+  if (planned.every(({ kind }) => kind !== "kubernetes")) return planned;
+
+  const rounds: Round[] = [];
+  let gaps = start;
+  const add = async (round: Round) => {
+    rounds.push(round);
+    gaps = await Promise.all(gaps.map((gap) => predictGap(round, gap)));
+  };
+  const addConfigRound = async (isDue: (gap: NodeGap) => Promise<boolean> | boolean) => {
+    const due = await Promise.all(gaps.map(isDue));
+    const nodes = gaps.filter((_, index) => due[index]).map(nameOf);
+    if (nodes.length > 0) await add({ kind: "config", nodes });
+  };
+
+  for (const round of planned) {
+    if (round.kind !== "kubernetes") {
+      await add(round);
+      continue;
+    }
+
+    await addConfigRound((gap) => dropsRefusedOption(gap, round.version));
+    const configured = gaps.filter(({ documents }) => documents.length === 0).map(nameOf);
+    await add(round);
+    await addConfigRound((gap) => configured.includes(nameOf(gap)) && gap.documents.length > 0);
+  }
+  return rounds;
+}
+
+/** Checks that the node has an option that a Kubernetes version refuses, and can get its new config now. */
+async function dropsRefusedOption(gap: NodeGap, version: string): Promise<boolean> {
+  const { desired, current, documents } = gap;
+  if (documents.length === 0 || findRefused({ node: desired.node, config: current }, version).length === 0)
+    return false;
+  return (await timeConfig(gap)) !== "after";
+}
+
+/** Predicts a node's versions and config after a round. */
+async function predictGap(round: Round, gap: NodeGap): Promise<NodeGap> {
+  if (!round.nodes.includes(nameOf(gap))) return gap;
+  if (round.kind === "kubernetes") return afterKubernetes(gap, round.version);
+
+  const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
+  const upgraded = withVersionAfter(round, gap);
+  return isApplied ? { ...upgraded, current: gap.config, documents: [] } : upgraded;
 }
 
 /**
@@ -196,18 +250,13 @@ export async function forecastTasks(rounds: readonly Round[], start: NodeGap): P
   const forecasts: Forecast[] = [];
   let gap = start;
   for (const round of rounds.filter(({ nodes }) => nodes.includes(nameOf(start)))) {
-    if (round.kind === "kubernetes") {
-      forecasts.push({ round, gap });
-      continue;
-    }
-
-    const task = await chooseSyncTask(round, gap);
+    const task = round.kind === "kubernetes" ? undefined : await chooseSyncTask(round, gap);
     forecasts.push({ round, gap, task });
 
-    const isApplied = round.kind === "config" || (round.kind === "nodes" && (await timeConfig(gap)) !== "after");
+    gap = await predictGap(round, gap);
+    if (task === undefined) continue;
     const install = task.intent.disrupts ? undefined : gap.facts.install;
-    const facts = { ...withVersionAfter(round, gap).facts, stagedConfig: false, install };
-    gap = { ...gap, facts, documents: isApplied ? [] : gap.documents };
+    gap = { ...gap, facts: { ...gap.facts, stagedConfig: false, install } };
   }
   return forecasts;
 }

@@ -14,6 +14,7 @@ import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import { components } from "../../talos/images/kubernetes-images.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
+import { describeOption } from "../../talos/kubernetes/read-options.ts";
 import { createSchematicLookup, type SchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
 import { gateConfigs } from "../engine/gates/gate-configs.ts";
 import { gateRunnerNode, gateTalosLimits, unplannable } from "../engine/gates/gate-plan.ts";
@@ -272,7 +273,7 @@ function findKubernetesGap(gaps: readonly NodeGap[], { bound, observation, absen
   const repairsApi =
     kubernetes.kind !== "read" && gaps.some(({ isDamaged, documents }) => isDamaged && documents.length > 0);
   const isPartialSync = ordered.length < nodes.length;
-  if ((isPartialSync || repairsApi) && differs) return unchanged(kubernetesKept);
+  if ((isPartialSync || repairsApi) && differs) return unchanged(warnOfKeptKubernetes(gaps));
   if (gaps.length < nodes.length) return unchanged();
 
   try {
@@ -288,13 +289,16 @@ function findKubernetesGap(gaps: readonly NodeGap[], { bound, observation, absen
   }
 }
 
-const kubernetesKept: GateFinding = {
-  code: "kubernetes_change",
-  severity: "warning",
-  message: "The repository has another Kubernetes version, but these nodes keep theirs",
-  evidence: [],
-  hint: "Run `sync` without nodes afterwards to upgrade Kubernetes.",
-};
+function warnOfKeptKubernetes(gaps: readonly NodeGap[]): GateFinding {
+  const waiting = gaps.flatMap(({ postponed }) => postponed);
+  return {
+    code: "kubernetes_change",
+    severity: "warning",
+    message: "The repository has another Kubernetes version, but these nodes keep theirs",
+    evidence: [...new Set(waiting.map((one) => `${one.component} gets the ${describeOption(one)} with the upgrade`))],
+    hint: "Run `sync` without nodes afterwards to upgrade Kubernetes.",
+  };
+}
 
 /** Combines all rounds of a node into one summary and one intent. */
 function combine(node: Node, forecasts: readonly Forecast[], kubernetes = "?", canary?: string): PlannedTask {

@@ -1,15 +1,18 @@
 /** The extra gates of `upgrade-k8s`: the upgrade path, unknown nodes, and features that the new version has removed. */
 
+import type { Node } from "../../desired/cluster/cluster.ts";
+import { readVersion } from "../../diff/compare-kubernetes.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { findUnlistedNodes } from "../../health/gates/gate-node-health.ts";
 import { minorsBetween } from "../../health/gates/gate-versions.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Abortable, ComponentFacts, KubernetesProbe } from "../../health/probes.ts";
-import { type StaticPod, staticPods } from "../../talos/images/kubernetes-images.ts";
-import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import type { Abortable, KubernetesProbe } from "../../health/probes.ts";
+import { imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { findKubernetesRelease, findRefusal } from "../../talos/kubernetes/judge-option.ts";
+import { type ComponentOption, describeOption, readOptions } from "../../talos/kubernetes/read-options.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { KubernetesPlan } from "./plan-kubernetes.ts";
-import { type RemovedFeatures, removedFeatures } from "./removed-features.ts";
 
 /** Checks the version step, and that Kubernetes and the settings have the same nodes. */
 export function gateUpgrade(observation: ClusterObservation, { from, to }: KubernetesPlan): readonly GateFinding[] {
@@ -67,97 +70,61 @@ function gateMissing({ nodes, kubernetes }: ClusterObservation): readonly GateFi
   });
 }
 
-export interface KnownComponents {
-  readonly node: string;
-  readonly facts: ComponentFacts;
-  /** The config that the node gets before the upgrade. A setting that it lacks is gone by then. */
-  readonly nextConfig?: string;
+/** A node with the config that it has when the upgrade starts. */
+export interface ConfiguredNode {
+  readonly node: Node;
+  readonly config: MachineConfig;
 }
 
-/**
- * Reports flags, feature gates, admission plugins and APIs that are in use, but removed in `to`.
- *
- * It checks only a step to the next minor version, and warns if it has no data for that version.
- */
+/** Reports the flags, feature gates, admission plugins and APIs that are in use, but that `to` no longer takes. */
 export async function checkRemoved(
   from: string,
   to: string,
-  nodes: readonly KnownComponents[],
+  nodes: readonly ConfiguredNode[],
   probe: Pick<KubernetesProbe, "resources">,
   abortable: Abortable,
 ): Promise<readonly GateFinding[]> {
-  const old = parseTalosVersion(from);
-  const desired = parseTalosVersion(to);
-  if (old === undefined || desired?.minor !== old.minor + 1) return [];
+  const options = nodes.flatMap((configured) =>
+    findRefused(configured, to).map((one) => `${configured.node.name}: ${one.component}: ${describeOption(one)}`),
+  );
+  const message = `Kubernetes ${to} has removed or locked settings that are in use`;
+  const findings = describe([...new Set(options)], message, "Remove them from the config, then run `sync`.");
 
-  const removed = removedFeatures[desired.minor];
-  if (removed === undefined) {
+  return minorsBetween(from, to) === 1 ? [...findings, ...(await checkKinds(to, probe, abortable))] : findings;
+}
+
+/** Lists the options that a node's components start with now, but not in the version `to`. */
+export function findRefused({ node, config }: ConfiguredNode, to: string): readonly ComponentOption[] {
+  return readOptions(config, node.role).filter((option) => {
+    const current = readVersion(imagePlace(config, option.component).node);
+    return findRefusal(option, to) !== undefined && findRefusal(option, current) === undefined;
+  });
+}
+
+/** Reports the objects whose kind a minor version removes. It warns if we have no data for that version. */
+async function checkKinds(
+  to: string,
+  probe: Pick<KubernetesProbe, "resources">,
+  abortable: Abortable,
+): Promise<readonly GateFinding[]> {
+  const release = findKubernetesRelease(to);
+  if (release === undefined) {
     const message = `Cannot check which flags, feature gates and APIs Kubernetes ${to} has removed`;
     const hint = "Read its release notes, or update talos-chatops.";
     return [{ code: "version_unchecked", severity: "warning", message, evidence: [], hint }];
   }
 
-  const settings = nodes.flatMap((node) => removedSettings(node, removed));
   const objects = await Promise.all(
-    (removed.apis ?? []).map(async (api) => {
+    (release.removedKinds ?? []).map(async (api) => {
       const { length } = await probe.resources(api, abortable);
       return length === 0 ? [] : [`${length} of ${api.kind} (${api.apiVersion})`];
     }),
   );
-
-  return [
-    ...describe(
-      settings,
-      `Kubernetes ${to} has removed settings that are in use`,
-      "Remove them from the config first.",
-    ),
-    ...describe(
-      objects.flat(),
-      `Kubernetes ${to} has removed APIs that are in use`,
-      "Migrate or delete the objects first.",
-    ),
-  ];
+  const message = `Kubernetes ${to} has removed APIs that are in use`;
+  return describe(objects.flat(), message, "Migrate or delete the objects first.");
 }
 
 function describe(evidence: readonly string[], message: string, hint: string): readonly GateFinding[] {
   if (evidence.length === 0) return [];
   return [{ code: "kubernetes_removed_feature", severity: "error", message, evidence, hint }];
-}
-
-function removedSettings(
-  { node, facts: { commands }, nextConfig }: KnownComponents,
-  removed: RemovedFeatures,
-): readonly string[] {
-  const stays = (name: string) => nextConfig?.includes(name) ?? true;
-  const names: readonly (StaticPod | "kubelet")[] = [...staticPods, "kubelet"];
-  return names.flatMap((component) => {
-    const command = commands[component] ?? [];
-    const isPod = component !== "kubelet";
-    const gates = isPod ? listed(command, "feature-gates", removed.featureGates ?? []) : [];
-    const plugins =
-      component === "kube-apiserver" ? listed(command, "enable-admission-plugins", removed.admissionPlugins ?? []) : [];
-    const flags = (removed.flags?.[component] ?? []).filter((flag) => hasFlag(command, flag));
-
-    const where = `${node}: ${component}`;
-    return [
-      ...gates.filter(stays).map((gate) => `${where}: feature gate ${gate}`),
-      ...plugins.filter(stays).map((plugin) => `${where}: admission plugin ${plugin}`),
-      ...flags.filter(stays).map((flag) => `${where}: flag --${flag}`),
-    ];
-  });
-}
-
-const hasFlag = (command: readonly string[], flag: string): boolean =>
-  command.some((argument) => argument === `--${flag}` || argument.startsWith(`--${flag}=`));
-
-/** Finds names in a list such as `A=true,B=false`. The flag can be repeated. */
-function listed(command: readonly string[], flag: string, names: readonly string[]): readonly string[] {
-  const prefix = `--${flag}=`;
-  const given = new Set(
-    command
-      .filter((argument) => argument.startsWith(prefix))
-      .flatMap((argument) => argument.slice(prefix.length).split(","))
-      .map((entry) => entry.split("=")[0]?.trim()),
-  );
-  return names.filter((name) => given.has(name));
 }

@@ -14,7 +14,7 @@ import {
   versionOf,
 } from "../../talos/images/kubernetes-images.ts";
 import { compareTalosVersions, parseTalosVersion } from "../../talos/images/talos-version.ts";
-import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
+import { type MachineConfig, parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { patchImage } from "./patch-image.ts";
 
@@ -101,14 +101,20 @@ export function planNode(
   };
 }
 
-function targetsOf({ node, facts, config }: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
+/** Parses the node's live config. @throws UserError `config_invalid` */
+export function parseConfigOf({ node, config }: LiveKubernetesNode): MachineConfig {
+  return parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
+}
+
+function targetsOf(known: LiveKubernetesNode, to: KubernetesTarget): readonly ComponentTarget[] {
+  const { node, facts } = known;
   const imageFor = (component: Component, current: string | undefined) => {
     const desired = to.desiredImage?.(node, component);
     if (desired !== undefined && versionOf(desired) === to.version) return desired;
     return imageOf(component, to.version, current);
   };
 
-  const parsed = parseMachineConfig(Buffer.from(config).toString(), { file: `the config of ${node.name}` });
+  const parsed = parseConfigOf(known);
   return components.flatMap((component): readonly ComponentTarget[] => {
     if (component === "kube-proxy") {
       if (node.role !== "controlplane" || isProxyDisabled(parsed)) return [];

@@ -37,6 +37,7 @@ import {
   type KubernetesTarget,
   type LiveKubernetesNode,
   lowestVersion,
+  parseConfigOf,
   planNode,
 } from "./plan-kubernetes.ts";
 import { outdatedImages, type RepositorySources, suggestChange } from "./suggest-change.ts";
@@ -126,13 +127,9 @@ export async function planKubernetesRound(
     return { observation, ...(await planAndGate(target, orderNodes(nodes, observation, place), observation, options)) };
   };
 
-  // Talos needs a moment to drop a setting that the round before has removed.
   const attempt = async () => {
     const planned = await planNow();
-    const errors = errorsOf(planned.gates);
-    const mayClear = errors.some(
-      (error) => obstacleOf(error) !== undefined || error.code === "kubernetes_removed_feature",
-    );
+    const mayClear = errorsOf(planned.gates).some((error) => obstacleOf(error) !== undefined);
     return mayClear ? undefined : planned;
   };
   const round = (await poll(attempt, execution, cluster.operations.rebootSeconds)) ?? (await planNow());
@@ -160,13 +157,13 @@ async function planAndGate(
   const nodes = plan.nodes.map((task) => task.intent);
   const intent = { traits: kubernetesTraits, nodes, consents, absent, kubernetesVersion: target.version } as const;
 
-  const components = known.map(({ node, facts }) => ({ node: node.name, facts }));
+  const configured = known.map((live) => ({ node: live.node, config: parseConfigOf(live) }));
   const gates = [
     ...gateKubernetesApi(observation, "error"),
     ...failed,
     ...gateUpgrade(present, plan),
     ...gateOperation(observation, intent),
-    ...(await checkRemoved(plan.from, plan.to, components, access.kubernetes, { signal })),
+    ...(await checkRemoved(plan.from, plan.to, configured, access.kubernetes, { signal })),
   ];
   return { plan, intent, gates };
 }

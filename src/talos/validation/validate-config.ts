@@ -13,6 +13,7 @@ import { hasPlaceholder } from "../tree/placeholder.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
 import { checkComponents } from "./check-components.ts";
 import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
+import { checkOptions } from "./check-options.ts";
 import { ConfigValue, type Format, type Validation } from "./config-value.ts";
 import { finding } from "./finding.ts";
 import { formats, matching } from "./formats.ts";
@@ -68,7 +69,12 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
     checkExpressions(validation.expressions);
   }
 
-  return [...validation.notes, ...checkInstallImage(config), ...checkKubernetes(talosVersion, config)];
+  return [
+    ...validation.notes,
+    ...checkInstallImage(config),
+    ...checkKubernetes(talosVersion, config),
+    ...checkOptions(config, talosVersion, context.role),
+  ];
 }
 
 const rules = { ...rootRules, ...kubernetesRules, ...networkRules, ...storageRules, ...systemRules };

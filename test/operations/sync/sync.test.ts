@@ -130,20 +130,6 @@ describe("sync", () => {
     expect(configOf(scene, "m2")).not.toContain("v1.35");
   });
 
-  it.each([
-    { machine: "", codes: [] },
-    { machine: "  env: { GATE: CSIMigrationPortworx }\n", codes: ["kubernetes_removed_feature"] },
-  ])(
-    "finds a setting that a later minor version removes, if the config keeps it: $codes",
-    async ({ machine, codes }) => {
-      const scene = await operateScene(syncing({}, { kubernetes: "v1.36.1", machine }));
-      scene.world.commands = { "kube-apiserver": ["--feature-gates=CSIMigrationPortworx=true"] };
-      expect(errorsOf((await scene.prepare("sync")).findings).map(({ code }) => code)).toEqual(codes);
-      await scene.operate("sync");
-      expect(configOf(scene, "m1")).not.toContain("v1.36");
-    },
-  );
-
   it("neither drains nor installs if the node rejects the config", async () => {
     const scene = await operateScene({ ...patchUpgrade, faults: { w1: "config-rejected" } });
     expect((await scene.operate("sync"))?.progress.reason?.code).toBe("config_rejected");

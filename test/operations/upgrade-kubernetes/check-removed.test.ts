@@ -1,55 +1,70 @@
 import { describe, expect, it } from "vitest";
+import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import { checkRemoved } from "../../../src/operations/upgrade-kubernetes/gate-upgrade.ts";
+import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
+import { versionedConfig } from "../../support/world/sync-configs.ts";
 
 const { signal } = new AbortController();
 const none = { resources: async () => [] };
+
+/** Checks an upgrade of a node whose config has one more line in a component's section. */
+async function check(section: string, line: string, versions: { from: string; to: string; kubernetes?: string }) {
+  const { from, to, kubernetes = from } = versions;
+  const text = versionedConfig({ kubernetes }).replace(`  ${section}:\n`, `$&    ${line}\n`);
+  const node = { name: "m1", role: "controlplane" } as Node; // Only these two are read.
+  return checkRemoved(from, to, [{ node, config: parseMachineConfig(text, { file: "m1" }) }], none, { signal });
+}
 
 describe("checkRemoved()", () => {
   it.each([
     {
       name: "a flag of the kubelet",
-      component: "kubelet",
-      command: "--pod-infra-container-image=x",
-      from: "v1.34.1",
-      to: "v1.35.0",
+      section: "kubelet",
+      line: "extraArgs: { pod-infra-container-image: x }",
+      versions: { from: "v1.34.1", to: "v1.35.0" },
       found: "m1: kubelet: flag --pod-infra-container-image",
     },
     {
-      name: "a flag without value",
-      component: "kubelet",
-      command: "--cloud-config",
-      from: "v1.33.1",
-      to: "v1.34.0",
-      found: "m1: kubelet: flag --cloud-config",
+      name: "a feature gate in the kubelet's config",
+      section: "kubelet",
+      line: "extraConfig: { featureGates: { UserNamespacesPodSecurityStandards: true } }",
+      versions: { from: "v1.34.1", to: "v1.35.0" },
+      found: "m1: kubelet: feature gate UserNamespacesPodSecurityStandards",
+    },
+    {
+      name: "a feature gate of a kubelet that was left behind",
+      section: "kubelet",
+      line: "extraArgs: { feature-gates: AppArmor=true }",
+      versions: { from: "v1.34.1", to: "v1.34.1", kubernetes: "v1.32.1" },
+      found: "m1: kubelet: feature gate AppArmor",
     },
     {
       name: "a feature gate among others",
-      component: "kube-scheduler",
-      command: "--feature-gates=A=true,AppArmor=false",
-      from: "v1.32.1",
-      to: "v1.33.0",
-      found: "m1: kube-scheduler: feature gate AppArmor",
+      section: "proxy",
+      line: 'extraArgs: { feature-gates: "A=true,AppArmor=true" }',
+      versions: { from: "v1.32.1", to: "v1.33.0" },
+      found: "m1: kube-proxy: feature gate AppArmor",
     },
     {
       name: "an admission plugin",
-      component: "kube-apiserver",
-      command: "--enable-admission-plugins=NodeRestriction,SecurityContextDeny",
-      from: "v1.29.1",
-      to: "v1.30.0",
+      section: "apiServer",
+      line: 'extraArgs: { enable-admission-plugins: "NodeRestriction,SecurityContextDeny" }',
+      versions: { from: "v1.29.1", to: "v1.30.0" },
       found: "m1: kube-apiserver: admission plugin SecurityContextDeny",
     },
-  ] as const)("finds $name", async ({ component, command, from, to, found }) => {
-    const facts = { images: {}, commands: { [component]: ["/bin", command] } };
-    const findings = await checkRemoved(from, to, [{ node: "m1", facts }], none, { signal });
-    expect(findings).toMatchObject([{ code: "kubernetes_removed_feature", severity: "error", evidence: [found] }]);
+  ])("finds $name", async ({ section, line, versions, found }) => {
+    expect(await check(section, line, versions)).toMatchObject([
+      { code: "kubernetes_removed_feature", severity: "error", evidence: [found] },
+    ]);
   });
 
   it.each([
     { name: "within a minor version", from: "v1.34.1", to: "v1.34.2" },
     { name: "into a version that still has it", from: "v1.33.1", to: "v1.34.0" },
-  ])("finds nothing $name", async ({ from, to }) => {
-    const facts = { images: {}, commands: { kubelet: ["--pod-infra-container-image=x", "--cloud-config-file=x"] } };
-    expect(await checkRemoved(from, to, [{ node: "m1", facts }], none, { signal })).toEqual([]);
+    { name: "if the component runs with it, whatever our table says", from: "v1.35.1", to: "v1.36.0" },
+  ])("finds nothing $name", async (versions) => {
+    const line = "extraArgs: { pod-infra-container-image: x, cloud-config-file: x }";
+    expect(await check("kubelet", line, versions)).toEqual([]);
   });
 
   it("finds objects of a removed API", async () => {

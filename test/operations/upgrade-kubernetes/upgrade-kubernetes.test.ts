@@ -146,8 +146,8 @@ describe("operate() upgrade-k8s", () => {
   });
 
   it("refuses settings that the next minor version has removed", async () => {
-    const cluster = await scene();
-    cluster.world.commands = { "kube-apiserver": ["kube-apiserver", "--feature-gates=SizeMemoryBackedVolumes=true"] };
+    const flags = "  apiServer:\n    extraArgs: { feature-gates: SizeMemoryBackedVolumes=true }\n";
+    const cluster = await scene({ config: configOf("v1.34.1").replace("  apiServer:\n", flags) });
     const { findings } = await cluster.prepare("upgrade-k8s v1.35.0");
     expect(findings.find(({ code }) => code === "kubernetes_removed_feature")).toMatchObject({
       severity: "error",

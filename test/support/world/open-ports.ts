@@ -119,7 +119,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
             world.watch.lookedAt(seenBy(process, node.name));
           return reading;
         }),
-      components: (node) => read(() => ({ images: configuredImages(world.at(node.name)), commands: world.commands })),
+      components: (node) => read(() => ({ images: configuredImages(world.at(node.name)) })),
       logTail: (node, { name }) => read(() => [...crashLog(world.at(node.name).config, name), ...world.logLines]),
       controllers: (node) => read(() => failingControllers(world, world.at(node.name))),
       resources: (node, { type }) =>

@@ -15,13 +15,7 @@ import type {
   StaticPodFacts,
   UpgradersReading,
 } from "../../../src/health/observation.ts";
-import type {
-  ComponentFacts,
-  ControllerFailure,
-  Manifest,
-  ManifestObject,
-  TalosResource,
-} from "../../../src/health/probes.ts";
+import type { ControllerFailure, Manifest, ManifestObject, TalosResource } from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { JobState } from "../../../src/operations/ports/job-control.ts";
 import type { BadChange } from "../../../src/operations/state/bad-changes.ts";
@@ -224,8 +218,6 @@ export class World {
   readonly unreachable = new Set<string>();
   /** The mode of each reboot and upgrade call. */
   readonly rebootModes: string[] = [];
-  /** Command lines of every node's components. */
-  commands: ComponentFacts["commands"] = {};
   /** The objects applied to Kubernetes, by kind and name. */
   readonly objects = new Map<string, ManifestObject>();
   /** The kube-proxy pods, which follow their DaemonSet. */

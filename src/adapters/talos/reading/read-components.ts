@@ -27,7 +27,7 @@ const neededRole = "os:admin";
 
 type Options = Omit<QueryOptions, "neededRole">;
 
-/** Reads the images and command lines of the node's kubelet and enabled control plane components. */
+/** Reads the images of the node's kubelet and enabled control plane components. */
 export function readComponents(node: Node, options: Options): Promise<ComponentFacts> {
   return queryOrThrow(node, readAll, options);
 }
@@ -80,7 +80,6 @@ async function readAll(callApi: CallTalosApi): Promise<ComponentFacts> {
     ...podSources.map(async ([pod, type]) => ({
       pod,
       config: await ifPresent(callApi(configCall(pod, type))),
-      container: (await ifPresent(callApi(podCall(pod))))?.spec.containers[0],
     })),
   ]);
 
@@ -90,29 +89,15 @@ async function readAll(callApi: CallTalosApi): Promise<ComponentFacts> {
       ...Object.fromEntries(running.map(({ pod, config }) => [pod, config?.image ?? ""])),
       ...(kubelet && { kubelet: kubelet.image }),
     },
-    commands: {
-      ...Object.fromEntries(
-        running.map(({ pod, container }) => [pod, [...(container?.command ?? []), ...(container?.args ?? [])]]),
-      ),
-      ...(kubelet && { kubelet: kubelet.args ?? [] }),
-    },
   };
 }
 
 const configSchema = z.object({ image: z.string(), enabled: z.optional(z.boolean()) });
-const kubeletSchema = z.object({ image: z.string(), args: z.nullish(z.array(z.string())) });
-const podSchema = z.object({
-  spec: z.object({
-    containers: z.array(z.object({ command: z.nullish(z.array(z.string())), args: z.nullish(z.array(z.string())) })),
-  }),
-});
+const kubeletSchema = z.object({ image: z.string() });
 
 /** Creates the call that reads a static pod's image, and whether it is enabled. */
 export const configCall = (pod: StaticPod, type: string) =>
   resourceCall("read the Kubernetes config", { namespace: "controlplane", type, id: pod }, configSchema);
-
-const podCall = (id: StaticPod) =>
-  resourceCall("read the static pods", { namespace: "k8s", type: "StaticPods.kubernetes.talos.dev", id }, podSchema);
 
 const kubeletCall = resourceCall(
   "read the kubelet config",

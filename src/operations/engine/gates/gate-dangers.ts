@@ -131,8 +131,8 @@ async function dangersOf(
 /** Checks whether a sync applies the node's config before its first upgrade, or together with it. */
 function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolean {
   const kinds = rounds.filter(({ nodes }) => nodes.includes(name)).map(({ kind }) => kind);
-  const [first, ...later] = kinds.filter((kind) => kind === "config" || kind === "nodes" || kind === "talos");
-  return first === "config" || (first === "nodes" && !later.includes("config"));
+  const first = kinds.find((kind) => kind !== "kubernetes");
+  return first === "config" || (first === "nodes" && kinds[kinds.indexOf(first) + 1] !== "config");
 }
 
 /**

@@ -1,0 +1,56 @@
+/** Decides which flags and feature gates of the repository have to wait for the Kubernetes upgrade. */
+
+import type { DesiredState } from "../../desired/config/desired-node.ts";
+import { desiredVersionOf, readVersion } from "../../diff/compare-kubernetes.ts";
+import { imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { findKubernetesRelease, historyOf } from "../../talos/kubernetes/judge-option.ts";
+import { type ComponentOption, readOptions } from "../../talos/kubernetes/read-options.ts";
+import type { MachineConfig } from "../../talos/tree/machine-config.ts";
+
+export interface PostponedOption extends ComponentOption {
+  /** The minor version of Kubernetes that the component needs first. */
+  readonly needsMinor: number;
+}
+
+const minorOf = (version = "") => parseTalosVersion(version)?.minor ?? Number.NaN;
+
+/**
+ * Lists the options that a component will know after the upgrade, but doesn't know yet.
+ * @param config the desired config, with the Kubernetes versions that the node has until then
+ */
+export function findPostponed(
+  desired: DesiredState,
+  config: MachineConfig,
+  live: MachineConfig,
+): readonly PostponedOption[] {
+  const { role } = desired.node;
+  const inUse = readOptions(live, role);
+
+  return readOptions(config, role).flatMap((option) => {
+    const { component } = option;
+    const running = readVersion(imagePlace(config, component).node);
+    const target = desiredVersionOf(desired, component).desired ?? "";
+    const first = firstMinorWith(option, target, inUse);
+    if (first === undefined || first > minorOf(target)) return [];
+
+    // kube-proxy reads nothing until the manifests are applied, and then it has the next version already.
+    const needsMinor = component === "kube-proxy" ? first - 1 : first;
+    return minorOf(running) < needsMinor ? [{ ...option, needsMinor }] : [];
+  });
+}
+
+/** Keeps the options that still wait after an upgrade to this version. */
+export function stillPostponed(options: readonly PostponedOption[], version: string): readonly PostponedOption[] {
+  return options.filter(({ needsMinor }) => minorOf(version) < needsMinor);
+}
+
+/** Finds the minor version that adds an option. If the target is newer than our table, any new gate may be from it. */
+function firstMinorWith(option: ComponentOption, target: string, inUse: readonly ComponentOption[]) {
+  const history = historyOf(option);
+  if (history.length > 0) return history.find(({ kind }) => kind === "added")?.minor;
+
+  const isNew = !inUse.some(({ component, name }) => component === option.component && name === option.name);
+  const mayBeFromTarget = option.kind !== "flag" && isNew && findKubernetesRelease(target) === undefined;
+  return mayBeFromTarget ? minorOf(target) : undefined;
+}

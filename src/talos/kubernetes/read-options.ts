@@ -1,0 +1,131 @@
+/** Reads the flags and feature gates that a config gives the Kubernetes components, from both forms of Talos. */
+
+import { type Component, componentPlaces, components, isProxyDisabled } from "../images/kubernetes-images.ts";
+import type { Role } from "../role.ts";
+import { type ConfigNode, nodeAt, type Origin, type ScalarNode, scalarAt, scalarsOf } from "../tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+
+/** One name that a component has to know in order to start. */
+export interface ComponentOption {
+  readonly component: Component;
+  readonly kind: "flag" | "feature gate" | "admission plugin" | "API";
+  readonly name: string;
+  /** Whether a feature gate is turned on. */
+  readonly isOn?: boolean;
+  /** Kind of the document, undefined for the root document. */
+  readonly document: string | undefined;
+  readonly path: readonly string[];
+  /** Its part of a flag such as `A=true,B=false`. Undefined if it is the whole value at the path. */
+  readonly entry?: string;
+  readonly origin: Origin | undefined;
+}
+
+/** A map in one document of the config. */
+interface Place extends Pick<ComponentOption, "component" | "document" | "path"> {
+  readonly node: ConfigNode | undefined;
+}
+
+/** Lists the options of the components that a node of this role runs. It doesn't look into secrets. */
+export function readOptions(config: MachineConfig, role: Role): readonly ComponentOption[] {
+  const running = components.filter((one) => (role === "worker" ? one === "kubelet" : isEnabled(config, one)));
+  return running.flatMap((component) => {
+    const section = sectionOf(config, component);
+    const file = below(section, section.document === undefined ? "extraConfig" : "config");
+    const options = [...readFlags(below(section, "extraArgs")), ...readGates(below(file, "featureGates"))];
+
+    // A component that emulates an older version has the locks of that version.
+    const emulates = options.some(({ name }) => name === "emulated-version");
+    return emulates ? options.map((option) => ({ ...option, isOn: undefined })) : options;
+  });
+}
+
+/** Formats an option like `feature gate AppArmor` or `flag --cloud-config`. */
+export const describeOption = ({ kind, name }: ComponentOption) => `${kind} ${kind === "flag" ? "--" : ""}${name}`;
+
+const switches: Partial<Record<Component, string>> = {
+  "kube-controller-manager": "machine.controlPlane.controllerManager.disabled",
+  "kube-scheduler": "machine.controlPlane.scheduler.disabled",
+};
+
+function isEnabled(config: MachineConfig, component: Component): boolean {
+  if (component === "kube-proxy") return !isProxyDisabled(config);
+
+  const { document, node } = sectionOf(config, component);
+  if (document !== undefined) return scalarAt(node, "enabled")?.value !== false;
+  const path = switches[component];
+  return path === undefined || scalarAt(rootDocument(config)?.root, path)?.value !== true;
+}
+
+function sectionOf(config: MachineConfig, component: Component): Place {
+  const { kind, section } = componentPlaces[component];
+  const own = config.documents.find(({ id }) => id.kind === kind);
+  if (own !== undefined) return { component, document: kind, path: [], node: own.root };
+  return {
+    component,
+    document: undefined,
+    path: section.split("."),
+    node: nodeAt(rootDocument(config)?.root, section),
+  };
+}
+
+function below(place: Place, key: string): Place {
+  return { ...place, path: [...place.path, key], node: nodeAt(place.node, key) };
+}
+
+const entriesOf = ({ node }: Place) => (node?.kind === "map" ? [...node.entries] : []);
+
+/** The flags whose value is a list of names. */
+const listFlags = new Map<string, ComponentOption["kind"]>([
+  ["feature-gates", "feature gate"],
+  ["enable-admission-plugins", "admission plugin"],
+  ["disable-admission-plugins", "admission plugin"],
+  ["runtime-config", "API"],
+]);
+
+function readFlags(place: Place): readonly ComponentOption[] {
+  const { component, document } = place;
+  return entriesOf(place).flatMap(([name, value]): readonly ComponentOption[] => {
+    const where = { component, document, path: [...place.path, name] };
+    const kind = listFlags.get(name);
+    if (kind === undefined) return [{ ...where, kind: "flag", name, origin: value.origin }];
+
+    // With this document, kube-proxy gets a config file, whose feature gates replace those of the flag.
+    if (document === componentPlaces["kube-proxy"].kind) return [];
+    return scalarsOf(value).flatMap((list) =>
+      splitList(list).map((entry) => ({ ...where, kind, ...parseEntry(entry), entry, origin: list.origin })),
+    );
+  });
+}
+
+/** Splits the value of a flag at its commas. A secret has no entries. */
+export function splitList({ value }: ScalarNode): readonly string[] {
+  return typeof value === "string" ? value.split(",") : [];
+}
+
+/** Parses `Gate=true`, `kube:Gate=true`, `Plugin` or `group/version/resource=true`. */
+function parseEntry(entry: string): Pick<ComponentOption, "name" | "isOn"> {
+  const [key = "", value = ""] = entry.split("=").map((part) => part.trim());
+  const name = key
+    .replace(/^kube:/, "")
+    .split("/")
+    .slice(0, 2)
+    .join("/");
+  return { name, isOn: parseSwitch(value) };
+}
+
+/** Reads a boolean like Go's `strconv.ParseBool`. */
+function parseSwitch(text: string): boolean | undefined {
+  if (/^(1|t|true)$/i.test(text)) return true;
+  return /^(0|f|false)$/i.test(text) ? false : undefined;
+}
+
+/** Only the config files of the kubelet and kube-proxy have feature gates. */
+function readGates(place: Place): readonly ComponentOption[] {
+  const { component, document } = place;
+  if (component !== "kubelet" && component !== "kube-proxy") return [];
+
+  return entriesOf(place).map(([name, node]) => {
+    const isOn = node.kind === "scalar" && typeof node.value === "boolean" ? node.value : undefined;
+    return { component, document, path: [...place.path, name], kind: "feature gate", name, isOn, origin: node.origin };
+  });
+}

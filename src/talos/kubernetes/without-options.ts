@@ -1,0 +1,33 @@
+import { type ConfigNode, isEmpty, mapChildren, withText } from "../tree/config-node.ts";
+import type { MachineConfig } from "../tree/machine-config.ts";
+import { type ComponentOption, splitList } from "./read-options.ts";
+
+/** Removes options from the config that they were read from, and the flags and maps that are empty without them. */
+export function withoutOptions(config: MachineConfig, options: readonly ComponentOption[]): MachineConfig {
+  return options.reduce(withoutOption, config);
+}
+
+function withoutOption(config: MachineConfig, { document: kind, path, entry }: ComponentOption): MachineConfig {
+  const documents = config.documents.map((document) => {
+    const root = document.id.kind === kind ? without(document.root, path, entry) : undefined;
+    return root?.kind === "map" ? { ...document, root } : document;
+  });
+  return { documents };
+}
+
+function without(node: ConfigNode, path: readonly string[], entry: string | undefined): ConfigNode | undefined {
+  const [key, ...rest] = path;
+  if (key === undefined && entry === undefined) return undefined;
+
+  if (node.kind === "scalar") {
+    const entries = splitList(node);
+    const kept = entries.filter((other) => other !== entry);
+    if (kept.length === entries.length) return node;
+    return kept.length === 0 ? undefined : withText(node, kept.join(","));
+  }
+
+  // At the end of the path, a list is a flag that is repeated.
+  const isOnPath = (step: string | number) => key === undefined || step === key;
+  const changed = mapChildren(node, (child, step) => (isOnPath(step) ? without(child, rest, entry) : child));
+  return isEmpty(changed) ? undefined : changed;
+}

@@ -1,0 +1,43 @@
+import type { Note } from "../../shared/errors.ts";
+import { imagePlace, versionOf } from "../images/kubernetes-images.ts";
+import { findRefusal, type OptionChange } from "../kubernetes/judge-option.ts";
+import { type ComponentOption, describeOption, readOptions } from "../kubernetes/read-options.ts";
+import { defaultKubernetes } from "../releases.ts";
+import type { Role } from "../role.ts";
+import { scalarAt } from "../tree/config-node.ts";
+import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import { finding } from "./finding.ts";
+
+/** The code for a flag or feature gate with which a Kubernetes component doesn't start. */
+export const optionCode = "component_refuses";
+
+/**
+ * Checks each component's flags and feature gates against the version in its image, or else Talos' default.
+ *
+ * A message quotes only names from our table. It doesn't name the component's version, so an old error stays the same.
+ */
+export function checkOptions(config: MachineConfig, talosVersion: string | undefined, role?: Role): readonly Note[] {
+  const isWorker = scalarAt(rootDocument(config)?.root, "machine.type")?.text === "worker";
+
+  return readOptions(config, role ?? (isWorker ? "worker" : "controlplane")).flatMap((option) => {
+    const image = imagePlace(config, option.component).node;
+    const refusal = findRefusal(option, image ? versionOf(image.text) : defaultKubernetes(talosVersion ?? ""));
+    if (refusal === undefined) return [];
+
+    const { reason, hint } = explain(option, refusal);
+    const message = `${option.component} won't start with the ${describeOption(option)}, which ${reason}`;
+    return [finding("error", optionCode, message, { written: option, hint })];
+  });
+}
+
+function explain({ isOn }: ComponentOption, { kind, minor }: OptionChange) {
+  const version = `Kubernetes 1.${minor}`;
+  switch (kind) {
+    case "added":
+      return { reason: `is new in ${version}`, hint: `Remove it, or set ${version} in the same commit.` };
+    case "locked":
+      return { reason: `must be ${!isOn} in ${version} and later`, hint: "Remove it." };
+    case "removed":
+      return { reason: `${version} has removed`, hint: "Remove it." };
+  }
+}
