@@ -22,7 +22,7 @@ import {
   resourceCall,
 } from "./query-node.ts";
 
-/** Command lines and manifests may contain secrets, so only admins can read them. */
+/** Component configs and manifests may contain secrets, so only admins can read them. */
 const neededRole = "os:admin";
 
 type Options = Omit<QueryOptions, "neededRole">;
