@@ -52,11 +52,15 @@ function openStores(head: RepositoryFiles): readonly SecretStore[] {
 
 const signal = new AbortController().signal;
 
-async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes) {
+async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes, isPublished = false) {
   const text = JSON.stringify({ clusters: { main: settings } });
   const cluster = chooseCluster(await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }), {}), {});
   const openAccess = liveNodes && (async () => ({ liveNodes, stores: openStores(files), close: () => undefined }));
-  return planChanges({ cluster, files, selectors: ["all"], command: "diff", ...request }, { openAccess }, { signal });
+  return planChanges(
+    { cluster, files, selectors: ["all"], command: "diff", ...request },
+    { openAccess, isPublished },
+    { signal },
+  );
 }
 
 /** Returns nodes that run these files. */
@@ -90,5 +94,5 @@ export async function diff(
   if (mode === "offline") return (await plan(head, { base })).safe;
 
   const proposal = mode === "pull request" ? { defaultBranch: base, marksPending: true } : {};
-  return (await plan(head, { ...proposal, isPublished, selectors: [only] }, await running(base, off))).safe;
+  return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), isPublished)).safe;
 }
