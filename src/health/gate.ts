@@ -57,6 +57,7 @@ export type GateCode =
   | "helm_unusable"
   | "image_missing"
   | "image_unverified"
+  | "job_due"
   | "job_invalid"
   | "job_skipped"
   | "journal_invalid"

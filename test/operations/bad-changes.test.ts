@@ -1,15 +1,14 @@
 /** A node that keeps a change that has failed elsewhere is never done or healthy, until the change is gone or accepted. */
 import { describe, expect, it } from "vitest";
-import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { renderHealthTerminal, renderStatusTerminal } from "../../src/report/health/render-health-terminal.ts";
-import { inspectCluster } from "../../src/report/inspect/inspect-cluster.ts";
 import { describeEnding } from "../../src/report/notice/describe-ending.ts";
 import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { renderProgress } from "../../src/report/operation/render-progress.ts";
 import { renderTerminalResult } from "../../src/report/operation/render-terminal.ts";
 import { context, progress, progressNode } from "../report/operation/operation-cases.ts";
-import { operateScene, portsOf, type Scene } from "../support/world/operate-scene.ts";
+import { inspect } from "../support/world/inspect-scene.ts";
+import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 
 const plain = { color: false, width: 200 };
@@ -17,13 +16,6 @@ const nodes = [
   { name: "m1", role: "controlplane" },
   ...["w1", "w2", "w3"].map((name) => ({ name, role: "worker" as const })),
 ] as const;
-
-function inspect(scene: Scene) {
-  const { cluster, files } = scene.request("sync");
-  const { access } = portsOf(scene.world, scene.world.process("laptop"), {});
-  const ports = { openAccess: async () => access, redactor: createRedactor(), now: 0 };
-  return inspectCluster({ cluster, files, selectors: ["all"], runsChecks: true }, ports, new AbortController());
-}
 
 async function unhealthy(scene: Scene): Promise<readonly string[]> {
   return (await inspect(scene)).nodes.filter(({ healthy }) => !healthy).map(({ name }) => name);

@@ -6,6 +6,7 @@ import { hasWork } from "../../src/report/operation/operation-plan.ts";
 import { jobManifest } from "../support/job-manifest.ts";
 import { memoryFiles } from "../support/memory-files.ts";
 import { atStep } from "../support/world/at-step.ts";
+import { inspect } from "../support/world/inspect-scene.ts";
 import { sceneWith, story } from "../support/world/scene-with-jobs.ts";
 import { needsNoReboot, needsReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import type { JobScript, World } from "../support/world/world.ts";
@@ -47,15 +48,48 @@ machine:
   });
 
   it("isn't shown if the secrets of a node are unknown", async () => {
-    const log = await logOf((world) => {
-      world.runsJob = () => {
-        world.unreachable.add("w2");
-        return fails;
-      };
-    }, "");
+    const { world, operate } = await sceneWith(["before"]);
+    script(world, { before: fails });
+    const onOperation = (progress: unknown) => {
+      if (JSON.stringify(progress).includes("job-before")) world.unreachable.add("w2");
+    };
+    const log = (await operate("reboot w1", { onOperation }))?.progress.reason?.log;
 
     expect(log).toMatch(/:\nnot shown, because w2 doesn't answer[^\n]*$/);
   });
+});
+
+describe("a published report", () => {
+  const log = ["curl -u admin:plum-tree-ladder"];
+
+  it.each([
+    { when: "before", job: { log } },
+    { when: "before", job: { ...fails, log } },
+    { when: "before", job: { ms: 60 * minute, log } },
+    { when: "check", job: { ...fails, log } },
+    { when: "after", job: { ...fails, log } },
+  ])("has no line of the log of a $when Job: $job", async ({ when, job }) => {
+    const { world, operate } = await sceneWith(all);
+    script(world, { [when]: job });
+    const reports: unknown[] = [];
+    await operate("reboot w1", { isPublished: true, onOperation: (progress) => reports.push(progress) });
+
+    expect(story(world)).toContain(when);
+    expect(JSON.stringify([reports, world.record])).not.toContain("plum");
+  });
+
+  it.each(all)(
+    "has the command for the log of the last failed %s Job, which is the only one that stays",
+    async (when) => {
+      const { world, operate } = await sceneWith(all);
+      script(world, { [when]: fails });
+      const { progress } = (await operate("reboot w1", { isPublished: true })) ?? {};
+
+      const [name, ...others] = [...world.jobs].flatMap(([name, { isDeleted }]) => (isDeleted ? [] : name));
+      expect(progress?.reason?.log).toContain(`kubectl logs --namespace default --all-containers job/${name}`);
+      expect(others).toEqual([]);
+    },
+  );
 });
 
 describe("a plan", () => {
@@ -122,7 +156,7 @@ describe("a check Job", () => {
 
     const labels = { "app.kubernetes.io/managed-by": "talos-chatops", "talos-chatops/when": "check" };
     const template = { metadata: { labels }, spec: { restartPolicy: "Never" } };
-    const spec = { backoffLimit: 0, activeDeadlineSeconds: 660, ttlSecondsAfterFinished: 3600, template };
+    const spec = { backoffLimit: 0, activeDeadlineSeconds: 660, ttlSecondsAfterFinished: 86_400, template };
     expect([...manifests][0]).toMatchObject({ metadata: { labels }, spec });
   });
 
@@ -141,7 +175,7 @@ describe("a check Job", () => {
     expect((await operate("reboot workers"))?.progress).toMatchObject({
       state: "paused",
       reason: {
-        message: expect.stringContaining("The check Job default/check fails (no monitor answers)"),
+        message: expect.stringContaining("The check Job default/check fails (it has failed (exit code 1))"),
         log: "Log of the Job default/check:\nconnecting\nno monitor answers",
       },
     });
@@ -286,6 +320,17 @@ describe("the Job after", () => {
     expect([story(world), world.record]).toEqual(["after", undefined]);
   });
 
+  it("makes the cluster unhealthy for as long as it is due", async () => {
+    const scene = await sceneWith(hooks);
+    script(scene.world, { after: fails });
+    await scene.operate("reboot w1");
+    expect(await inspect(scene)).toMatchObject({ healthy: false, findings: [{ code: "job_due" }] });
+
+    script(scene.world, {});
+    await scene.continue();
+    expect(await inspect(scene)).toMatchObject({ healthy: true, findings: [] });
+  });
+
   it("turns a pause into a failure if it fails", async () => {
     const { world, operate } = await sceneWith(hooks, { faults: { w1: "drain-stuck" } });
     script(world, { after: fails });
@@ -330,6 +375,24 @@ describe("the Job after", () => {
       expect(await warnings()).toMatchObject([{ severity: "warning" }]);
     },
   );
+
+  it.each([
+    { namespace: "games", name: "before-0123abcd" },
+    { namespace: "default", name: "backup-0123abcd" },
+  ])("leaves $namespace/$name alone, whatever its labels and the journal say", async (other) => {
+    const { world, operate, continue: resume } = await sceneWith(hooks);
+    script(world, { after: fails });
+    await operate("reboot w1");
+
+    const metadata = { ...other, labels: { "talos-chatops/when": "before" } };
+    const manifest = { apiVersion: "batch/v1", kind: "Job", metadata };
+    world.jobs.set(other.name, { manifest, endsAt: Number.POSITIVE_INFINITY });
+    world.record = world.record && { ...world.record, hook: other };
+    script(world, {});
+
+    expect((await resume())?.progress.state).toBe("succeeded");
+    expect(world.jobs.get(other.name)).toEqual({ manifest, endsAt: Number.POSITIVE_INFINITY });
+  });
 
   it("doesn't start while the pod of the Job before still runs", async () => {
     const { world, operate } = await sceneWith(hooks);

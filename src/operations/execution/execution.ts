@@ -43,6 +43,8 @@ export interface Execution extends Timing {
   readonly jobs: readonly KubernetesJob[];
   /** Those with `when: before` that have passed in this process. */
   readonly passedJobs: Set<KubernetesJob>;
+  /** Anyone can read the reports. */
+  readonly isPublished: boolean;
   /** The runner's node. */
   readonly runnerNode: string | undefined;
   readonly runnerPod: PodName | undefined;

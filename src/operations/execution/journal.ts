@@ -41,6 +41,8 @@ export interface Journal {
   noteRestart(node: string, bootTime: number | undefined): void;
   /** Notes whether the Jobs with `when: after` are due. As long as they are, `close` keeps the record. */
   oweAfterJobs(isDue: boolean): void;
+  /** Notes the hook whose pod may run, or that there is none. `open` stores it. */
+  noteHook(hook: OperationRecord["hook"]): void;
   /** Acquires the lock again if it was lost. @throws UserError `lock_held` */
   hold(abortable: Abortable): Promise<void>;
   /** Checks the lock by the clock alone. @throws UserError `lock_held` */
@@ -235,6 +237,9 @@ export function openJournal(
     },
     oweAfterJobs: (isDue) => {
       record = { ...record, owesAfterJobs: isDue || undefined };
+    },
+    noteHook: (hook) => {
+      record = { ...record, hook };
     },
     hold,
     write: async (node, change, abortable) => {

@@ -19,8 +19,8 @@ export interface JobControl {
   readJob(job: JobName, abortable: Abortable): Promise<JobState>;
   /** The last lines of the newest pod, from the container that has failed, if one has. They can contain secrets. */
   readJobLog(job: JobName, options: Abortable & { readonly lines: number }): Promise<readonly string[]>;
-  /** Lists the Jobs that match a label selector. A deleted Job counts until its pods have stopped. */
-  findJobs(labels: string, abortable: Abortable): Promise<readonly JobName[]>;
+  /** Checks whether a Job is there, or a pod of it still runs after its deletion. */
+  hasJob(job: JobName, abortable: Abortable): Promise<boolean>;
   /** Also deletes its pods, but doesn't wait for them. Succeeds if the Job is already gone. */
   deleteJob(job: JobName, abortable: Abortable): Promise<void>;
 }

@@ -38,6 +38,8 @@ export interface OperationRecord {
   readonly firstRestartAt?: number;
   /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
   readonly owesAfterJobs?: boolean;
+  /** The hook whose pod may still run. An operation that takes over inherits this. */
+  readonly hook?: { readonly namespace: string; readonly name: string };
   /** Who has given it up with `abort`. What it has left no longer blocks other commands. */
   readonly givenUpBy?: string;
   /** The code of the reason, while the state is `paused`. */

@@ -4,13 +4,14 @@
  * The journal notes that the Jobs after are due before the first hook starts. So they aren't lost if this process dies.
  */
 
-import { jobTitle, type KubernetesJob } from "../../desired/config/parse-job.ts";
-import { UserError } from "../../shared/errors.ts";
+import { jobTitle, type KubernetesJob, parseJob } from "../../desired/config/parse-job.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { bugOf, type Execution, type ExecutionResult, reasonOf } from "../execution/execution.ts";
 import { retryKubernetes, waitWhile } from "../execution/poll.ts";
+import type { JobName } from "../ports/job-control.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
-import { deleteJob, formatLog, type JobResult, runJob, whenLabel } from "./run-job.ts";
+import { deleteJob, formatLog, isCopyOf, type JobResult, runJob } from "./run-job.ts";
 
 /** Checks whether `runBeforeJobs` has yet to run in this process. */
 export function awaitsBeforeJobs({ jobs, passedJobs, journal }: Execution): boolean {
@@ -89,12 +90,17 @@ function withFailures(
 async function runHook(job: KubernetesJob, execution: Execution): Promise<JobResult> {
   const step = execution.progress.open(undefined, job.when === "before" ? "job-before" : "job-after");
   const show = (text: string | undefined) => step.detail(text ? `${jobTitle(job)}: ${text}` : jobTitle(job));
+  const onCreate = (copy: JobName) => {
+    execution.journal.noteHook(copy);
+    return execution.journal.open(execution);
+  };
   let result: JobResult | undefined;
 
   try {
     show(undefined);
-    result = (await stopEarlierHooks(execution)) ?? (await runJob(job, execution, { onPending: show }));
-    show(result.kind === "passed" ? result.log.at(-1) : undefined);
+    result = (await stopEarlierHook(execution)) ?? (await runJob(job, execution, { onCreate, onPending: show }));
+    if (result.kind === "passed" || result.kept) execution.journal.noteHook(undefined);
+    show(undefined);
     return result;
   } finally {
     step.end(result?.kind === "passed" ? "done" : "failed");
@@ -105,21 +111,30 @@ async function runHook(job: KubernetesJob, execution: Execution): Promise<JobRes
 const stopSeconds = 120;
 
 /**
- * Deletes the hooks that a timeout or a killed run has left, and waits for their pods. One could undo the next hook.
+ * Deletes the hook that a timeout or a killed run has left, and waits for its pod. It could undo the next hook.
  *
  * @returns a result for the next hook if it can't start
  */
-async function stopEarlierHooks(execution: Execution): Promise<JobResult | undefined> {
+async function stopEarlierHook(execution: Execution): Promise<JobResult | undefined> {
   const { journal, ports, signal } = execution;
-  const deleteAll = async () => {
+  const { hook } = journal.current();
+  if (hook === undefined || !(await isOurCopy(hook, execution))) return undefined;
+
+  const stop = async () => {
     await journal.hold(execution);
-    const found = await ports.kubernetesControl.findJobs(`${whenLabel} in (before,after)`, { signal });
-    for (const job of found) await deleteJob(job, execution);
-    return found[0] && `the pod of the earlier Job ${jobTitle(found[0])} doesn't stop`;
+    if (!(await ports.kubernetesControl.hasJob(hook, { signal }))) return undefined;
+    await deleteJob(hook, execution);
+    return `the pod of the earlier Job ${jobTitle(hook)} doesn't stop`;
   };
 
-  const problem = await waitWhile(() => retryKubernetes(deleteAll, execution), execution, stopSeconds).catch(toMessage);
+  const problem = await waitWhile(() => retryKubernetes(stop, execution), execution, stopSeconds).catch(toMessage);
   return problem === undefined ? undefined : { kind: "unknown", text: `can't start (${problem})`, log: [] };
+}
+
+/** Others can edit the journal, so it only chooses among the copies of the Jobs in the settings. */
+async function isOurCopy(copy: JobName, { cluster }: Execution): Promise<boolean> {
+  const parsing = (cluster.jobs ?? []).map((setting) => Promise.resolve(setting).then(parseJob).catch(ignoreUserError));
+  return (await Promise.all(parsing)).some((job) => job !== undefined && isCopyOf(job, copy));
 }
 
 function toMessage(error: unknown): string {

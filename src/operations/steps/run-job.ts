@@ -14,10 +14,15 @@ export interface JobResult {
   readonly kind: "passed" | "failed" | "unknown";
   /** Continues "The Job rook-ceph/set-noout": `has failed (exit code 1)`. */
   readonly text: string;
+  /** Of a Job that has failed: its last lines, or in a public report the command that shows them. */
   readonly log: readonly string[];
+  /** The copy, if it has ended and stays for that command. */
+  readonly kept?: JobName;
 }
 
 export interface RunJobOptions {
+  /** Called with the name of the copy, before that is created. */
+  readonly onCreate?: (copy: JobName) => Promise<void>;
   /** Ends the Job early. `runJob` then rejects, after it has deleted the Job. */
   readonly cancel?: AbortSignal;
   /** Called with each new reason why the pod doesn't start, and with undefined once there is none. */
@@ -25,38 +30,48 @@ export interface RunJobOptions {
 }
 
 /** On each Job and its pods. The value is `check`, `before` or `after`. */
-export const whenLabel = "talos-chatops/when";
+const whenLabel = "talos-chatops/when";
 
 const logLines = 20;
 const maxLineLength = 500;
 /** Kubernetes deletes the pod at the deadline, so the deadline leaves time to read the log first. */
 const deadlineMarginSeconds = 60;
-/** How long a Job stays if this process dies. */
-const keepSeconds = 3600;
+/** How long a Job stays that nobody deletes. Its owner may be asleep. */
+const keepSeconds = 24 * 3600;
 
 /**
- * Creates a copy of the Job, waits for its end or its timeout, reads its last log lines, and deletes it.
+ * Creates a copy of the Job, waits for its end or its timeout, and deletes it unless the result keeps it.
  *
  * @throws UserError `lock_held`. Every other problem is a result.
  */
-export async function runJob(job: KubernetesJob, execution: Execution, options: RunJobOptions = {}) {
+export async function runJob(job: KubernetesJob, execution: Execution, options: RunJobOptions): Promise<JobResult> {
   const { id, clock, journal, ports, signal } = execution;
   const suffix = sha256(JSON.stringify([id, job, clock.now()])).slice(0, 8);
   const copy = { namespace: job.namespace, name: `${job.name}-${suffix}` };
   const running = { ...execution, signal: AbortSignal.any([signal, options.cancel ?? signal]) };
 
+  let result: JobResult | undefined;
   try {
     await journal.hold(execution);
+    // This reads the configs, because a node may be down when the Job ends.
+    await ports.redactJobText([], { signal });
+    await options.onCreate?.(copy);
     // A cancelled request could still arrive after the deletion.
     await retryKubernetes(() => ports.kubernetesControl.createJob(toManifest(job, copy), { signal }), execution);
-    return await judge(await awaitEnd(copy, job, running, options), copy, job, running);
+    result = await judge(await awaitEnd(copy, job, running, options), copy, job, running);
+    return result;
   } catch (error) {
     if (!(error instanceof UserError) || error.code === "lock_held") throw error;
-    return { kind: "unknown", text: `has no result (${error.message})`, log: [] } satisfies JobResult;
+    return { kind: "unknown", text: `has no result (${error.message})`, log: [] };
   } finally {
     // If this fails, the Job's deadline stops it.
-    if (!signal.aborted) await deleteJob(copy, execution).catch(ignoreUserError);
+    if (!signal.aborted && !result?.kept) await deleteJob(copy, execution).catch(ignoreUserError);
   }
+}
+
+/** Checks whether `runJob` may have created a Job of this name from `job`. */
+export function isCopyOf(job: JobName, { namespace, name }: JobName): boolean {
+  return namespace === job.namespace && /^(.*)-[\da-f]{8}$/.exec(name)?.[1] === job.name;
 }
 
 /** Deletes a Job under the lock. */
@@ -112,11 +127,13 @@ async function judge(state: JobState, copy: JobName, job: KubernetesJob, executi
   const inTime = `within ${job.timeoutSeconds} seconds`;
   switch (state.kind) {
     case "passed":
-      return { kind: "passed", text: "has passed", log: await readLog(copy, execution) };
+      return { kind: "passed", text: "has passed", log: [] };
     case "failed":
-      return { kind: "failed", text: `has failed (${state.reason})`, log: await readLog(copy, execution) };
-    case "running":
-      return { kind: "failed", text: `hasn't ended ${inTime}`, log: await readLog(copy, execution) };
+      return { kind: "failed", text: `has failed (${state.reason})`, ...(await explainFailure(copy, execution)) };
+    case "running": {
+      const log = execution.isPublished ? [] : await readLog(copy, execution);
+      return { kind: "failed", text: `hasn't ended ${inTime}`, log };
+    }
     case "pending": {
       const reason = await redactReason(state.reason, execution);
       return { kind: "unknown", text: `hasn't started ${inTime}${reason ? ` (${reason})` : ""}`, log: [] };
@@ -124,6 +141,12 @@ async function judge(state: JobState, copy: JobName, job: KubernetesJob, executi
     case "gone":
       return { kind: "unknown", text: `has no result (something else has deleted ${jobTitle(copy)})`, log: [] };
   }
+}
+
+/** A Job can print secrets that no config has, so its log is never published. */
+async function explainFailure(copy: JobName, execution: Execution): Promise<Pick<JobResult, "log" | "kept">> {
+  if (!execution.isPublished) return { log: await readLog(copy, execution) };
+  return { log: [`kubectl logs --namespace ${copy.namespace} --all-containers job/${copy.name}`], kept: copy };
 }
 
 /** The result doesn't depend on the log, so a log that can't be read only says so. */
@@ -140,10 +163,9 @@ async function redactReason(reason: string | undefined, execution: Execution): P
 /** Lines are cut afterwards, because half of a secret isn't recognized. */
 async function redact(all: readonly string[], { ports, signal }: Execution): Promise<readonly string[]> {
   const lines = all.filter((line) => line.trim() !== "");
-  // Even without lines, this reads the configs. A node may be down when the next Job ends.
-  const text = await ports.redactJobText(lines, { signal });
   if (lines.length === 0) return [];
 
+  const text = await ports.redactJobText(lines, { signal });
   if (text.kind === "withheld") return [`not shown, because ${text.node} doesn't answer and its secrets are unknown`];
   return text.lines.map((line) => line.slice(0, maxLineLength));
 }

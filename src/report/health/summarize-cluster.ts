@@ -115,7 +115,7 @@ const areaCodes: Readonly<Record<string, (code: GateCode) => boolean>> = {
     ].includes(code),
   etcd: (code) => code.startsWith("etcd_"),
   Kubernetes: (code) => /^(kubernetes|upgrader)_/.test(code) || code === "budget_blocks_drain",
-  checks: (code) => code.startsWith("check_"),
+  checks: (code) => code.startsWith("check_") || code === "job_due",
   access: (code) => code.startsWith("credential_") || code === "virtual_ip_endpoint",
 };
 

@@ -18,6 +18,7 @@ import { describeCluster } from "../../health/describe-cluster.ts";
 import { toDrainPolicy } from "../../health/drained-pods.ts";
 import { describeMismatches } from "../../health/effects/describe-mismatches.ts";
 import { unlessEtcdIsDown } from "../../health/etcd-outage.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/run-checks.ts";
 import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
@@ -100,6 +101,7 @@ export async function inspectCluster(
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...kept,
+      ...findDueJobs(stored),
       ...losses,
       ...checked,
       ...unrun,
@@ -157,6 +159,18 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
   const holder = { by: state.holder.name, since: state.since };
   if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
   return { kind: "operation", ...holder, expired: state.expired, command };
+}
+
+/** Until they have run, the cluster stays as the Jobs before have left it, for example with Ceph's `noout`. */
+function findDueJobs(stored: LockReading | undefined): readonly GateFinding[] {
+  if (stored === undefined || !("record" in stored) || !stored.record?.owesAfterJobs) return [];
+
+  const isRunning = stored.kind === "operation" && !stored.expired;
+  const message = `The Jobs with \`when: after\` of \`${stored.record.command}\` have yet to run`;
+  if (isRunning) return [{ code: "job_due", severity: "warning", message, evidence: [] }];
+  return [
+    { code: "job_due", severity: "error", message, evidence: [], hint: "Run `continue`, or the next operation." },
+  ];
 }
 
 /** Reports the nodes that still have a change that has failed on another node. It reads only their configs. */

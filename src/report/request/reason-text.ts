@@ -103,6 +103,7 @@ const gateTexts: Readonly<Record<Exclude<GateCode, ErrorCode>, string>> = {
   check_matches_nothing: "a health check matches no objects",
   check_not_run: "a check Job hasn't run",
   check_still_false: "a check was false after the last node",
+  job_due: "the Jobs after an operation have yet to run",
   job_invalid: "the manifest of a Job can't be used",
   job_skipped: "the operation doesn't run a Job",
   config_owner: "another tool owns the configs",

@@ -34,11 +34,6 @@ export function jobControl(
     if (isRunning(job)) world.time.after(job.stopMs ?? 30_000, () => world.jobs.delete(name));
     else world.jobs.delete(name);
   };
-  // Only hooks are ever searched for.
-  const listHooks = () =>
-    [...world.jobs.values()]
-      .filter(({ manifest }) => Object(manifest.metadata["labels"])["talos-chatops/when"] !== "check")
-      .map(({ manifest: { metadata } }) => ({ namespace: metadata.namespace ?? "", name: metadata.name }));
 
   return {
     createJob: (manifest, abortable) =>
@@ -48,7 +43,7 @@ export function jobControl(
       ),
     readJob: (job) => read(ask(() => stateOf(job))),
     readJobLog: ({ name }, { lines }) => read(ask(() => world.jobs.get(name)?.log?.slice(-lines) ?? [])),
-    findJobs: () => read(ask(listHooks)),
+    hasJob: ({ name }) => read(ask(() => world.jobs.has(name))),
     deleteJob: (job) =>
       write(
         `delete-job ${withoutSuffix(job)}`,

@@ -56,6 +56,7 @@ export interface RunOptions {
   readonly handOver?: (id: string) => Promise<void>;
   readonly onOperation?: (progress: OperationProgress) => void;
   readonly workflow?: { isPublic(): Promise<boolean> };
+  readonly isPublished?: boolean;
   readonly revision?: string;
   readonly stores?: OperatePorts["access"]["stores"];
   readonly factory?: OperatePorts["factory"];
@@ -169,6 +170,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
     clock,
     onOperation: (progress) => options.onOperation?.(progress),
     factory: options.factory,
+    isPublished: options.isPublished,
     timeLimit: options.job,
     timeLimitSeconds: options.job?.seconds,
     ...(options.reasonToPause && { reasonToPause: options.reasonToPause }),

@@ -107,7 +107,7 @@ function kubernetesWrites(world: World): Writes<KubernetesControl> {
     cordon: (node) => ({ method: "Cordon", node }),
     createJob: put,
     deleteJob: (job) => ({ method: "DeleteObject", object: { ...job, kind: "Job" } }),
-    findJobs: nothing,
+    hasJob: nothing,
     readJob: nothing,
     readJobLog: nothing,
     deletePod: removesPod("DeletePod"),

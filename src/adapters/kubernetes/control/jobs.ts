@@ -26,7 +26,7 @@ export function createJobControl(call: CallApi): JobControl {
       }),
     readJob: (job, abortable) => about("read", job, () => readJob(call, job, abortable)),
     readJobLog: (job, options) => about("read the log of", job, () => readLog(call, job, options)),
-    findJobs: (labels, abortable) => attempt("list the Jobs", () => findJobs(call, labels, abortable)),
+    hasJob: (job, abortable) => about("look for", job, () => hasJob(call, job, abortable)),
     deleteJob: (job, abortable) =>
       about("delete", job, async () => {
         // By default, the pods of a deleted Job keep running.
@@ -60,9 +60,13 @@ async function readJob(call: CallApi, job: JobName, abortable: Abortable): Promi
   return { kind: "pending", reason: whyPending(pod) ?? (await findWarning(call, job, pod, abortable)) };
 }
 
-async function findNewestPod(call: CallApi, job: JobName, abortable: Abortable): Promise<V1Pod | undefined> {
+function listPods(call: CallApi, job: JobName, abortable: Abortable): Promise<readonly V1Pod[]> {
   const request = { path: `${coreIn(job)}/pods`, query: { labelSelector: `${jobLabel}=${job.name}` } };
-  const pods = await listAll(call, request, (pod: V1Pod) => pod, abortable);
+  return listAll(call, request, (pod: V1Pod) => pod, abortable);
+}
+
+async function findNewestPod(call: CallApi, job: JobName, abortable: Abortable): Promise<V1Pod | undefined> {
+  const pods = await listPods(call, job, abortable);
   const createdAt = ({ metadata }: V1Pod) => new Date(metadata?.creationTimestamp ?? 0).getTime();
   return pods.toSorted((a, b) => createdAt(a) - createdAt(b)).at(-1);
 }
@@ -102,16 +106,9 @@ async function readLog(call: CallApi, job: JobName, { lines, signal }: Abortable
   return response.text.split(/\r?\n/).filter((line) => line !== "");
 }
 
-async function findJobs(call: CallApi, labelSelector: string, abortable: Abortable): Promise<readonly JobName[]> {
-  const ofJob = ({ metadata }: V1Job) => toName(metadata?.namespace, metadata?.name);
-  const ofPod = ({ metadata }: V1Pod) => toName(metadata?.namespace, metadata?.labels?.[jobLabel] ?? metadata?.name);
-  const fieldSelector = "status.phase!=Succeeded,status.phase!=Failed";
+async function hasJob(call: CallApi, job: JobName, abortable: Abortable): Promise<boolean> {
+  if (await requestJson<V1Job>(call, { path: pathOf(job) }, abortable).catch(ignoreNotFound)) return true;
 
-  const jobs = await listAll(call, { path: "/apis/batch/v1/jobs", query: { labelSelector } }, ofJob, abortable);
-  const pods = await listAll(call, { path: "/api/v1/pods", query: { labelSelector, fieldSelector } }, ofPod, abortable);
-  return [...new Map([...jobs, ...pods].map((job) => [pathOf(job), job])).values()];
-}
-
-function toName(namespace: string | undefined, name: string | undefined): JobName {
-  return { namespace: expectPresent(namespace), name: expectPresent(name) };
+  const pods = await listPods(call, job, abortable);
+  return pods.some(({ status }) => status?.phase !== "Succeeded" && status?.phase !== "Failed");
 }

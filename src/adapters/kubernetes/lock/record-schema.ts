@@ -66,6 +66,7 @@ export const recordSchema = z.looseObject({
   oldConfigs: z.optional(z.array(z.string())),
   firstRestartAt: z.optional(z.number()),
   owesAfterJobs: z.optional(z.boolean()),
+  hook: z.optional(z.object({ namespace: z.string(), name: z.string() })),
   givenUpBy: z.optional(z.string()),
   undone: z.optional(nodes),
   rounds: z.optional(z.array(roundSchema)),

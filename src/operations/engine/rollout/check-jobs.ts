@@ -2,9 +2,10 @@
 
 import { jobTitle, type KubernetesJob } from "../../../desired/config/parse-job.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import { ignoreUserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { FailedCheck } from "../../rules/rollout.ts";
-import { formatLog, type JobResult, runJob } from "../../steps/run-job.ts";
+import { deleteJob, formatLog, type JobResult, runJob } from "../../steps/run-job.ts";
 
 /** The time between the end of a Job and its next start. */
 const pauseMs = 30_000;
@@ -67,7 +68,9 @@ export class CheckJobs {
     };
 
     try {
+      const { kept } = attempts.result ?? {};
       attempts.result = await runJob(job, this.#execution, { cancel, onPending });
+      if (kept) await deleteJob(kept, this.#execution).catch(ignoreUserError);
     } catch (error) {
       if (!cancel.aborted) this.#error ??= error;
     }
@@ -95,6 +98,6 @@ function toFailure(job: KubernetesJob, { result, pending }: Attempts): Omit<Fail
     const cause = pending ?? (result && `the last one ${result.text}`);
     return { check, finding: findingOf("check_not_run", "has no result yet", cause), objects: [] };
   }
-  const finding = findingOf("check_false", "fails", result.log.at(-1) ?? `it ${result.text}`);
+  const finding = findingOf("check_false", "fails", `it ${result.text}`);
   return { check, finding, objects: ["failed"], log: formatLog(job, result) };
 }

@@ -37,16 +37,16 @@ export function describeJobs(openServer: OpenServer): void {
     test("finds a deleted Job until its pod has stopped", async () => {
       const scene = await openScene(openServer);
       const { job, read } = await startJob(scene);
-      const find = () => scene.control.findJobs(`test in (${scene.namespace},other)`, abortable);
-      expect(await find()).toEqual([job]);
+      const find = () => scene.control.hasJob(job, abortable);
+      expect(await find()).toBe(true);
 
       await scene.control.deleteJob(job, abortable);
       await scene.control.deleteJob(job, abortable);
       await expect.poll(() => listPods(scene)).toMatchObject([{ isDeleted: true }]);
-      expect([await read(), await find()]).toEqual([{ kind: "gone" }, [job]]);
+      expect([await read(), await find()]).toEqual([{ kind: "gone" }, true]);
 
       await syncPods(scene);
-      await expect.poll(find).toEqual([]);
+      await expect.poll(find).toBe(false);
     });
   });
 }
