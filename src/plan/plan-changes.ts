@@ -16,7 +16,7 @@ import { type Product, UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { noteConfigOwner } from "./note-config-owner.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
-import { compareByFile, type FileComparison } from "./offline/compare-by-file.ts";
+import { compareByFile, compareJobs, type FileComparison } from "./offline/compare-by-file.ts";
 import { compareVersions } from "./offline/compare-versions.ts";
 import { type BaseComparison, compareWithBase } from "./offline/compare-with-base.ts";
 import {
@@ -102,7 +102,8 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
   const coverage = coverageOf(compared, reads);
   const unused = await noteUnusedFiles(request, coverage, head.context);
   const owner = await noteConfigOwner(request.cluster, listUpgraded(coverage.nodes), head.context);
-  return { compared, notes: [...notes, ...unused, ...owner] };
+  const files = await compareJobs(request, head.context);
+  return { compared, files, notes: [...notes, ...unused, ...owner] };
 }
 
 function listUpgraded(diffs: readonly NodeDiff[]): readonly Product[] {

@@ -14,7 +14,12 @@ export interface AlertLine extends Problem {
 }
 
 const sections = [
-  { code: grantCode, title: "Grants access", name: "changes that grant access" },
+  {
+    code: grantCode,
+    title: "Grants access",
+    name: "changes that grant access",
+    end: "These are examples. Any change can grant access, so read the diff.",
+  },
   { code: settingCode, title: "What changes for Talos, defaults included", name: "changed settings" },
 ];
 
@@ -25,8 +30,8 @@ export function isAlert(note: { readonly code: string }): boolean {
 
 /** Writes each section as an alert, which can continue in the next comment. */
 export function composeAlerts(lines: readonly AlertLine[]): readonly Piece[] {
-  return sections.flatMap(({ code, title, name }) => {
-    const wrappers = [{ open: `> [!WARNING]\n> **${title}**\n>\n`, close: "\n" }];
+  return sections.flatMap(({ code, title, name, end }) => {
+    const wrappers = [{ open: `> [!WARNING]\n> **${title}**\n>\n`, close: end ? `>\n> ${end}\n\n` : "\n" }];
     const own = lines.filter((line) => line.code === code);
     return own.map((line) => ({ wrappers, text: `> - ${lineText(line, hintText)}\n`, name }));
   });
@@ -34,10 +39,11 @@ export function composeAlerts(lines: readonly AlertLine[]): readonly Piece[] {
 
 /** Writes the sections that have lines for a terminal. */
 export function terminalAlerts(lines: readonly AlertLine[], options: TerminalOptions): readonly string[] {
-  return sections.flatMap(({ code, title }) => {
+  return sections.flatMap(({ code, title, end }) => {
     const own = lines.filter((line) => line.code === code);
     const items = own.map((line) => wrapText(`  - ${lineText(line, logLine)}`, options.width, "    "));
-    return items.length === 0 ? [] : [paint(`${title}:`, "yellow", options), ...items].join("\n");
+    const last = end ? [wrapText(`  ${end}`, options.width, "  ")] : [];
+    return items.length === 0 ? [] : [paint(`${title}:`, "yellow", options), ...items, ...last].join("\n");
   });
 }
 

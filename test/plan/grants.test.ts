@@ -148,8 +148,50 @@ describe.each(modes)("a plan (%s)", (mode) => {
   );
 });
 
+const unreadable = "An unreadable encrypted value in a changed manifest, file or pod";
+
+describe.each(["pull request", "merged"] as const)("a live plan (%s)", (mode) => {
+  const reference = "ref+sops://value#/a+";
+  test.each([
+    [at("cluster.inlineManifests", `[{name: a, contents: "token: ${reference}"}]`), true],
+    [file("/var/a", `token = ${reference}`), true],
+    [kind("KubeStaticPodConfig", `name: a, pod: {spec: {containers: [{args: ["${reference}"]}]}}`), true],
+    [password(reference), false],
+  ])("says whether a new encrypted value can't be reviewed: %s", async (text, isNamed) => {
+    const safe = await diff(
+      mode,
+      { value: "abc\n---\nkind: ClusterRoleBinding" },
+      { ...patch(text), value: "the old token" },
+    );
+    expect(grantsOf(safe).some((line) => line.startsWith(unreadable))).toBe(isNamed);
+  });
+});
+
+describe.each(modes)("what is plain in Git (%s)", (mode) => {
+  const shownIn = async (text: string) => renderComment(await diff(mode, patch(text)), {}).join();
+  const places = [
+    (line: string) => at("cluster.inlineManifests", `[{name: a, contents: "${line}"}]`),
+    (line: string) => file("/var/a", line),
+    (line: string) => kind("EtcFileConfig", `name: a, contents: "${line}"`),
+    (line: string) => at("machine.pods", `[{spec: {token: "${line}"}}]`),
+  ];
+
+  test.each([
+    "name: !token: cluster-admin",
+    "run x7Kq2mPz9wLr4Tb8Ny3Vc6",
+    "role: sk-admin-of-the-whole-cluster",
+    "admin",
+  ])("is shown in a manifest, file or pod: %s", async (line) => {
+    for (const place of places) expect(await shownIn(place(line))).toContain(line);
+  });
+
+  test("is hidden there if it is a token for certain", async () => {
+    for (const place of places) expect(await shownIn(place(`ghp_${"a1".repeat(18)}`))).not.toContain("ghp_");
+  });
+});
+
 test("the cases cover every rule", () => {
-  const tested = [...granting.map(([line]) => line), "A config in the image"];
+  const tested = [...granting.map(([line]) => line), "A config in the image", unreadable];
   expect(grantRules.filter(({ change }) => !tested.some((line) => line.includes(change)))).toEqual([]);
 });
 
@@ -220,6 +262,7 @@ describe("a live plan", () => {
       expect.stringMatching(/^> - A key of the cluster .* \(all 2 nodes · .*patch.yaml.*\)\. Needs `--allow access`/),
       expect.stringMatching(/^> - A new host for images: `a.example` in `machine.kubelet.image` \(`w1` · .*\)$/),
     ]);
+    expect(renderComment(safe, {})[0]).toContain("> These are examples.");
     expect(renderTerminal(safe, { color: false, width: 200 })).toMatch(/^main: .*\n\nGrants access:\n {2}- A key/);
     expect(resultJson(safe).nodes[0]?.notes).toContainEqual(expect.objectContaining({ code: "grants_access" }));
   });

@@ -23,6 +23,7 @@ const settings = {
   config: { base: "{role}.yaml", patches: ["patch.yaml", "{node}.yaml"] },
   nodes: { m1: { role: "controlplane", address: "192.0.2.1" }, w1: { role: "worker", address: "192.0.2.2" } },
   operations: { mayBeOff: ["w1"] },
+  jobs: [{ file: ".github/rotate-secret.yaml", when: "before" }],
 };
 
 export const config = (type: string, more = "") => `version: v1alpha1
@@ -93,6 +94,7 @@ export async function diff(
   ];
   if (mode === "offline") return (await plan(head, { base })).safe;
 
-  const proposal = mode === "pull request" ? { defaultBranch: base, marksPending: true } : {};
+  const proposal =
+    mode === "pull request" ? { defaultBranch: base, marksPending: true, changedPaths: Object.keys(inHead) } : {};
   return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), isPublished)).safe;
 }

@@ -7,9 +7,10 @@ import { posix } from "node:path";
  * - `secrets`: a secrets bundle or a talosconfig
  * - `values`: what a tool builds configs from or upgrades to, such as talconfig.yaml, or a Plan of system-upgrade-controller
  * - `tuppr`: its TalosUpgrade or KubernetesUpgrade
+ * - `job`: a Kubernetes Job that the settings name
  * - `program`: an input of a program or a script that isn't evaluated. Its own text doesn't show that.
  */
-export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "tuppr" | "program";
+export type TalosFileKind = "config" | "schematic" | "secrets" | "values" | "tuppr" | "job" | "program";
 
 export const templateEnding = /\.(j2|jinja2?|tpl|tmpl|tftpl|gotmpl|template|envsubst|in)$/;
 const dataEnding = /\.(ya?ml|json|patch)$|(^|\/)talosconfig$/;

@@ -9,6 +9,7 @@ import { hasPlaceholder } from "../../talos/tree/placeholder.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { compareConfigs } from "../compare-configs.ts";
 import { listKeptLines } from "../compare-forms.ts";
+import { documentPlace, isInProgram, placeBelow } from "../redaction/classify-path.ts";
 import type { ConfigPair, ConfigRule } from "./config-rule.ts";
 import { nameReference, writtenPieces } from "./read-host.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
@@ -43,6 +44,11 @@ export const secretRules: readonly ConfigRule[] = [
     change: "A secret in a new place",
     reason: "The node may send the secret to another host, or show it to more people.",
     find: findNewSecrets,
+  },
+  {
+    change: "An unreadable encrypted value in a changed manifest, file or pod",
+    reason: "Anyone with the public key can write it, and it can add whole lines. Decrypt it before you approve.",
+    find: findUnreadable,
   },
 ];
 
@@ -161,6 +167,19 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
       : use.node.value instanceof Secret && use.replaces.text.includes(use.text);
   };
   return uses.filter((use) => !wasThere(use)).map(toValue);
+}
+
+/** A node has no references, and searching its value would confirm a guess. So only Git tells that one is unchanged. */
+function findUnreadable(pair: ConfigPair): readonly WatchedValue[] {
+  const isInRunning = ({ id, path }: SecretUse) => isInProgram(path.reduce(placeBelow, documentPlace(id)));
+  const uses = listChanged(pair).filter((use) => use.reference.startsWith("ref+sops:") && isInRunning(use));
+  if (uses.length === 0) return [];
+
+  const inBase = new Set(
+    pair.live.documents.flatMap(({ id, root }) => listUses(id, root, [])).map((use) => use.reference),
+  );
+  const kept = listKeptLines(pair.desired, pair.live);
+  return uses.filter(({ reference, node }) => !inBase.has(reference) && !kept.has(node.origin)).map(toValue);
 }
 
 function placesIn({ documents }: MachineConfig): ReadonlySet<string> {

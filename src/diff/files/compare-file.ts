@@ -121,7 +121,7 @@ function kindOf({ head, base }: FileChange): FileDiff["kind"] {
 
 /** Recognises a secrets bundle, and a file that should be encrypted but isn't. */
 function holdsSecrets(version: FileVersion | undefined, file: WrittenFile, other: WrittenFile): boolean {
-  if (version === undefined) return false;
+  if (version === undefined || version.kind === "job") return false;
   const shouldBeEncrypted = other.isEncrypted || /secret|\bsops\b|\benc\b/i.test(posix.basename(version.path));
   return version.kind === "secrets" || (shouldBeEncrypted && !file.isEncrypted);
 }

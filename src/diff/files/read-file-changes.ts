@@ -23,6 +23,8 @@ export interface FileChanges {
 export interface OtherInputs {
   /** The files that configs are built from. */
   readonly used: ReadonlySet<string>;
+  /** The Kubernetes Jobs that an operation runs. */
+  readonly jobs?: readonly string[];
   /** The variables that reach the nodes, and whose values weren't read. */
   readonly variables?: readonly string[];
   /** Whether a file can affect the nodes in a way that isn't evaluated. */
@@ -36,7 +38,8 @@ export interface OtherInputs {
 const suggestsTalos = /talos|patch|machine|control-?plane|worker/i;
 
 /** Checks by its path whether a changed file can matter to Talos. Nobody needs to read any other. */
-export function mayMatter(path: string, { used, isInput }: OtherInputs): boolean {
+export function mayMatter(path: string, { used, jobs, isInput }: OtherInputs): boolean {
+  if (jobs?.includes(path)) return true;
   return used.has(path) || isInput?.(path) || mayBeTalosFile(path) || maySetVariables(path) || maySetVersion(path);
 }
 
@@ -62,7 +65,8 @@ export async function readFileChanges(
       return { head: toVersion(now, old), base: toVersion(old, now), program: inputs.programOf?.(path) };
     } catch (error) {
       if (!isAboutFiles(error)) throw error;
-      if (suggestsTalos.test(path) || inputs.isInput?.(path) || talosFileKind(path, "")) unreadable.push(path);
+      const isNamed = inputs.isInput?.(path) || inputs.jobs?.includes(path);
+      if (isNamed || suggestsTalos.test(path) || talosFileKind(path, "")) unreadable.push(path);
       return {};
     }
   };
@@ -77,7 +81,9 @@ export async function readFileChanges(
 }
 
 function kindOf(path: string, [text, other]: readonly [string, string], inputs: OtherInputs): FileVersion["kind"] {
-  const { used, variables = [], isInput, mayMissScript } = inputs;
+  const { used, jobs, variables = [], isInput, mayMissScript } = inputs;
+  if (jobs?.includes(path)) return "job";
+
   const kind = talosFileKind(path, text) ?? (used.has(path) ? "values" : undefined);
   if (kind !== undefined) return kind;
 

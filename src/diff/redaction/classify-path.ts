@@ -42,6 +42,14 @@ export function isForSecrets(place: Place): boolean {
   return place.class === "secret" || place.class === "certificate";
 }
 
+const programPath =
+  /^(\nmachine\n(files|pods)|\ncluster\ninlineManifests|Job|(KubeInlineManifest|KubeStaticPod|EtcFile|CRICustomization|Container)Config|ExtensionServiceConfig\nconfigFiles)(\n|$)/;
+
+/** Checks for a place in a manifest, a file or a pod. Any word there can decide what runs. */
+export function isInProgram({ path }: Place): boolean {
+  return programPath.test(path);
+}
+
 /** Chooses the placeholder. It depends only on the place, so that both sides of a diff get the same. */
 export function placeholderKind(place: Place): PlaceholderKind {
   return place.class === "certificate" ? "certificate" : "secret";

@@ -16,7 +16,7 @@ export function placeOfMap(map: MapNode, place: Place): Place {
   if (apiVersion === undefined || kind === undefined) return place;
 
   const start = documentPlace({ apiVersion, kind });
-  if (start.field !== undefined) return start;
+  if (start.field !== undefined || kind === "Job") return start;
   return kind === "Secret" ? secretPlace : unknownPlace;
 }
 

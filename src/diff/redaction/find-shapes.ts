@@ -43,14 +43,25 @@ export function findShapes(text: string, options: ShapeOptions): readonly Shape[
 export function findWrittenShapes(text: string, isPublic: ShapeOptions["isPublic"]): readonly Shape[] {
   const isHash = ({ start, end }: Shape) => /^[0-9a-f]+$/.test(text.slice(start, end));
   const random = findRandom(text, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
-  const isWholeWord = ({ start, end }: Shape) =>
-    /^[\s"'=:,([{]?$/.test(text.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text.charAt(end));
 
-  const words = [...findFormats(text, formats), ...random, ...findPasswords(text)].filter(isWholeWord);
+  const words = [...findFormats(text, formats), ...random, ...findPasswords(text)].filter(isWholeWordOf(text));
   const opaque = [...words, ...findFormats(text, [urlUser])].filter(({ start, end }) =>
     isOpaqueWord(text.slice(start, end)),
   );
   return [...findPem(text, strictPem), ...opaque];
+}
+
+/** Finds PEM blocks, also in base64, and whole words that have the prefix and the alphabet of a known kind of token. */
+export function findCertainShapes(text: string): readonly Shape[] {
+  const tokens = findFormats(text, [...certainFormats, encodedPem]).map(({ start, end }) =>
+    shapeAt(start, text.slice(start, end)),
+  );
+  return [...findPem(text, strictPem), ...tokens.filter(isWholeWordOf(text))];
+}
+
+function isWholeWordOf(text: string) {
+  return ({ start, end }: Shape) =>
+    /^[\s"'=:,([{]?$/.test(text.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text.charAt(end));
 }
 
 /** `name=value`, `name: value`, `"name": "value"`. In a shell, the words after `name=value` are a command. */
@@ -80,15 +91,24 @@ function findPem(text: string, pattern: RegExp): Shape[] {
 /** The start of base64 of `-----BEGIN CERTIFICATE` */
 const encodedCertificate = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FUR";
 
-/** The first group of each pattern is the secret. */
-const formats: readonly RegExp[] = [
+/** The base64 of `-----BEGIN `, and what follows. */
+const encodedPem = /\b(LS0tLS1CRUdJTi[A-Za-z0-9+/]{40,}={0,2})/dg;
+
+/** No name, host or path has these forms. The first group of each pattern is the secret. */
+const certainFormats: readonly RegExp[] = [
   // JWT and JWE. The limit on the header's length prevents quadratic search time.
-  /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
+  /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){1,3}\.[\w-]{20,})/dg,
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
-  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
-  /\b(tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[0-9A-Z]{16}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,
+  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
+  /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg,
+];
+
+const formats: readonly RegExp[] = [
+  ...certainFormats,
+  /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
+  /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,
 ];
 
 const urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;

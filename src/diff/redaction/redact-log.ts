@@ -17,22 +17,45 @@ const word = /\w(?:[\w.-]*\w)?/g;
 const wordWithSecret = /(?<![\w.-])(?:[\w.-]*<secret>)+[\w.-]*/g;
 const minValueLength = 4;
 
+/** Go's YAML reader quotes the first seven characters of a value. */
+const shortenedValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
+
 /**
  * Replaces each word from the configs by `<value>`, unless a trusted revision has its value in plain text.
- * What a pull request wrote goes too, so that a wrong guess looks like a right one.
+ * What a pull request wrote goes too, so that a wrong guess looks like a right one. Programs change the case of a value,
+ * and cut it off.
  */
 export function withoutConfigValues(log: string, configs: LoggedConfigs): string {
-  const values = new Set(privateValues(configs).filter(({ length }) => length >= minValueLength));
-  const words = new Set([...values].flatMap((value) => value.match(word) ?? []));
-  for (const name of configs.nodeNames ?? []) {
-    values.delete(name);
-    words.delete(name);
-  }
+  const names = new Set(configs.nodeNames?.map((name) => name.toLowerCase()));
+  const lowered = privateValues(configs).map((value) => value.toLowerCase());
+  const values = new Set(lowered.filter((value) => value.length >= minValueLength && !names.has(value)));
+  const sentences = [...values].map((value) => value.match(word) ?? []);
+  const distinctive = [...new Set(sentences.flat())].filter((part) => isDistinctive(part) && !names.has(part));
 
-  const quoted = [...words].filter((part) => isDistinctive(part) && log.includes(part));
-  const isPrivate = (found: string) => values.has(found) || quoted.some((part) => found.includes(part));
+  const text = log.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
+  const words = text.toLowerCase().match(word) ?? [];
+  const quoted = distinctive.filter((part) => text.toLowerCase().includes(part));
+  const pairs = new Set(sentences.flatMap(pairsOf));
 
-  return log.replace(wordWithSecret, "<value>").replace(word, (found) => (isPrivate(found) ? "<value>" : found));
+  const isPrivate = (found: string, position: number) =>
+    values.has(found) ||
+    quoted.some((part) => found.includes(part)) ||
+    (!names.has(found) && distinctive.some((part) => isCutFrom(part, found))) ||
+    pairsOf(words.slice(Math.max(0, position - 1), position + 2)).some((pair) => pairs.has(pair));
+
+  let position = 0;
+  return text.replace(word, (found) => (isPrivate(found.toLowerCase(), position++) ? "<value>" : found));
+}
+
+/** Each word of a passphrase is ordinary, but not next to the others. */
+function pairsOf(words: readonly string[]): readonly string[] {
+  return words.slice(1).map((second, index) => `${words[index]} ${second}`);
+}
+
+/** A plain word that ends where a part of the value does, like `cluster` of `cluster.local`, is no piece of it. */
+function isCutFrom(whole: string, found: string): boolean {
+  if (isDistinctive(found)) return whole.includes(found);
+  return found.length >= 7 && whole.startsWith(found) && /\w/.test(whole.charAt(found.length));
 }
 
 function privateValues({ live, desired }: LoggedConfigs): readonly string[] {

@@ -1,12 +1,13 @@
 /**
  * Redacts text that is written in Git. Its readers can open the file, and an approver has to see what it does.
  * So only fields for secrets, and single words that look like a secret, are left out.
+ * In a manifest, a file or a pod, only what is a key or token for certain is.
  */
 import { isReference } from "../../talos/references/find-references.ts";
 import type { ScalarNode } from "../../talos/tree/config-node.ts";
 import { Secret } from "../../talos/tree/secret.ts";
-import { isForSecrets, type Place, placeholderKind } from "./classify-path.ts";
-import { findWrittenShapes } from "./find-shapes.ts";
+import { isForSecrets, isInProgram, type Place, placeholderKind } from "./classify-path.ts";
+import { findCertainShapes, findWrittenShapes } from "./find-shapes.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { isPassword } from "./looks-secret.ts";
 import { piecesOf, placeholder, replaceRanges, scalarText, showPieces } from "./placeholders.ts";
@@ -24,6 +25,8 @@ export function isSwitch({ value }: ScalarNode): boolean {
 
 /** As `redactWritten`, for a text in which `showPieces` has marked the references. */
 export function redactWrittenText(text: string, place: Place, secrets: KnownSecrets): string {
+  if (isInProgram(place)) return replaceRanges(text, findCertainShapes(text));
+
   const isWholeSecret = !isReference(text) && (isForSecrets(place) || isPassword(place.key, text));
   if (isWholeSecret) return placeholder(text, placeholderKind(place));
 

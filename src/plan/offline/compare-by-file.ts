@@ -55,9 +55,11 @@ export async function compareByFile(
   const build = { clusters: [cluster], isComplete };
   const unevaluated = await findUnevaluated({ head, base }, build, signal);
 
+  const jobs = [cluster, baseCluster].flatMap(jobFilesOf);
   const inputs: OtherInputs = {
     ...unevaluated,
     used,
+    jobs,
     variables: [...placeholders, ...unevaluated.variables],
     mayMissScript: (...texts) => mayMissScript(texts, [cluster, baseCluster], coverage),
   };
@@ -66,7 +68,7 @@ export async function compareByFile(
 
   // What a failed node has read is in no diff.
   const covered = isComplete ? used : tracedFiles(nodes);
-  const isOwn = (path: string) => used.has(path) || !belongsToNeighbor(cluster, path);
+  const isOwn = (path: string) => used.has(path) || jobs.includes(path) || !belongsToNeighbor(cluster, path);
   const own = changes.filter((change) => pathsOf(change).some(isOwn));
 
   const encryption = new Map(own.map((change) => [change, noteEncryption(change, changes)]));
@@ -95,6 +97,20 @@ export async function compareByFile(
   const upgrades = await noteUpgrades(own, { cluster, nodes: built, diffs: nodes, files: head }, signal);
   return { files: shown, notes: [...notes, ...upgrades] };
 }
+
+/** Compares the Jobs that a pull request changes. A live plan has no other diffs of files. */
+export async function compareJobs(
+  { cluster, files: head, defaultBranch: base, changedPaths = [] }: PlanRequest,
+  abortable: { readonly signal: AbortSignal },
+): Promise<FileComparison["files"]> {
+  const jobs = jobFilesOf(cluster).filter((path) => changedPaths.includes(path));
+  if (base === undefined || jobs.length === 0) return undefined;
+
+  const { changes, unreadable } = await readFileChanges(jobs, { head, base }, { used: new Set(), jobs }, abortable);
+  return [...(await Promise.all(changes.map(compareFile))), ...unreadable.map(unreadableFile)];
+}
+
+const jobFilesOf = ({ jobs = [] }: Cluster) => jobs.map(({ file }) => file);
 
 const pathsOf = ({ head, base }: FileChange) => [head, base].flatMap((version) => version?.path ?? []);
 

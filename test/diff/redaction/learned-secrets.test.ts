@@ -186,6 +186,9 @@ describe("redactor.log()", () => {
     ["a value that only the node has", { live: { sysctls: { a: "7391" } } }, "7391"],
     ["a part of a value", { live: { sysctls: { a: "via vpn.family.example now" } } }, "www.vpn.family.example"],
     ["a resolved word", { main: { sysctls: { a: "ak://talos/A" } }, values: { "ak://talos/A": "plum" } }, "plum"],
+    ["a host in another case", { live: { sysctls: { a: "Vpn.Family.example" } } }, "VPN.family.EXAMPLE"],
+    ["the start of a value", { live: { sysctls: { a: "plumtreeladder77" } } }, "plumtre"],
+    ["a piece of a value", { live: { sysctls: { a: "x7Kq2mPz9wLr" } } }, "Kq2mPz9"],
     ["a right guess", { head: { sysctls: { b: "plum" } }, live: { sysctls: { a: "plum" } } }, "plum"],
     ["a wrong guess", { head: { sysctls: { b: "pear" } }, live: { sysctls: { a: "plum" } } }, "pear"],
   ])("hides %s", async (_, scene, quoted) => {
@@ -193,9 +196,17 @@ describe("redactor.log()", () => {
     expect(redactor.log(`cannot use ${quoted} here`, configs)).toBe("cannot use <value> here");
   });
 
+  it.each([
+    ["got plum to tree instead", "got <value> <value> <value> instead"],
+    ["cannot unmarshal !!str `plum to...` into int", "cannot unmarshal !!str `<value>...` into int"],
+  ])("hides a passphrase of short words in: %s", async (log, shown) => {
+    const { redactor, configs } = await redactScene({ live: { sysctls: { a: "key plum to tree ladder" } } });
+    expect(redactor.log(log, configs)).toBe(shown);
+  });
+
   it("keeps trusted values, switches, short values and the plain words of a file", async () => {
     const main = { certSANs: ["plain.example"] };
-    const live = { ...main, sysctls: { a: "true", b: "1", c: "cannot reach v1.2 today" } };
+    const live = { ...main, sysctls: { a: "true", b: "1", c: "reach v1.2 if you cannot" } };
     const { redactor, configs } = await redactScene({ main, live });
     const log = "cannot reach plain.example: true after 1 try with v1.2";
     expect(redactor.log(log, configs)).toBe(log);

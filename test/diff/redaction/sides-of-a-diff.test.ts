@@ -18,13 +18,13 @@ describe("the desired side", () => {
     ["a token", { token: "plum" }, "token: <secret>"],
     ["a number as a token", { token: 7391 }, "token: <secret>"],
     ["a number with a telling name", { kubelet: { extraConfig: { pin: 7391 } } }, "pin: <secret>"],
-    ["a named value in a file", file("password = plum"), "password = <secret>"],
+    ["a named value in a text", setting("password = plum"), "password = <secret>"],
     ["a variable with a telling name", { env: { API_TOKEN: "plum" } }, "API_TOKEN: <secret>"],
     ["a key in a file", file(`-----BEGIN X-----\n${"QUJD".repeat(16)}\nQQ==\n-----END X-----\nrest`), "<secret>\n"],
     ["a resolved value in a pod", { pods: [{ a: reference }] }, `a: <secret ${reference}>`],
     ["an argument with a telling name", { install: { extraKernelArgs: ["door.pin=7391"] } }, "door.pin=<secret>"],
     ["a token in a URL's query", setting("tcp://a.example?token=plum&id=1"), "?token=<secret>&id=1"],
-    ["a random word", file("key k8vZ3nQ0Jw2m9XcT1yUe/rP end"), "key <secret> end"],
+    ["a random word", setting("key k8vZ3nQ0Jw2m9XcT1yUe/rP end"), "key <secret> end"],
     ["the login of a URL", setting("https://ann:plum@a.example/"), "https://<secret>@a.example/"],
   ])("hides %s", async (_, head, shown) => {
     expect((await redactScene({ head, values })).after).toContain(shown);
@@ -208,7 +208,9 @@ describe("a live file", () => {
   });
 
   it("labels a hidden word as old only in a line that changes", async () => {
-    const [main, head] = ["plum", "pear"].map((word) => file(`token: same\npassword: ${word}\n`));
+    const [main, head] = ["a", "b"].map((letter) =>
+      file(`token: ghp_${"c".repeat(36)}\npassword: ghp_${letter.repeat(36)}\n`),
+    );
     const { before } = await redactScene({ main, head, live: main });
     expect(contentOf(before)).toEqual(["token: <secret>", "password: <old secret>"]);
   });
