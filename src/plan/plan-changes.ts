@@ -19,6 +19,7 @@ import { noteUnusedFiles } from "./note-unused-files.ts";
 import { compareByFile, compareJobs, type FileComparison } from "./offline/compare-by-file.ts";
 import { compareVersions } from "./offline/compare-versions.ts";
 import { type BaseComparison, compareWithBase } from "./offline/compare-with-base.ts";
+import { noteUnreadable } from "./offline/note-unreadable.ts";
 import {
   type Compared,
   chooseNodes,
@@ -143,5 +144,7 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
   const byFile = await compareByFile(request, coverage, head.context);
-  return { ...byFile, compared, uncompared, notes: [...notes, ...byFile.notes] };
+  const revisions = { head: request.files, base: request.base ?? base };
+  const unreadable = await noteUnreadable(coverage.built, revisions, head.context.signal);
+  return { ...byFile, compared, uncompared, notes: [...unreadable, ...notes, ...byFile.notes] };
 }

@@ -150,7 +150,7 @@ describe.each(modes)("a plan (%s)", (mode) => {
 
 const unreadable = "An unreadable encrypted value in a changed manifest, file or pod";
 
-describe.each(["pull request", "merged"] as const)("a live plan (%s)", (mode) => {
+describe.each(modes)("a plan (%s)", (mode) => {
   const reference = "ref+sops://value#/a+";
   test.each([
     [at("cluster.inlineManifests", `[{name: a, contents: "token: ${reference}"}]`), true],
@@ -158,11 +158,7 @@ describe.each(["pull request", "merged"] as const)("a live plan (%s)", (mode) =>
     [kind("KubeStaticPodConfig", `name: a, pod: {spec: {containers: [{args: ["${reference}"]}]}}`), true],
     [password(reference), false],
   ])("says whether a new encrypted value can't be reviewed: %s", async (text, isNamed) => {
-    const safe = await diff(
-      mode,
-      { value: "abc\n---\nkind: ClusterRoleBinding" },
-      { ...patch(text), value: "the old token" },
-    );
+    const safe = await diff(mode, { value: "the new token" }, { ...patch(text), value: "the old token" });
     expect(grantsOf(safe).some((line) => line.startsWith(unreadable))).toBe(isNamed);
   });
 });

@@ -1,11 +1,10 @@
 /** Resolves `ref+sops://FILE#/path/of/key` from the files of one revision. */
-import { posix } from "node:path";
-import { unescape as percentDecode } from "node:querystring";
 import type { SecretReference } from "../../talos/references/find-references.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { SecretLookup } from "../secrets/secret-store.ts";
 import { decryptSops } from "./decrypt-sops.ts";
 import { parseSopsFile, scalarBelow, sopsVersionOf } from "./sops-file.ts";
+import { parseSopsPlace } from "./sops-place.ts";
 
 interface SopsAccess {
   readonly files: RepositoryFiles;
@@ -19,7 +18,7 @@ export async function lookUpSops(
   references: readonly SecretReference[],
   access: SopsAccess,
 ): Promise<readonly SecretLookup[]> {
-  const places = references.map(parsePlace);
+  const places = references.map(parseSopsPlace);
   const names = [...new Set(places.map(({ file }) => file))];
   const opened = new Map(await Promise.all(names.map(async (file) => [file, await open(file, access)] as const)));
 
@@ -33,18 +32,6 @@ export async function lookUpSops(
     if (value === undefined) return { kind: "missing", reason: `${file} has no single value at that path` };
     return { kind: "found", value, exact: value };
   });
-}
-
-function parsePlace({ path }: SecretReference) {
-  const [address = "", pointer = ""] = path.split("#");
-  return {
-    file: posix.normalize(percentDecode(address.replace(/\?.*/, ""))),
-    version: /[?&]version=(\w+)/.exec(address)?.[1],
-    steps: pointer
-      .replace(/^\//, "")
-      .split("/")
-      .map((step) => percentDecode(step)),
-  };
 }
 
 async function open(file: string, { files, keys, signal }: SopsAccess) {

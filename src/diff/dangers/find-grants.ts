@@ -38,7 +38,7 @@ export function findGrants(configs: ConfigPair | undefined, images?: ImagePair):
       inConfig.some((grant) => grant.rule === rule && (!subject || grant.subject === subject))
     )
       return [];
-    return { rule, subject, message: `${describe(rule, subject)} in the new image` };
+    return { rule, subject, message: `${describeAccess(rule, subject)} in the new image` };
   });
   return [...inConfig, ...inImage];
 }
@@ -47,12 +47,13 @@ function findInConfig(configs: ConfigPair): readonly Grant[] {
   return grantRules.flatMap((rule) =>
     rule.find(configs).map(({ subject, at, place, origin }) => {
       const field = at === undefined ? place : formatField(at, at.path);
-      return { rule, subject, message: `${describe(rule, subject)} in ${quote(field)}`, origin };
+      return { rule, subject, message: `${describeAccess(rule, subject)} in ${quote(field)}`, origin };
     }),
   );
 }
 
-function describe({ change }: DangerRule, subject: string | undefined): string {
+/** Names a rule, and the host or reference that gets the access. */
+export function describeAccess({ change }: DangerRule, subject: string | undefined): string {
   return subject ? `${change}: ${quote(subject)}` : change;
 }
 

@@ -33,6 +33,12 @@ export const clusterKeyPlaces = [...tokenPlaces, ...keyPlaces];
 
 const idPlaces = ["cluster.id", "DiscoveryIdentityConfig:clusterID"];
 
+export const unreadableRule: ConfigRule = {
+  change: "An unreadable encrypted value in a changed manifest, file or pod",
+  reason: "Anyone with the public key can write it, and it can add whole lines. Decrypt it before you approve.",
+  find: findUnreadable,
+};
+
 export const secretRules: readonly ConfigRule[] = [
   {
     consent: "access",
@@ -45,11 +51,7 @@ export const secretRules: readonly ConfigRule[] = [
     reason: "The node may send the secret to another host, or show it to more people.",
     find: findNewSecrets,
   },
-  {
-    change: "An unreadable encrypted value in a changed manifest, file or pod",
-    reason: "Anyone with the public key can write it, and it can add whole lines. Decrypt it before you approve.",
-    find: findUnreadable,
-  },
+  unreadableRule,
 ];
 
 /**

@@ -72,6 +72,7 @@ export function saysMoreThanGit(plan: SafePlan): boolean {
 
 const newsCodes = [
   ...topicCodes,
+  "grants_access",
   "same_configs",
   "recipients_changed",
   "secrets_decrypted",
@@ -111,6 +112,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   ].filter(Boolean);
   if (parts.length > 0) return parts.join(", ");
 
+  if (plan.notes.some(({ code }) => code === "grants_access")) return "an encrypted value changes";
   if (nodes > 0) return plan.isVersionsOnly ? "no new version" : "no changes";
   if (plan.notes.some(({ code }) => code === "same_configs")) return "no value in a Talos file differs";
   return plan.files ? "no Talos file differs" : "no nodes selected";

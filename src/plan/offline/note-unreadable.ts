@@ -1,0 +1,56 @@
+/** A config doesn't change with the SOPS file that it refers to, so an offline diff has to look at that file. */
+
+import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
+import type { DesiredNode } from "../../desired/config/desired-node.ts";
+import { parseSopsFile, scalarBelow } from "../../desired/sops/sops-file.ts";
+import { parseSopsPlace } from "../../desired/sops/sops-place.ts";
+import { describeAccess, explainGrant } from "../../diff/dangers/find-grants.ts";
+import { unreadableRule } from "../../diff/dangers/secret-rules.ts";
+import { documentPlace, isInProgram, visitPlaces } from "../../diff/redaction/classify-path.ts";
+import { ignoreUserError, isAboutFiles, type Note } from "../../shared/errors.ts";
+import { findReferences } from "../../talos/references/find-references.ts";
+import type { Origin } from "../../talos/tree/config-node.ts";
+
+type SopsPlace = ReturnType<typeof parseSopsPlace>;
+
+/** Names the encrypted values in manifests, files and pods whose ciphertext changes. */
+export async function noteUnreadable(
+  nodes: readonly DesiredNode[],
+  { head, base }: Revisions,
+  signal: AbortSignal,
+): Promise<readonly Note[]> {
+  const noting = [...listEncrypted(nodes)].map(async ([reference, { place, origin }]) => {
+    const [now, old] = await Promise.all([head, base].map((files) => readCiphertext(place, files, signal)));
+    if (old === undefined || now === old) return [];
+    return explainGrant({ rule: unreadableRule, message: describeAccess(unreadableRule, reference), origin });
+  });
+  return (await Promise.all(noting)).flat();
+}
+
+/** A reference with a version changes with its value, so the node's diff has it. */
+function listEncrypted(nodes: readonly DesiredNode[]) {
+  const found = new Map<string, { readonly place: SopsPlace; readonly origin?: Origin }>();
+  for (const { id, root } of nodes.flatMap(({ config }) => config.documents)) {
+    visitPlaces(root, documentPlace(id), (node, at) => {
+      if (node.kind !== "scalar" || !node.text.includes("ref+sops:") || !isInProgram(at)) return;
+      for (const reference of findReferences(node, []).filter(({ scheme }) => scheme === "ref+sops")) {
+        const place = parseSopsPlace(reference);
+        if (place.version === undefined) found.set(reference.text, { place, origin: node.origin });
+      }
+    });
+  }
+  return found;
+}
+
+async function readCiphertext({ file, steps }: SopsPlace, files: RepositoryFiles, signal: AbortSignal) {
+  const text = await files
+    .read(file, { signal })
+    .catch((error: unknown) => (isAboutFiles(error) ? "" : Promise.reject(error)));
+  if (text === undefined) return undefined;
+  try {
+    const values = parseSopsFile(text, file).documents.flatMap((root) => scalarBelow(root, steps)?.text ?? []);
+    return values.join() || text;
+  } catch (error) {
+    return ignoreUserError(error) ?? text;
+  }
+}
