@@ -38,6 +38,7 @@ export function pairDocuments(
     groupOf: ({ id }) => id.kind,
     keyOf: resolvedKey,
     isProposed: ({ root }) => hasProposal(root.entries.get("name")),
+    isExclusive: true,
   });
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { childField, findField } from "../talos/fields/find-field.ts";
-import { effectiveConfig, formPairs } from "../talos/forms/effective-config.ts";
+import { effectiveConfig, formPairs, pairsFor } from "../talos/forms/effective-config.ts";
 import type { FormPair } from "../talos/forms/form.ts";
 import { byDefault, textOf } from "../talos/forms/values.ts";
 import { type ConfigNode, type ConfigPath, type Origin, scalarsOf } from "../talos/tree/config-node.ts";
@@ -57,7 +57,8 @@ export function compareForms(
 
 /** Lists all that Talos does differently with two configs. */
 export function compareSettings(desired: MachineConfig, live: MachineConfig): readonly Difference[] {
-  return compareConfigs(effectiveConfig(desired), effectiveConfig(live)).flatMap(listDifferences);
+  const pairs = pairsFor(desired, live);
+  return compareConfigs(effectiveConfig(desired, pairs), effectiveConfig(live, pairs)).flatMap(listDifferences);
 }
 
 /** Rewrites a diff as if the settings that only change their form had stayed where they are. */
@@ -67,18 +68,25 @@ export function withoutPureMoves(documents: readonly DocumentDiff[]): readonly D
 
   const [desired, live] = [sideOf(documents, "desired"), sideOf(documents, "live")];
   const differences = compareSettings(desired, live).filter(({ kind }) => kind !== "version");
-  const changed = formPairs.filter((pair) => differences.some(({ id }) => owns(pair, id)));
+  const removed = back === 0 ? [] : documents.filter(({ kind }) => kind === "removed");
+  const changed = formPairs.filter((pair) =>
+    [...differences, ...(pair.needsBootToMoveBack ? removed : [])].some(({ id }) => owns(pair, id)),
+  );
   const sharesField = (pair: FormPair) => changed.some(({ fields }) => fields.some((one) => pair.fields.includes(one)));
-  const pure = formPairs.filter((pair) => !changed.includes(pair) && !sharesField(pair));
+  const pure = pairsFor(desired, live).filter((pair) => !changed.includes(pair) && !sharesField(pair));
   return compareConfigs(effectiveConfig(desired, pure), effectiveConfig(live, pure));
 }
 
 /** Returns the lines of the documents that Talos reads as it did before, in whichever form. */
 export function listKeptLines(desired: MachineConfig, live: MachineConfig): ReadonlySet<Origin | undefined> {
-  const changed = compareSettings(desired, live).filter(({ kind }) => kind !== "version");
-  const keys = new Set(changed.map(({ id }) => documentKey(id)));
-  const kept = effectiveConfig(desired).documents.filter(({ id }) => !keys.has(documentKey(id)));
-  return new Set(kept.flatMap(({ root }) => scalarsOf(root)).flatMap(({ origin }) => origin ?? []));
+  const differences = compareSettings(desired, live);
+  const keys = new Set(differences.filter(({ kind }) => kind !== "version").map(({ id }) => documentKey(id)));
+  const { documents } = effectiveConfig(desired, pairsFor(desired, live));
+  const kept = documents.filter(({ id }) => !keys.has(documentKey(id))).flatMap(({ root }) => scalarsOf(root));
+
+  // The tag of a new image may hold a secret.
+  const changedLines = new Set(differences.map(({ origin }) => origin));
+  return new Set(kept.flatMap(({ origin }) => (origin === undefined || changedLines.has(origin) ? [] : origin)));
 }
 
 const owns = ({ kinds }: FormPair, { kind }: DocumentId) => kinds.includes(kind ?? "");
@@ -171,6 +179,18 @@ function classify(id: DocumentId, { kind, path, desired, live }: Change): Differ
 function isNewVersion({ kind = "" }: DocumentId, path: ConfigPath, desired: string, live: string): boolean {
   if (!/^(Kube(let|APIServer|ControllerManager|Scheduler|Proxy)|UnattendedInstall)Config$/.test(kind)) return false;
 
-  const nameOf = (image: string) => image.replace(/(:[^:/@]+)?(@.*)?$/, "");
-  return /^(installer\.)?image$/.test(path.join(".")) && (!desired || !live || nameOf(desired) === nameOf(live));
+  if (!/^(installer\.)?image$/.test(path.join("."))) return false;
+
+  const [after, before] = [splitImage(desired), splitImage(live)];
+  if (desired === "" || live === "") return defaultImage.test(after.rest + before.rest);
+  return after.version !== before.version && after.rest === before.rest;
+}
+
+const defaultImage = /^(ghcr\.io\/siderolabs\/kubelet|registry\.k8s\.io\/kube-[a-z-]+)$/;
+
+/** A digest goes with its version. A suffix such as `-fat` stays with the name. */
+function splitImage(image: string): { readonly version?: string; readonly rest: string } {
+  const [tagged = ""] = image.split("@");
+  const [version] = /:v?\d+\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?/.exec(tagged) ?? [];
+  return { version, rest: version === undefined ? image : tagged.replace(version, "") };
 }

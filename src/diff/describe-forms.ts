@@ -44,14 +44,16 @@ const verbs: Readonly<Record<Difference["kind"], string>> = {
 const order = Object.keys(verbs);
 
 function describeDifference(difference: Difference): Note {
-  const { kind, id, origin } = difference;
+  const { kind, id, path, origin } = difference;
   const isFromNode = kind === "lost" || kind === "turned-off";
+  // A whole document is turned off only if it has nothing but defaults, so its name isn't the node's.
+  const name = kind === "turned-off" && path.length === 0 ? undefined : id.name;
   return {
     code: settingCode,
     severity: "warning",
     message: `${verbs[kind]}: ${nameSetting(difference)}`,
     location: origin,
-    subject: isFromNode ? { kind: "live-setting", name: id.name } : undefined,
+    subject: isFromNode ? { kind: "live-setting", name } : undefined,
   };
 }
 

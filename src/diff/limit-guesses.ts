@@ -34,6 +34,8 @@ interface Matching<Item> {
   groupOf(item: Item): string | undefined;
   keyOf(item: Item): string;
   isProposed(item: Item): boolean;
+  /** A live item matches only once. Set it if more than the keys is compared, or each copy could hold a guess. */
+  readonly isExclusive?: true;
 }
 
 /**
@@ -43,14 +45,15 @@ interface Matching<Item> {
 export function matchItems<Item>(
   desired: readonly Item[],
   live: readonly Item[],
-  { groupOf, keyOf, isProposed }: Matching<Item>,
+  { groupOf, keyOf, isProposed, isExclusive }: Matching<Item>,
 ): ReadonlyMap<Item, Item> {
   const liveGroups = Map.groupBy(live, groupOf);
   const matches = new Map<Item, Item>();
   const match = (items: readonly Item[], candidates: readonly Item[]) => {
-    const byKey = new Map(candidates.map((item) => [keyOf(item), item]));
+    const byKey = Map.groupBy(candidates, keyOf);
     for (const item of items) {
-      const found = byKey.get(keyOf(item));
+      const alike = byKey.get(keyOf(item)) ?? [];
+      const found = isExclusive ? alike.shift() : alike.at(-1);
       if (found !== undefined) matches.set(item, found);
     }
   };

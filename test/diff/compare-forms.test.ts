@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { listKeptLines } from "../../src/diff/compare-forms.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { compareRevisions } from "../../src/diff/offline/compare-revisions.ts";
 import type { Role } from "../../src/talos/role.ts";
@@ -60,6 +61,25 @@ describe("a pure move", () => {
     [
       file("/etc/cri/conf.d/20-customization.part", "[a]\\n  x = 1\\n  y = 2"),
       kind("CRICustomization", 'name: one, content: "a.y=2"') + kind("CRICustomization", 'name: two, content: "a.x=1"'),
+    ],
+    [root("machine.kernel.modules", "[{name: a}, {name: a}]"), kind("KernelModule", "name: a")],
+    [
+      root("machine.network", "{nameservers: [192.0.2.1], searchDomains: []}"),
+      kind("Resolver", "nameservers: [{address: 192.0.2.1}], searchDomains: {domains: []}"),
+    ],
+    [
+      root("machine.pods", "[{metadata: {name: a, namespace: x}}, {metadata: {name: a, namespace: y}}]"),
+      kind("KubeStaticPod", "name: x, pod: {metadata: {name: a, namespace: x}}") +
+        kind("KubeStaticPod", "name: y, pod: {metadata: {name: a, namespace: y}}"),
+    ],
+    [
+      "{cluster: {network: {cni: {name: custom, urls: [https://a/b]}}, extraManifestHeaders: {a: b}}}",
+      kind("KubeNetwork", subnets) + kind("KubeExternalManifest", "name: b, url: https://a/b, headers: {a: b}"),
+    ],
+    [root("machine.install.disk", "/dev/disk/by-id/a"), install('"/dev/disk/by-id/a" in disk.symlinks')],
+    [
+      root("machine.install.diskSelector", '{size: ">= 1TB", type: nvme}'),
+      install('disk.size >= 1u * TB && disk.transport == "nvme"'),
     ],
     [root("machine.install.disk", "/dev/sda"), install('disk.dev_path == "/dev/sda"')],
     [
@@ -194,10 +214,124 @@ describe("a move that changes something", () => {
     expect(settingsOf(move(before, after))).toEqual(settings);
   });
 
+  const links = (devices: string) => root("machine.network.interfaces", `[${devices}]`) + kind("DummyLink", "name: d");
+  const linkDocuments = (...documents: string[]) => documents.join("") + kind("DummyLink", "name: d");
+  const bond = (fields: string) => linkDocuments(kind("Bond", `name: b, ${fields}`));
+  const alias = (match: string, name = "n") => kind("LinkAlias", `name: ${name}, selector: {match: '${match}'}`);
+  const kubelet = (image: string) =>
+    root("machine.kubelet", `{image: "${image}", clusterDNS: [a], disableManifestsDirectory: true}`);
+  const kubeletDocument = (image: string) => kind("Kubelet", `image: "${image}", clusterDNS: [a]`);
+
+  test.each([
+    [
+      root("machine.network", "{nameservers: [192.0.2.1], searchDomains: []}"),
+      kind("Resolver", "nameservers: [{address: 192.0.2.1}]"),
+      ["Lost: ResolverConfig searchDomains.domains"],
+    ],
+    [
+      root("machine.kernel.modules", "[{name: a}, {name: b}]"),
+      root("machine.kernel.modules", "[{name: a, parameters: [x]}]") +
+        kind("KernelModule", "name: a") +
+        kind("KernelModule", "name: b"),
+      ["New: KernelModuleConfig a parameters", "New: KernelModuleConfig a"],
+    ],
+    [
+      root("machine.files", "[{op: overwrite, path: /etc/a, content: a}]"),
+      kind("EtcFile", "name: a, contents: a"),
+      ["New: EtcFileConfig a mode"],
+    ],
+    [
+      root("machine.install.diskSelector.type", "ssd"),
+      install("!disk.rotational"),
+      ["Different: UnattendedInstallConfig provisioning.diskSelector.match"],
+    ],
+    [
+      root("machine.install.disk", "/dev/disk/by-id/a"),
+      install('disk.dev_path == "/dev/disk/by-id/a"'),
+      ["Different: UnattendedInstallConfig provisioning.diskSelector.match"],
+    ],
+    [kubelet(""), kubeletDocument("example.com/kubelet:v1.36.3"), ["New: KubeletConfig image"]],
+    [kubelet(""), kubeletDocument("ghcr.io/siderolabs/kubelet:v1.36.3"), []],
+    [kubelet("a:v1.36.3"), kubeletDocument("a:v1.36.3@sha256:00"), ["Different: KubeletConfig image"]],
+    [kubelet("a:v1.36.3-fat"), kubeletDocument("a:v1.36.4"), ["Different: KubeletConfig image"]],
+    [kubelet("a:v1.36.3@sha256:00"), kubeletDocument("a:v1.36.4@sha256:11"), []],
+    [
+      root("machine.nodeTaints", `{${role}: NoExecute}`),
+      kind("KubeNode", `labels: {${role}: ""}, taints: {${role}: NoExecute}`),
+      [`Different: KubeNodeConfig taints."${role}"`],
+    ],
+    [
+      root("cluster.apiServer.auditPolicy", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [a]}"),
+      kind("KubeAuditPolicy", "configuration: {rules: [a]}"),
+      ["Lost: KubeAuditPolicyConfig configuration.apiVersion", "Lost: KubeAuditPolicyConfig configuration.kind"],
+    ],
+    [
+      links("{interface: a, ignore: true}, {interface: b, mtu: 1}"),
+      linkDocuments(kind("Link", "name: b, mtu: 1")),
+      ["Lost: LinkConfig a"],
+    ],
+    [
+      links("{interface: a, routes: [{gateway: 192.0.2.1, metric: 0}]}"),
+      linkDocuments(kind("Link", "name: a, routes: [{gateway: 192.0.2.1}]")),
+      [],
+    ],
+    [links("{interface: b, bond: {interfaces: [x, y]}}"), bond("links: [y, x]"), ["Different: BondConfig b links"]],
+    [
+      links("{interface: b, bond: {interfaces: [x], useCarrier: false}}"),
+      bond("links: [x], lpInterval: 1, adSelect: stable"),
+      [],
+    ],
+    [
+      links("{interface: b, bridge: {stp: {}}}"),
+      linkDocuments(kind("Bridge", "name: b")),
+      ["Turned off: BridgeConfig b stp.enabled"],
+    ],
+    [
+      links("{interface: enp2s0f0np0, vlans: [{vlanId: 5}]}"),
+      linkDocuments(kind("VLAN", "name: enp2s0f0np0.5, parent: enp2s0f0np0, vlanID: 5")),
+      [expect.stringMatching(/^Lost: VLANConfig enp2[\da-f]{6}\.5$/), "New: VLANConfig enp2s0f0np0.5"],
+    ],
+    [
+      links('{deviceSelector: {hardwareAddr: "aa:bb"}, mtu: 1}'),
+      linkDocuments(alias('mac(link.permanent_addr) == "AA:BB"'), kind("Link", "name: n, mtu: 1")),
+      ["Lost: LinkConfig (of a deviceSelector)", "New: LinkConfig n"],
+    ],
+    [
+      withSysctl("{}") + alias("true", "n%d") + bond("links: [n0, n1]"),
+      sysctl + alias("true", "n%d") + bond("links: [n0]"),
+      ["Different: BondConfig b links"],
+    ],
+  ])("tells apart what only looks alike: %s → %s", (before, after, settings) => {
+    expect(settingsOf(move(before, after))).toEqual(settings);
+  });
+
+  test("doesn't treat the title of a default as a name that only the node has", () => {
+    const [service] = move(withSysctl("{discovery: {enabled: true}}"), sysctl).notes;
+    expect(service?.subject).toEqual({ kind: "live-setting" });
+  });
+
+  test("survives TOML with very deep keys", () => {
+    const deep = kind("CRICustomization", `name: a, content: "${"a.".repeat(20_000)}a = 1"`);
+    expect(settingsOf(move(withSysctl("{}"), sysctl + deep))).toEqual(["New: CRICustomizationConfig"]);
+  });
+
+  test("doesn't count the line of a new image as kept, because its tag may hold a secret", () => {
+    const desired = parse(`{}${kind("Kubelet", "image: a:v1.36.4@ref+op://a/b/c")}`);
+    const image = desired.documents[1]?.root.entries.get("image");
+    const live = parse(`{}${kind("Kubelet", "image: a:v1.36.3")}`);
+    expect(listKeptLines(desired, live).has(image?.origin)).toBe(false);
+  });
+
+  test("reboots for a file that moves back, because Talos deletes it with its document", () => {
+    expect(move(`{}${kind("EtcFile", "name: a, contents: a")}`, file("/etc/a", "a", "overwrite")).reboot).toBe(
+      "manual",
+    );
+  });
+
   test("follows a bond, its VLAN and its virtual IP through their aliases", () => {
     const before = root(
       "machine.network.interfaces",
-      `[{interface: bond0, bond: {mode: 802.3ad, deviceSelectors: [{hardwareAddr: "AA:*", driver: igc}]},
+      `[{interface: bond0, bond: {mode: 802.3ad, deviceSelectors: [{hardwareAddr: "aa:*", driver: igc}]},
          addresses: [192.0.2.1/24], routes: [{network: 0.0.0.0/0, gateway: 192.0.2.254}], vip: {ip: 192.0.2.9},
          vlans: [{vlanId: 5, mtu: 1400}]}]`,
     );
@@ -284,6 +418,17 @@ describe("a move that guesses a secret", () => {
     expect(judge("a")).toEqual(judge("m"));
     expect(judge("z")).toEqual(judge("m"));
   });
+});
+
+test("a move compares only one guess with a value, however often it repeats the document", () => {
+  const base = (secret: string) =>
+    parse(`{cluster: {extraManifests: [https://a/b], extraManifestHeaders: {a: ${secret}}}}`);
+  const guesses = ["x", "y", "z"].map((guess) =>
+    kind("KubeExternalManifest", `name: ${guess}, url: https://a/b, headers: {a: ${guess}}`),
+  );
+  const head = createProposalMarker([base("op://a/b/c")])(parse(`{}${guesses.join("")}`));
+
+  expect(compare(base("y"), head).messages).toEqual(compare(base("z"), head).messages);
 });
 
 describe("a config with which Kubernetes can't start", () => {

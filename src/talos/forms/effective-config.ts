@@ -1,6 +1,6 @@
 /** A config comes in, in either form or a mix of both. What Talos makes of it goes out, in the form of documents. */
 
-import { type MapNode, revealTextAt } from "../tree/config-node.ts";
+import { type MapNode, nodeAt, revealTextAt } from "../tree/config-node.ts";
 import { type ConfigDocument, documentId, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import type { FormPair, Source } from "./form.ts";
 import { kubernetesForms } from "./kubernetes-forms.ts";
@@ -20,19 +20,26 @@ const ignoredFields = [
   "cluster.apiServer.disablePodSecurityPolicy",
 ];
 
+/** Lists the pairs by which these configs are compared. */
+export function pairsFor(...configs: readonly MachineConfig[]): readonly FormPair[] {
+  const isUsed = (field: string) => configs.some((config) => nodeAt(rootDocument(config)?.root, field) !== undefined);
+  return formPairs.filter(({ isLossy, fields }) => !isLossy || fields.some(isUsed));
+}
+
 /**
  * Rewrites a config so that two configs are equal if Talos does the same with them, whichever form they have.
  * The result has Talos' defaults and isn't a valid config. Its values can be secrets, so only compare them.
  *
  * @param pairs what to rewrite. The rest stays as it is.
  */
-export function effectiveConfig(config: MachineConfig, pairs = formPairs): MachineConfig {
+export function effectiveConfig(config: MachineConfig, pairs: readonly FormPair[]): MachineConfig {
   const root = rootDocument(config);
-  const byKind = Map.groupBy(config.documents, ({ id }) => id.kind);
+  const bodies = config.documents.map((document) => without(document.root, "apiVersion"));
+  const byKind = Map.groupBy(bodies, (_, index) => config.documents[index]?.id.kind);
   const source: Source = {
     root: root?.root,
     isControlPlane: !["worker", "join"].includes(revealTextAt(root?.root, "machine.type") ?? ""),
-    documents: (kind) => byKind.get(kind)?.map((document) => without(document.root, "apiVersion")) ?? [],
+    documents: (kind) => byKind.get(kind) ?? [],
   };
 
   const read = pairs.filter((pair) => source.isControlPlane || !pair.isControlPlaneOnly);

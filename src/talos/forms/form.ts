@@ -16,6 +16,10 @@ export interface FormPair {
   readonly since?: Feature;
   /** Workers ignore it. */
   readonly isControlPlaneOnly?: true;
+  /** What it returns hides some changes between documents. So it is only for configs that use its fields. */
+  readonly isLossy?: true;
+  /** Talos undoes a removed document at once, but reads the fields only at boot. */
+  readonly needsBootToMoveBack?: true;
   /** For a single document: where each field goes. */
   readonly moves?: readonly FieldMove[];
   /**
@@ -88,7 +92,7 @@ export function moveFields(parent: ConfigNode | undefined, moves: readonly Field
   }, build({}));
 }
 
-const isBlank = (value: ConfigNode) => (value.kind === "scalar" ? value.text === "" : isEmpty(value));
+const isBlank = (value: ConfigNode) => (value.kind === "scalar" ? ["", "0"].includes(value.text) : isEmpty(value));
 
 function convert(value: ConfigNode, { kind }: FieldMove): ConfigNode {
   if (kind === "addresses" && value.kind === "list") return mapChildren(value, (address) => build({ address }));
@@ -98,17 +102,20 @@ function convert(value: ConfigNode, { kind }: FieldMove): ConfigNode {
 interface NamedOptions extends Pick<FormPair, "isControlPlaneOnly"> {
   /** Returns the documents that the root document stands for, without their kind. */
   readonly fromRoot: (root: MapNode | undefined) => readonly MapData[];
+  /** A document replaces the root document's entry of its name. Otherwise, Talos reads both. */
+  readonly replaces?: true;
   readonly defaults?: MapData;
   /** Gives one spelling to what has several. */
   readonly spell?: (settings: MapNode) => MapNode;
 }
 
-/** Declares settings that have a document for each name. A document replaces the root document's entry of its name. */
+/** Declares settings that have a document for each name. */
 export function named(kind: string, fields: readonly string[], options: NamedOptions): FormPair {
-  const { fromRoot, defaults = {}, spell = (settings) => settings, isControlPlaneOnly } = options;
+  const { fromRoot, defaults = {}, spell = (settings) => settings, replaces, isControlPlaneOnly } = options;
   const read = ({ root, documents }: Source) => {
     const all = [...fromRoot(root).map(build), ...documents(kind)];
-    return lastOfEachName(all.map((settings) => spell(overlay(build({ kind, ...defaults }), settings))));
+    const spelled = all.map((settings) => spell(overlay(build({ kind, ...defaults }), settings)));
+    return replaces ? lastOfEachName(spelled) : spelled;
   };
   return { kinds: [kind], fields, isControlPlaneOnly, read };
 }

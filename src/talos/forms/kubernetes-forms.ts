@@ -13,6 +13,7 @@ import {
   derive,
   flagOf,
   hiddenName,
+  overlay,
   textOf,
   update,
   without,
@@ -85,9 +86,9 @@ const nodeForms: readonly FormPair[] = [
     ],
     {
       alsoReads: scheduling,
-      rootAdds: roleOfNode,
       defaults: { skipNodeRegistration: false, registerWithFQDN: false },
-      spell: (settings) => update(settings, "taints", (taints) => mapScalars(taints, spellTaint)),
+      spell: (settings, source) =>
+        update(overlay(settings, build(roleOfNode(source))), "taints", (taints) => mapScalars(taints, spellTaint)),
     },
   ),
   named("KubeStaticPodConfig", ["machine.pods"], {
@@ -96,9 +97,9 @@ const nodeForms: readonly FormPair[] = [
   }),
 ];
 
-/** The root document gives a control plane node its label and taint. A KubeNodeConfig has to list them. */
-function roleOfNode({ root, isControlPlane }: Source): MapData {
-  if (!isControlPlane) return {};
+/** The root document gives a control plane node its label and taint, whatever it lists. A KubeNodeConfig doesn't. */
+function roleOfNode({ root, documents, isControlPlane }: Source): MapData {
+  if (!isControlPlane || documents("KubeNodeConfig").length > 0) return {};
   const runsPods = scheduling.map((path) => flagOf(root, path)).find((flag) => flag !== undefined);
   return { labels: { [controlPlaneRole]: "" }, taints: runsPods ? undefined : { [controlPlaneRole]: "NoSchedule" } };
 }
@@ -144,8 +145,9 @@ const componentForms: readonly FormPair[] = [
   }),
   single("KubeAuditPolicyConfig", [same("cluster.apiServer.auditPolicy", "configuration")], {
     isControlPlaneOnly,
-    rootAdds: () => ({ configuration: { rules: [{ level: "Metadata" }] } }),
-    spell: withoutType("configuration"),
+    rootAdds: () => ({
+      configuration: { apiVersion: "audit.k8s.io/v1", kind: "Policy", rules: [{ level: "Metadata" }] },
+    }),
   }),
   single(
     "KubeControllerManagerConfig",
@@ -254,13 +256,14 @@ const manifestForms: readonly FormPair[] = [
     ["cluster.extraManifests", "cluster.extraManifestHeaders", "cluster.network.cni.urls"],
     {
       isControlPlaneOnly,
-      fromRoot: (root) => [
-        ...(cniOf(root) === "custom" ? itemsAt(root, "cluster.network.cni.urls") : []).map((url) => ({ url })),
-        ...itemsAt(root, "cluster.extraManifests").map((url) => ({
+      fromRoot: (root) =>
+        [
+          ...(cniOf(root) === "custom" ? itemsAt(root, "cluster.network.cni.urls") : []),
+          ...itemsAt(root, "cluster.extraManifests"),
+        ].map((url) => ({
           url,
           headers: nodeAt(root, "cluster.extraManifestHeaders"),
         })),
-      ],
       spell: (settings) => renamed(settings, "(a URL)", nodeAt(settings, "url")),
     },
   ),
@@ -280,7 +283,7 @@ const keyForms: readonly FormPair[] = [
   single("KubeEtcdEncryptionConfig", [], {
     isControlPlaneOnly,
     alsoReads: encryptionSecrets,
-    inRoot: (root) => encryptionSecrets.some((path) => scalarAt(root, path)),
+    inRoot: (root) => encryptionSecrets.some((path) => writtenAt(root, path) !== ""),
     rootAdds: ({ root }) => ({ config: { resources: [{ resources: ["secrets"], providers: providersOf(root) }] } }),
     spell: withoutType("config"),
   }),

@@ -1,5 +1,6 @@
 /** `machine.network.interfaces` and the documents that replace it. Source: the network controllers of Talos 1.14. */
 
+import { createHash } from "node:crypto";
 import type { MapData } from "../tree/build-map.ts";
 import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt, scalarsOf } from "../tree/config-node.ts";
 import { behaviour, type FormPair, moveFields, type Source, same } from "./form.ts";
@@ -15,6 +16,7 @@ import {
   update,
   updateItems,
   without,
+  withoutRepeats,
   withSets,
   writtenAt,
 } from "./values.ts";
@@ -26,14 +28,14 @@ const kinds = [...linkKinds, ...dhcpKinds, "Layer2VIPConfig", "HCloudVIPConfig"]
 const endsDefaultDhcp = [...linkKinds, ...dhcpKinds, "VRFConfig", "VethConfig"];
 
 export const linkForms: readonly FormPair[] = [
-  { kinds: [...kinds, "LinkAliasConfig"], fields: [interfaces], read: readLinks },
+  { kinds: [...kinds, "LinkAliasConfig"], fields: [interfaces], isLossy: true, read: readLinks },
   behaviour("DHCP on the links that the config doesn't name", { needs: endsDefaultDhcp }, ({ documents }) =>
     endsDefaultDhcp.every((kind) => documents(kind).length === 0),
   ),
 ];
 
 function readLinks(source: Source): readonly MapNode[] {
-  const devices = itemsAt(source.root, interfaces).filter((device) => !flagOf(device, "ignore"));
+  const devices = itemsAt(source.root, interfaces);
   const written = kinds.flatMap(source.documents);
   const links = [...devices.flatMap(convertDevice), ...written.map((document) => resolveNames(document, source))];
 
@@ -45,13 +47,13 @@ function readLinks(source: Source): readonly MapNode[] {
 const nameOf = (document: MapNode) => writtenAt(document, "name");
 
 /** The alias `net%d` names the links `net0`, `net1` and so on. */
-const aliasNamesOf = (link: string) => [link, link.replace(/\d+$/, "%d")];
+const aliasNamesOf = (link: string) => [link, link.replace(/(?<!\d)\d+$/, "%d")];
 
 /** Talos brings up every physical link anyway. */
 function onlyNamesLink(document: MapNode): boolean {
   if (writtenAt(document, "kind") !== "LinkConfig" || flagOf(document, "up") === false) return false;
   const hasItems = ["addresses", "routes"].some((key) => itemsAt(document, key).length > 0);
-  return !hasItems && ["mtu", "multicast", "bridgePort"].every((key) => nodeAt(document, key) === undefined);
+  return !hasItems && ["mtu", "multicast", "bridgePort", "ignore"].every((key) => nodeAt(document, key) === undefined);
 }
 
 const bySelector = (selector: ConfigNode) => hiddenName("(of a deviceSelector)", spellLinkSelector(selector));
@@ -59,6 +61,8 @@ const bySelector = (selector: ConfigNode) => hiddenName("(of a deviceSelector)",
 function convertDevice(device: ConfigNode): readonly MapNode[] {
   const selector = nodeAt(device, "deviceSelector");
   const name = selector === undefined ? nodeAt(device, "interface") : bySelector(selector);
+  if (flagOf(device, "ignore")) return [build({ kind: "LinkConfig", name, ignore: nodeAt(device, "ignore") })];
+
   const vlans = itemsAt(device, "vlans").flatMap((vlan) => {
     const vlanID = nodeAt(vlan, "vlanId");
     return convertLink(vlan, { kind: "VLANConfig", name: vlanName(name, vlanID), parent: name, vlanID });
@@ -67,7 +71,13 @@ function convertDevice(device: ConfigNode): readonly MapNode[] {
 }
 
 const vlanName = (parent: ConfigNode | undefined, id: ConfigNode | undefined) =>
-  derive([parent, id], (link, number) => `${link}.${number}`);
+  derive([parent, id], (link, number) => `${shorten(link)}.${number}`);
+
+/** Talos names the VLANs of a link with a long name after its hash. */
+function shorten(link: string): string {
+  if (!/^[\w.-]{11,}$/.test(link)) return link;
+  return link.slice(0, 4) + createHash("sha256").update(link).digest("hex").slice(0, 6);
+}
 
 const renamedInBond = {
   mode: "bondMode",
@@ -90,7 +100,8 @@ function convertType(device: ConfigNode): MapData {
   }
   if (bridge !== undefined) {
     const vlan = { filtering: nodeAt(bridge, "vlan.vlanFiltering") };
-    return { kind: "BridgeConfig", links: itemsAt(bridge, "interfaces"), stp: nodeAt(bridge, "stp"), vlan };
+    const stp = { enabled: nodeAt(bridge, "stp.enabled") ?? nodeAt(bridge, "stp")?.kind === "map" };
+    return { kind: "BridgeConfig", links: itemsAt(bridge, "interfaces"), stp, vlan };
   }
   if (wireguard?.kind === "map") return { kind: "WireguardConfig", ...Object.fromEntries(wireguard.entries) };
   return { kind: flagOf(device, "dummy") ? "DummyLinkConfig" : "LinkConfig", bridgePort: nodeAt(device, "bridgePort") };
@@ -164,7 +175,15 @@ const defaults: Readonly<Record<string, MapData>> = {
     bondMode: "balance-rr",
     xmitHashPolicy: "layer2",
     lacpRate: "slow",
-    useCarrier: true,
+    adSelect: "stable",
+    arpValidate: "none",
+    arpAllTargets: "any",
+    failOverMac: "none",
+    primaryReselect: "always",
+    resendIGMP: 1,
+    lpInterval: 1,
+    packetsPerSlave: 1,
+    numPeerNotif: 1,
     miimon: 0,
     updelay: 0,
     downdelay: 0,
@@ -179,7 +198,13 @@ function spell(document: MapNode): MapNode {
   const kind = writtenAt(document, "kind");
   const written = textOf(nodeAt(document, "routeMetric")) === "0" ? without(document, "routeMetric") : document;
   const settings = overlay(build({ ...defaults[kind], up: linkKinds.includes(kind) || undefined }), written);
-  return withSets("addresses", "links")(withSortedRoutes(updateItems(settings, "routes", spellRoute)));
+  const spellLinks = kind === "BondConfig" ? spellBond : withSets("links");
+  return spellLinks(withSets("addresses")(withSortedRoutes(updateItems(settings, "routes", spellRoute))));
+}
+
+/** A bond takes the MAC address of its first link, so their order counts. Linux always uses the carrier. */
+function spellBond(bond: MapNode): MapNode {
+  return overlay(without(bond, "useCarrier"), build({ links: withoutRepeats(itemsAt(bond, "links")) }));
 }
 
 /** A route without a destination is the default route. */

@@ -38,35 +38,45 @@ const linkTerms: Terms = {
 };
 
 /** Spells `machine.install.diskSelector`. */
-export const spellDiskSelector = (selector: ConfigNode) => spellSelector(selector, diskTerms);
+export const spellDiskSelector = (selector: ConfigNode) => spellSelector(selector, diskTerms, diskGuards);
 /** Spells a `deviceSelector`. */
 export const spellLinkSelector = (selector: ConfigNode) => spellSelector(selector, linkTerms);
 /** Spells a CEL expression. */
 export const spellMatch = (match: ConfigNode | undefined): ScalarNode => derive([match], spellExpression);
 
-function spellSelector(selector: ConfigNode, terms: Terms): ScalarNode {
+function spellSelector(selector: ConfigNode, terms: Terms, guards: readonly string[] = []): ScalarNode {
   const writers = Object.values(terms);
   return derive(
     Object.keys(terms).map((key) => nodeAt(selector, key)),
-    (...values) => spellExpression(values.flatMap((value, at) => (value && writers[at]?.(value)) || []).join("&&")),
+    (...values) =>
+      spellExpression([...values.flatMap((value, at) => (value && writers[at]?.(value)) || []), ...guards].join("&&")),
   );
 }
 
-/** Talos adds these to every selector of the root document. They only skip what can't be installed to. */
-const needless = new Set(["", "true", 'disk.transport!=""', "!disk.readonly", "!disk.cdrom"]);
+/** Talos adds these to every selector of the root document. They skip loop devices and the like. */
+const diskGuards = ['disk.transport!=""', "!disk.readonly", "!disk.cdrom"];
+
+/** Such a term leaves nothing for the guards to skip. */
+const namesDisk = /disk\.(uuid|wwid|model|serial|modalias|bus_path|dev_path|symlinks|transport==)/;
 
 /** Sorts the terms of a conjunction, and writes a pattern without a wildcard as an equation. */
 function spellExpression(expression: string): string {
   const compact = expression.replaceAll("'", '"').replace(/("[^"]*")|\s+/g, "$1");
   if (/\|\||\?|!\(/.test(compact)) return compact;
 
-  const terms = compact.split("&&").map((term) => {
-    const equation = term.replace(/^glob\(("[^"*]*"),(.+)\)$/, "$2==$1");
-    // Both addresses are the same until the link joins a bond.
-    return equation.includes("mac(") ? equation.toLowerCase().replace("hardware_addr", "permanent_addr") : equation;
-  });
+  const terms = compact.split("&&").map((term) =>
+    term
+      .replace(/^glob\(("[^"*]*"),(.+)\)$/, "$2==$1")
+      // Both addresses are the same until the link joins a bond.
+      .replace("link.hardware_addr", "link.permanent_addr")
+      .replace(
+        /^(disk\.size[<>=]+)(\d+)u\*(\w+B)$/,
+        (_, test, count, unit) => `${test}${parseByteSize(count + unit)}u`,
+      ),
+  );
+  const needless = ["", "true", ...(namesDisk.test(compact) ? diskGuards : [])];
   return terms
-    .filter((term) => !needless.has(term))
+    .filter((term) => !needless.includes(term))
     .sort()
     .join("&&");
 }

@@ -2,7 +2,7 @@
 
 import { parse as parseToml, TomlError } from "smol-toml";
 import type { MapData } from "../tree/build-map.ts";
-import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt } from "../tree/config-node.ts";
+import { type ConfigNode, itemsAt, type MapNode, nodeAt, scalarAt, scalarsOf } from "../tree/config-node.ts";
 import { Secret } from "../tree/secret.ts";
 import { behaviour, enabled, type FormPair, keep, moveFields, named, type Source, same, single } from "./form.ts";
 import { spellDiskSelector, spellMatch } from "./selectors.ts";
@@ -39,6 +39,8 @@ const hostForms: readonly FormPair[] = [
       ...keep("machine.features", "hostDNS"),
     ],
     {
+      // An empty list turns off the domains from DHCP.
+      rootAdds: ({ root }) => ({ searchDomains: { domains: nodeAt(root, "machine.network.searchDomains") } }),
       defaults: {
         searchDomains: { disableDefault: false },
         hostDNS: { enabled: false, forwardKubeDNSToHost: false, resolveMemberNames: false },
@@ -75,19 +77,20 @@ const hostForms: readonly FormPair[] = [
   single("SysfsConfig", [same("machine.sysfs", "params")]),
   single("UdevRulesConfig", keep("machine.udev", "rules")),
   single("EnvironmentConfig", [same("machine.env", "variables")]),
-  named("KernelModuleConfig", ["machine.kernel.modules"], {
-    fromRoot: (root) =>
-      itemsAt(root, "machine.kernel.modules").map((one) => ({
-        name: nodeAt(one, "name"),
-        parameters: nodeAt(one, "parameters"),
-      })),
-  }),
+  named("KernelModuleConfig", ["machine.kernel.modules"], { fromRoot: modules }),
 ];
 
 /** The root document lists a PTP device among the servers. */
 function withClocksAsServers(settings: MapNode): MapNode {
   const devices = nodeAt(settings, "ptp.devices");
   return devices === undefined ? settings : withValue(without(settings, "ptp"), "ntp.servers", devices);
+}
+
+/** Patches often repeat a module. */
+function modules(root: MapNode | undefined): readonly MapData[] {
+  const all = itemsAt(root, "machine.kernel.modules");
+  const byText = new Map(all.map((one) => [JSON.stringify(scalarsOf(one).map(({ text }) => text)), one]));
+  return [...byText.values()].map((one) => ({ name: nodeAt(one, "name"), parameters: nodeAt(one, "parameters") }));
 }
 
 function staticHosts(root: MapNode | undefined): readonly MapData[] {
@@ -110,12 +113,14 @@ const registryForms: readonly FormPair[] = [
         endpoints: itemsAt(mirror, "endpoints").map((url) => ({ url, overridePath: nodeAt(mirror, "overridePath") })),
         skipFallback: nodeAt(mirror, "skipFallback"),
       })),
+    replaces: true,
     defaults: { skipFallback: false },
     spell: (settings) => updateItems(settings, "endpoints", (one) => overlay(build({ overridePath: false }), one)),
   }),
-  named("RegistryAuthConfig", ["machine.registries.config"], { fromRoot: ofRegistries("auth") }),
+  named("RegistryAuthConfig", ["machine.registries.config"], { fromRoot: ofRegistries("auth"), replaces: true }),
   named("RegistryTLSConfig", ["machine.registries.config"], {
     fromRoot: ofRegistries("tls"),
+    replaces: true,
     defaults: { insecureSkipVerify: false },
     spell: (settings) => {
       const cert = nodeAt(settings, "clientIdentity.cert") ?? nodeAt(settings, "clientIdentity.crt");
@@ -136,7 +141,7 @@ function ofRegistries(section: string) {
 const criCustomization = "/etc/cri/conf.d/20-customization.part";
 
 const fileForms: readonly FormPair[] = [
-  { kinds: ["EtcFileConfig", "machine.files"], fields: ["machine.files"], read: files },
+  { kinds: ["EtcFileConfig", "machine.files"], fields: ["machine.files"], needsBootToMoveBack: true, read: files },
   { kinds: ["CRICustomizationConfig"], fields: ["machine.files"], read: customization },
 ];
 
@@ -151,17 +156,21 @@ function files({ root, documents }: Source): readonly MapNode[] {
     if (!isWhole) return [overlay(build({ kind: "machine.files", name: path }), without(file, "path"))];
 
     const name = derive([path], (text) => text.replace(/^\/etc\//, ""));
-    return [overlay(build({ name }), moveFields(file, [same("content", "contents"), same("permissions", "mode")]))];
+    return [
+      overlay(build({ name, mode: 0 }), moveFields(file, [same("content", "contents"), same("permissions", "mode")])),
+    ];
   });
   return [...inRoot, ...documents("EtcFileConfig")].map((file) =>
     writtenAt(file, "kind") === "machine.files" ? file : overlay(build({ kind: "EtcFileConfig", mode: "0o644" }), file),
   );
 }
 
-/** Talos merges all parts into one config, so their names and their layout don't count. */
+/** Talos merges all parts into one config, so their names and their layout don't count. It reads one file. */
 function customization({ root, documents }: Source): readonly MapNode[] {
   const kind = "CRICustomizationConfig";
-  const inRoot = itemsAt(root, "machine.files").filter((file) => pathOf(file) === criCustomization);
+  const inRoot = itemsAt(root, "machine.files")
+    .filter((file) => pathOf(file) === criCustomization)
+    .slice(0, 1);
   const parts = [
     ...inRoot.map((file) =>
       withValue(
@@ -184,7 +193,8 @@ function spellToml(...parts: readonly string[]): string {
     const values = new Map(parts.flatMap((part) => flatten(parseToml(part))));
     return JSON.stringify([...values].sort());
   } catch (error) {
-    if (!(error instanceof TomlError)) throw error;
+    // Deeply nested keys overflow the stack.
+    if (!(error instanceof TomlError || error instanceof RangeError)) throw error;
     return joinParts(...parts);
   }
 }
@@ -232,7 +242,9 @@ function installDisk(root: MapNode | undefined): ConfigNode | undefined {
   if (selector !== undefined) return spellDiskSelector(selector);
 
   const disk = scalarAt(root, "machine.install.disk");
-  return disk && derive([disk], (path) => `disk.dev_path == "${path}"`);
+  const select = (path: string) =>
+    path.startsWith("/dev/disk/") ? `"${path}" in disk.symlinks` : `disk.dev_path == "${path}"`;
+  return disk && derive([disk], select);
 }
 
 function systemVolumes({ root, documents }: Source): readonly MapNode[] {

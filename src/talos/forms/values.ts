@@ -115,9 +115,13 @@ export function updateItems(settings: MapNode, path: string, change: (item: MapN
 
 /** Sorts items and drops repeated ones, for a list whose order Talos ignores. */
 export function asSet(items: readonly ConfigNode[]): readonly ConfigNode[] {
-  const byText = new Map(items.map((item) => [JSON.stringify(toPlain(item)), item]));
-  return [...byText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
+  return [...byValue(items)].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
 }
+
+/** Drops repeated items, and keeps the order. */
+export const withoutRepeats = (items: readonly ConfigNode[]): readonly ConfigNode[] => [...byValue(items).values()];
+
+const byValue = (items: readonly ConfigNode[]) => new Map(items.map((item) => [JSON.stringify(toPlain(item)), item]));
 
 /** Returns a function that makes a set of the list at each path. */
 export function withSets(...paths: readonly string[]): (settings: MapNode) => MapNode {
