@@ -98,6 +98,10 @@ describe("a pure move", () => {
       kind("RegistryMirror", "name: a, endpoints: [{url: https://b}]") +
         kind("RegistryAuth", "name: b, password: op://a/b/c"),
     ],
+    [
+      root("machine.registries.config.a.tls.ca", btoa("-----A-----")),
+      kind("RegistryTLS", 'name: a, ca: "-----A-----"'),
+    ],
     [root("cluster.allowSchedulingOnControlPlanes", "true"), kind("KubeNode", `labels: {${role}: ""}`)],
     [root("cluster.proxy", "{disabled: true, mode: ipvs}"), kind("KubeProxy", "enabled: false")],
     [root("cluster.network.cni.name", "none"), kind("KubeNetwork", subnets)],

@@ -106,5 +106,6 @@ function comparable(node: ConfigNode, field: Field | undefined): string {
   const text = node.value instanceof Secret ? node.value.reveal() : node.text;
   if (field === undefined) return text;
   if (field.kind === "cel") return text.replace(/\s/g, "").replaceAll("'", '"');
-  return /^(base64|pem)-(certificate|key)$/.test(field.kind) ? spellKey(text) : canonicalSpelling(text, field);
+  const isKey = field.shown === "certificate" || /^(base64|pem)-(certificate|key)$/.test(field.kind);
+  return isKey ? spellKey(text) : canonicalSpelling(text, field);
 }
