@@ -22,6 +22,8 @@ export interface Difference {
   readonly path: ConfigPath;
   /** Its new state is a default of Talos, or its old state was one. No line of the diff shows that. */
   readonly isImplicit: boolean;
+  /** The old config has a value for it, and the new one hasn't. */
+  readonly isForgotten?: boolean;
   readonly origin?: Origin;
 }
 
@@ -156,7 +158,8 @@ function describe(id: DocumentId, change: Change): Difference {
   if (path.length < change.path.length) return { kind: "different", id, path, isImplicit };
 
   const origin = desired?.origin === byDefault ? undefined : desired?.origin;
-  return { kind: classify(id, change), id, path, origin, isImplicit };
+  const isForgotten = live !== undefined && !isDefault(live) && (desired === undefined || isDefault(desired));
+  return { kind: classify(id, change), id, path, origin, isImplicit, isForgotten };
 }
 
 function isDefault(node: ConfigNode | undefined): boolean {

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { renderTerminal } from "../../src/report/plan/render-terminal.ts";
+import { diff as diffFiles } from "../support/diff-without-settings.ts";
 import { diff, modes } from "../support/plan-modes.ts";
 
 const modules = (...names: string[]) => ({
@@ -37,4 +38,29 @@ test.each([
   const safe = await diff(mode, moved, modules("nbd", name), { isPublished: true });
 
   expect(renderComment(safe, {})[0]).toContain(`Lost: \`KernelModuleConfig ${shown}\``);
+});
+
+describe("a diff per file", () => {
+  const base = {
+    "talos/kubelet.yaml":
+      "machine: {kubelet: {extraConfig: {maxPods: 150, podPidsLimit: 99}}, kernel: {modules: [{name: nbd}]}}",
+    "talos/proxy.yaml": "cluster: {proxy: {disabled: true}}",
+  };
+  const document = (kind: string, fields: string) => `apiVersion: v1alpha1\nkind: ${kind}Config\n${fields}\n---\n`;
+  const head = (config: string) => ({
+    "talos/kubelet.yaml": document("Kubelet", `config: {${config}}`) + document("KernelModule", "name: nbd"),
+  });
+
+  test("names what a move loses, in whichever file", async () => {
+    const { comment } = await diffFiles(base, head("podPidsLimit: 99"));
+    expect(comment.match(/Lost: .*/g)).toEqual(["Lost: `KubeletConfig config.maxPods`", "Lost: `KubeProxyConfig`"]);
+  });
+
+  test("says nothing of a move that keeps everything", async () => {
+    const files = {
+      ...head("maxPods: 150, podPidsLimit: 99"),
+      "talos/b.yaml": document("KubeProxy", "enabled: false"),
+    };
+    expect((await diffFiles(base, files)).comment).not.toMatch(/Lost|reboot:|nothing else changes/);
+  });
 });

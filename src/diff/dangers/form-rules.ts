@@ -11,7 +11,7 @@ export const formRules: readonly ConfigRule[] = [
   {
     consent: "network",
     change: "A default turns on kube-proxy or CoreDNS",
-    reason: "Talos installs it at once, next to its replacement, and a revert doesn't remove it.",
+    reason: "Talos installs it next to its replacement, and a revert doesn't remove it.",
     isControlPlaneOnly: true,
     find: inMove(
       ({ kind, id, isImplicit }) =>

@@ -20,6 +20,7 @@ import {
   scalarsOf,
 } from "../../talos/tree/config-node.ts";
 import { type ConfigDocument, documentKey } from "../../talos/tree/machine-config.ts";
+import { withoutPureMoves } from "../compare-forms.ts";
 import { type Danger, explainDangers } from "../dangers/danger.ts";
 import { findConfigDangers } from "../dangers/find-dangers.ts";
 import { valuesAt } from "../dangers/watched-value.ts";
@@ -190,7 +191,9 @@ function fieldOf({ id }: ConfigDocument, { text }: ScalarNode, path: ConfigPath)
 
 function noteReboot(documents: readonly DocumentDiff[]): readonly Note[] {
   // What waits for a reboot in the newest Talos does so in each older one too.
-  const delays = documents.flatMap((one) => one.changes.flatMap((change) => findDelays(one, change, newestTalos)));
+  const delays = withoutPureMoves(documents).flatMap((one) =>
+    one.changes.flatMap((change) => findDelays(one, change, newestTalos)),
+  );
   const fields = new Set(delays.filter(({ waitsFor }) => waitsFor === "reboot").map(({ field }) => field));
   if (fields.size === 0) return [];
 

@@ -9,6 +9,7 @@ import type { FileDiff } from "../../diff/file-diff.ts";
 import { compareFile, type FileChange, versionsOf } from "../../diff/files/compare-file.ts";
 import { noteEncryption } from "../../diff/files/note-encryption.ts";
 import { noteFields } from "../../diff/files/note-fields.ts";
+import { noteLostSettings } from "../../diff/files/note-lost-settings.ts";
 import { mayMatter, type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import type { NodeDiff } from "../../diff/node-diff.ts";
 import type { Note } from "../../shared/errors.ts";
@@ -73,6 +74,7 @@ export async function compareByFile(
 
   const encryption = new Map(own.map((change) => [change, noteEncryption(change, changes)]));
   const diffs: FileDiff[] = [];
+  const unjudged: FileChange[] = [];
   for (const [change, remarks] of encryption) {
     const isCovered = pathsOf(change).every((path) => covered.has(path) || !isOwn(path));
     const isProven = isCovered && !mayBeHidden(change, cluster, built);
@@ -80,12 +82,13 @@ export async function compareByFile(
     if (isProven && !isReencrypted) continue;
 
     const diff = await compareFile(change);
-    const hasEdits = diff.content !== "encrypted" && (diff.content !== "same" || diff.kind !== "changed");
-    const isShown = hasEdits ? !isProven : isReencrypted;
+    const isShown = hasEdits(diff) ? !isProven : isReencrypted;
     if (!isShown) continue;
 
     // The nodes' diffs judge the fields of a file that they have read.
-    const onFields = diff.isSecret || isCovered ? [] : noteFields(change, changes);
+    const isUnjudged = !diff.isSecret && !isCovered;
+    if (isUnjudged) unjudged.push(change);
+    const onFields = isUnjudged ? noteFields(change, changes) : [];
     diffs.push(withoutRepeatedNotes({ ...diff, notes: [...diff.notes, ...onFields] }, nodes));
   }
 
@@ -95,7 +98,7 @@ export async function compareByFile(
     shown.length + warnings.length === 0 && !isPartial && nodes.every(({ kind }) => kind === "unchanged");
   const notes = isUnchanged ? own.map((change) => noteSame(change, covered)) : warnings;
   const upgrades = await noteUpgrades(own, { cluster, nodes: built, diffs: nodes, files: head }, signal);
-  return { files: shown, notes: [...notes, ...upgrades] };
+  return { files: shown, notes: [...noteLostSettings(unjudged), ...notes, ...upgrades] };
 }
 
 /** Compares the Jobs that a pull request changes. A live plan has no other diffs of files. */
@@ -109,6 +112,8 @@ export async function compareJobs(
   const { changes, unreadable } = await readFileChanges(jobs, { head, base }, { used: new Set(), jobs }, abortable);
   return [...(await Promise.all(changes.map(compareFile))), ...unreadable.map(unreadableFile)];
 }
+
+const hasEdits = ({ content, kind }: FileDiff) => content !== "encrypted" && (content !== "same" || kind !== "changed");
 
 const jobFilesOf = ({ jobs = [] }: Cluster) => jobs.map(({ file }) => file);
 

@@ -15,7 +15,8 @@ export function canonicalSpelling(text: string, field: Field): string {
  * The root document has keys in base64, the newer documents as plain text. Offline, both are references.
  */
 export function spellKey(text: string): string {
-  const decoded = /^[A-Za-z\d+/=\s]*$/.test(text) ? Buffer.from(text, "base64").toString("latin1") : text;
+  const bytes = Buffer.from(text, "base64");
+  const decoded = bytes.toString("base64") === text.replace(/\s/g, "") ? bytes.toString("latin1") : text;
   return decoded.replace(/\s/g, "").replace(/\|b64dec$/, "");
 }
 
