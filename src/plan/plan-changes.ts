@@ -6,6 +6,7 @@ import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { hasConfig } from "../desired/config/desired-node.ts";
 import { templateNotes } from "../desired/layouts/desire-nodes.ts";
 import { grantCode } from "../diff/dangers/find-grants.ts";
+import { settingCode } from "../diff/describe-forms.ts";
 import { digestPlan } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
@@ -15,9 +16,10 @@ import { type Product, UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { noteConfigOwner } from "./note-config-owner.ts";
 import { noteUnusedFiles } from "./note-unused-files.ts";
-import { compareByFile, type FileComparison } from "./offline/compare-by-file.ts";
+import { compareByFile, compareJobs, type FileComparison } from "./offline/compare-by-file.ts";
 import { compareVersions } from "./offline/compare-versions.ts";
 import { type BaseComparison, compareWithBase } from "./offline/compare-with-base.ts";
+import { noteUnreadable } from "./offline/note-unreadable.ts";
 import {
   type Compared,
   chooseNodes,
@@ -73,7 +75,8 @@ export async function planChanges(
 
   // They quote only Git. Redacting one would confirm a guess at a secret.
   const notes = [...plan.nodes, ...(plan.files ?? [])].flatMap((diff) => ("notes" in diff ? diff.notes : []));
-  redactor.addVisible([...new Set(notes.filter(({ code }) => code === grantCode).map(({ message }) => message))]);
+  const quoting = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
+  redactor.addVisible([...new Set(quoting.map(({ message }) => message))]);
 
   // An offline plan's configs may hold placeholders, so they don't leave this function.
   return { plan, safe: redactor.plan(plan), configs: base === undefined ? configs : [], redactor };
@@ -100,7 +103,8 @@ async function compareLive({ request, head, ports, redactor, reads }: Planning):
   const coverage = coverageOf(compared, reads);
   const unused = await noteUnusedFiles(request, coverage, head.context);
   const owner = await noteConfigOwner(request.cluster, listUpgraded(coverage.nodes), head.context);
-  return { compared, notes: [...notes, ...unused, ...owner] };
+  const files = await compareJobs(request, head.context);
+  return { compared, files, notes: [...notes, ...unused, ...owner] };
 }
 
 function listUpgraded(diffs: readonly NodeDiff[]): readonly Product[] {
@@ -140,5 +144,7 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };
   const byFile = await compareByFile(request, coverage, head.context);
-  return { ...byFile, compared, uncompared, notes: [...notes, ...byFile.notes] };
+  const revisions = { head: request.files, base: request.base ?? base };
+  const unreadable = await noteUnreadable(coverage.built, revisions, head.context.signal);
+  return { ...byFile, compared, uncompared, notes: [...unreadable, ...notes, ...byFile.notes] };
 }

@@ -13,6 +13,8 @@ import { hasPlaceholder } from "../tree/placeholder.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
 import { checkComponents } from "./check-components.ts";
 import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
+import { checkOptions } from "./check-options.ts";
+import { checkStartup } from "./check-startup.ts";
 import { ConfigValue, type Format, type Validation } from "./config-value.ts";
 import { finding } from "./finding.ts";
 import { formats, matching } from "./formats.ts";
@@ -62,13 +64,19 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
   checkAcrossDocuments(documents);
   checkComponents(documents);
+  checkStartup(documents);
 
   if (validation.expressions.size > 0) {
     const { checkExpressions } = await import("./expression-rules.ts");
     checkExpressions(validation.expressions);
   }
 
-  return [...validation.notes, ...checkInstallImage(config), ...checkKubernetes(talosVersion, config)];
+  return [
+    ...validation.notes,
+    ...checkInstallImage(config),
+    ...checkKubernetes(talosVersion, config),
+    ...checkOptions(config, talosVersion, context.role),
+  ];
 }
 
 const rules = { ...rootRules, ...kubernetesRules, ...networkRules, ...storageRules, ...systemRules };
