@@ -24,26 +24,27 @@ test("shows the redacted log of a failed Job, and continue runs the fixed one", 
 
   const failed = await run("reboot", "gpu-1", "--yes");
   expect(failed.stdout).toContain("default/before (before:v1)");
-  expect(failed.stderr).toMatch(/job-before done.*: default\/before: before is fine/);
+  expect(failed.stderr).toMatch(/job-before done.*: default\/before/);
+  expect(failed.stdout + failed.stderr).not.toContain("is fine");
   expect(failed.stdout).toMatch(/default\/broken .*\(.* 2\)/);
   expect(failed.stdout).toMatch(/\| refused <\w+> at last/);
   expect(failed.code).toBe(1);
 
   await writeFile(join(root, "after.yaml"), jobManifest("after"));
   const resumed = await run("continue", "--yes");
-  expect([resumed.code, resumed.stderr]).toEqual([0, expect.stringContaining("after is fine")]);
+  expect([resumed.code, resumed.stderr]).toEqual([0, expect.stringContaining("job-after done")]);
   expect(cluster.writes().filter(({ method }) => method === "Reboot")).toHaveLength(1);
   expect(cluster.kubernetes.list("jobs")).toEqual([]);
 });
 
-test("hides the run's credentials in the log of a Job that passes, but not a node's name", async () => {
+test("hides the run's credentials in the log of a failed Job, but not a node's name", async () => {
   const { cluster, reach } = await startWithJobs(["before"]);
-  cluster.kubernetes.setProgram("before:v1", () => ({ exitCode: 0, log: ["gpu-1 uses opensesame"] }));
+  cluster.kubernetes.setProgram("before:v1", () => ({ exitCode: 1, log: ["gpu-1 uses opensesame"] }));
 
   const environment = { AKEYLESS_ACCESS_KEY: "opensesame" };
-  const { stderr } = await runCli(["reboot", "gpu-1", "--yes", ...reach], { environment });
+  const { stdout } = await runCli(["reboot", "gpu-1", "--yes", ...reach], { environment });
 
-  expect(stderr).toContain("gpu-1 uses <value>");
+  expect(stdout).toContain("gpu-1 uses <value>");
 });
 
 test("a simulated Job without a program passes", async () => {

@@ -108,11 +108,12 @@ async function runJobs(scene: MachinesScene, command: string): Promise<void> {
 
   expect(failed).toMatch(/default\/before .*\b3\)/);
   expect(failed).toMatch(/\| no access with <\w+>/);
-  expect(failed).toMatch(/job-after done.*: default\/after: flag unset/);
+  expect(failed).toMatch(/job-after done.*: default\/after/);
+  expect(failed).not.toContain("flag unset");
   expect((await machines.state()).machines).toEqual(before.machines);
 
   await writeJob("before", "echo flag set");
-  expect(await cli("continue --yes").exits()).toMatch(/flag set.*uncordon done.*flag unset/s);
+  expect(await cli("continue --yes").exits()).toMatch(/job-before done.*uncordon done.*job-after done/s);
   await expect.poll(() => kubectl("get jobs,pods -A -l talos-chatops/when").exits()).toContain("No resources found");
   await edit(files.settings, settings[0], settings[1]);
 }
