@@ -78,6 +78,16 @@ describe("a published report", () => {
     expect(JSON.stringify([reports, world.record])).not.toContain("plum");
   });
 
+  it.each(all)("has only the first word of why the pod of a %s Job doesn't start", async (when) => {
+    const { world, operate } = await sceneWith(all);
+    script(world, { [when]: { ms: 0, end: { kind: "pending", reason: 'RunContainerError: exec: "plum"' } } });
+    const reports: unknown[] = [];
+    await operate("reboot w1", { isPublished: true, onOperation: (progress) => reports.push(progress) });
+
+    expect(JSON.stringify(reports)).toContain("RunContainerError");
+    expect(JSON.stringify([reports, world.record])).not.toContain("plum");
+  });
+
   it.each(all)(
     "has the command for the log of the last failed %s Job, which is the only one that stays",
     async (when) => {

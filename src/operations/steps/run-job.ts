@@ -156,8 +156,10 @@ async function readLog(copy: JobName, execution: Execution): Promise<readonly st
   return lines ? redact(lines, execution) : ["(the log can't be read)"];
 }
 
+/** A runtime or a webhook can quote the pod's Secrets, so only the first word is published, such as `ErrImagePull`. */
 async function redactReason(reason: string | undefined, execution: Execution): Promise<string | undefined> {
-  return reason && (await redact([reason], execution)).join(" ");
+  const shown = execution.isPublished ? reason?.match(/^[A-Za-z]+(?=:|$)/)?.[0] : reason;
+  return shown && (await redact([shown], execution)).join(" ");
 }
 
 /** Lines are cut afterwards, because half of a secret isn't recognized. */
