@@ -10,9 +10,8 @@ import { leaseName } from "../lock/lease.ts";
 import { createPermitStore, permitName } from "../lock/permit-store.ts";
 import { hasOurLabel, listOthers, ourSelector } from "./list-others.ts";
 
-/** The kinds that we create. */
+/** The kinds that we create, apart from Jobs. Ours expire by themselves, and a copy of one has our label too. */
 const kinds = [
-  { group: "batch", kind: "Job", path: "/apis/batch/v1/jobs" },
   { group: "", kind: "ConfigMap", path: "/api/v1/configmaps" },
   { group: "coordination.k8s.io", kind: "Lease", path: "/apis/coordination.k8s.io/v1/leases" },
   { group: "", kind: "Namespace", path: "/api/v1/namespaces" },

@@ -36,6 +36,17 @@ export function describeLeftovers(openServer: OpenServer): void {
       expect((await leftovers.find(abortable)).hasLock).toBe(false);
     });
 
+    test("a Job isn't ours because it has our label", async () => {
+      const scene = await openScene(openServer);
+      const { namespace } = scene;
+      const pod = { restartPolicy: "Never", containers: [{ name: "main", image: "app" }] };
+      const spec = { suspend: true, template: { spec: pod } };
+      await scene.apply({ apiVersion: "batch/v1", kind: "Job", metadata: { name: "copy", namespace, labels }, spec });
+
+      const { objects } = await scene.connect({}).leftovers.find(abortable);
+      expect(objects.filter((object) => object.namespace === namespace)).toEqual([]);
+    });
+
     test("an owner's object counts even if the preferred version of its group lacks its kind", async () => {
       const scene = await openScene(openServer);
       const namespace = `${scene.namespace}-lock`;
