@@ -2,6 +2,7 @@
 import { type ScalarNode, scalarsOf } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
+import { namesSecret } from "./looks-secret.ts";
 import { piecesOf } from "./placeholders.ts";
 
 export interface LoggedConfigs {
@@ -12,7 +13,7 @@ export interface LoggedConfigs {
   readonly nodeNames?: readonly string[];
 }
 
-const word = /\w(?:[\w.-]*\w)?/g;
+const word = /[\p{L}\p{M}\w](?:[\p{L}\p{M}\w.-]*[\p{L}\p{M}\w])?/gu;
 /** A known secret may cover only a part of a private word. */
 const wordWithSecret = /(?<![\w.-])(?:[\w.-]*<secret>)+[\w.-]*/g;
 const minValueLength = 4;
@@ -29,22 +30,33 @@ export function withoutConfigValues(log: string, configs: LoggedConfigs): string
   const names = new Set(configs.nodeNames?.map((name) => name.toLowerCase()));
   const lowered = privateValues(configs).map((value) => value.toLowerCase());
   const values = new Set(lowered.filter((value) => value.length >= minValueLength && !names.has(value)));
-  const sentences = [...values].map((value) => value.match(word) ?? []);
-  const distinctive = [...new Set(sentences.flat())].filter((part) => isDistinctive(part) && !names.has(part));
+  const distinctiveIn = (texts: readonly string[]) =>
+    [...new Set(texts.flatMap(wordsOf))].filter((part) => isDistinctive(part) && !names.has(part));
+  const phrases = [...values].flatMap(phrasesOf);
+  const [distinctive, inPhrases] = [distinctiveIn([...values]), distinctiveIn(phrases)];
 
   const text = log.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
-  const words = text.toLowerCase().match(word) ?? [];
+  const words = wordsOf(text).map((found) => found.toLowerCase());
   const quoted = distinctive.filter((part) => text.toLowerCase().includes(part));
-  const pairs = new Set(sentences.flatMap(pairsOf));
+  const pairs = new Set(phrases.map(wordsOf).flatMap(pairsOf));
 
   const isPrivate = (found: string, position: number) =>
     values.has(found) ||
     quoted.some((part) => found.includes(part)) ||
-    (!names.has(found) && distinctive.some((part) => isCutFrom(part, found))) ||
+    (!names.has(found) && (isDistinctive(found) ? distinctive : inPhrases).some((part) => isCutFrom(part, found))) ||
     pairsOf(words.slice(Math.max(0, position - 1), position + 2)).some((pair) => pairs.has(pair));
 
   let position = 0;
   return text.replace(word, (found) => (isPrivate(found.toLowerCase(), position++) ? "<value>" : found));
+}
+
+const wordsOf = (text: string): readonly string[] => text.match(word) ?? [];
+
+/** Lists what may be a passphrase. A file has the same plain words as an error, so only its named secrets count. */
+function phrasesOf(value: string): readonly string[] {
+  if (!value.trim().includes("\n")) return [value];
+  const assignments = [...value.matchAll(/^([^:=\n]*)[:=](.*)/gm)];
+  return assignments.flatMap(([, name = "", phrase = ""]) => (namesSecret(name.trim()) ? phrase : []));
 }
 
 /** Each word of a passphrase is ordinary, but not next to the others. */

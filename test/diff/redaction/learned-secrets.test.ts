@@ -204,6 +204,19 @@ describe("redactor.log()", () => {
     expect(redactor.log(log, configs)).toBe(shown);
   });
 
+  it("hides a passphrase in any alphabet", async () => {
+    const { redactor, configs } = await redactScene({ live: { sysctls: { a: "key слива на дереве" } } });
+    expect(redactor.log("İzmir got слива на дереве", configs)).toBe("İzmir got <value> <value> <value>");
+  });
+
+  it("keeps an error that shares its words with a file, but not that file's passphrase", async () => {
+    const content = "# if it failed to connect\ntimeoutSeconds: 5\npassword = key plum to tree\n";
+    const { redactor, configs } = await redactScene({ live: { files: [{ content }] } });
+    expect(redactor.log("failed to connect: timeout, got plum to tree", configs)).toBe(
+      "failed to connect: timeout, got <value> <value> <value>",
+    );
+  });
+
   it("keeps trusted values, switches, short values and the plain words of a file", async () => {
     const main = { certSANs: ["plain.example"] };
     const live = { ...main, sysctls: { a: "true", b: "1", c: "reach v1.2 if you cannot" } };
