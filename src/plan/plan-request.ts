@@ -25,6 +25,8 @@ export interface PlanRequest {
   readonly marksPending?: boolean;
   /** The files that a pull request changes. A live plan names the Talos files among them that no node reads. */
   readonly changedPaths?: readonly string[];
+  /** The files of the Jobs in a pull request's own settings. They are only shown. */
+  readonly proposedJobs?: readonly string[];
   /** Names, globs, `all`, `controlplane`, `workers`. */
   readonly selectors: readonly string[];
   /** The command in its canonical form, `diff all`; part of the digest. */

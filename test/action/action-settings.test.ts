@@ -5,6 +5,7 @@ import { type HttpService, startHttpService } from "../../simulators/services/st
 import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
 import { atEnd } from "../support/at-end.ts";
 import { node, openPull, type Scene, settings, shows, start } from "../support/drive-action.ts";
+import { jobManifest } from "../support/job-manifest.ts";
 
 describe.concurrent("action settings and inputs", () => {
   it("comments why planning failed, until it succeeds", async () => {
@@ -50,6 +51,18 @@ describe.concurrent("action settings and inputs", () => {
     const { plans } = JSON.parse(run.outputs["result"] ?? "");
     expect(plans).toMatchObject([{ cluster: "main", notes: [{ code: "settings_changed" }] }]);
     expect(issue.comments[0]?.body).toContain(escapeMarkdown(plans[0].notes[0].message));
+  });
+
+  it("shows a Job that only the pull request's settings name", async () => {
+    const scene = await start();
+    const issue = openPull(scene, {
+      path: settings,
+      change: (text) => `${text}    jobs: [{ file: hack/new.yaml, when: before }]\n`,
+      branch: "job",
+    });
+    scene.world.push(scene.repository, "job", { "hack/new.yaml": jobManifest("new") });
+    await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
+    expect(issue.comments[0]?.body).toContain("image: new:v1");
   });
 
   it("names a changed patch that no node reads in a live plan", async () => {

@@ -1,6 +1,7 @@
 /** Compares one cluster with its nodes if the run can reach them, otherwise with the base commit. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { listJobFiles } from "../../desired/settings/list-job-files.ts";
 import { withSecretScope } from "../../diff/redaction/secret-scope.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
@@ -27,7 +28,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  */
 export async function diffCluster(
   { cluster, files, selectors, target, isDetected, baseClusters, seeksDrift, changedPaths, onStarted }: DiffRequest,
-  { filesAt, signal }: JobRepository,
+  { filesAt, settingsPath, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
 ): Promise<PlanResult> {
@@ -40,7 +41,9 @@ export async function diffCluster(
     log.info(`${step} ${node} (of ${total})`);
   };
 
-  const request = { cluster, files, selectors, command: `diff ${selectors.join(" ")}` };
+  const changesSettings = changedPaths.includes(settingsPath);
+  const proposedJobs = changesSettings ? await listJobFiles(files, settingsPath, cluster.name, { signal }) : [];
+  const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
   const ports = { isPublished: connector.isPublished, onProgress };
   if (isLive) {
     const live = {

@@ -56,7 +56,7 @@ export async function compareByFile(
   const build = { clusters: [cluster], isComplete };
   const unevaluated = await findUnevaluated({ head, base }, build, signal);
 
-  const jobs = [cluster, baseCluster].flatMap(jobFilesOf);
+  const jobs = [request, { cluster: baseCluster }].flatMap(jobFilesOf);
   const inputs: OtherInputs = {
     ...unevaluated,
     used,
@@ -103,10 +103,11 @@ export async function compareByFile(
 
 /** Compares the Jobs that a pull request changes. A live plan has no other diffs of files. */
 export async function compareJobs(
-  { cluster, files: head, defaultBranch: base, changedPaths = [] }: PlanRequest,
+  { cluster, files: head, defaultBranch: base, changedPaths = [], proposedJobs }: PlanRequest,
   abortable: { readonly signal: AbortSignal },
 ): Promise<FileComparison["files"]> {
-  const jobs = jobFilesOf(cluster).filter((path) => changedPaths.includes(path));
+  const named = jobFilesOf({ cluster, proposedJobs });
+  const jobs = [...new Set(changedPaths)].filter((path) => named.includes(path));
   if (base === undefined || jobs.length === 0) return undefined;
 
   const { changes, unreadable } = await readFileChanges(jobs, { head, base }, { used: new Set(), jobs }, abortable);
@@ -115,7 +116,9 @@ export async function compareJobs(
 
 const hasEdits = ({ content, kind }: FileDiff) => content !== "encrypted" && (content !== "same" || kind !== "changed");
 
-const jobFilesOf = ({ jobs = [] }: Cluster) => jobs.map(({ file }) => file);
+function jobFilesOf({ cluster: { jobs = [] }, proposedJobs = [] }: Pick<PlanRequest, "cluster" | "proposedJobs">) {
+  return [...jobs.map(({ file }) => file), ...proposedJobs];
+}
 
 const pathsOf = ({ head, base }: FileChange) => [head, base].flatMap((version) => version?.path ?? []);
 

@@ -1,0 +1,19 @@
+import { ignoreUserError } from "../../shared/errors.ts";
+import { nodeAt, scalarAt } from "../../talos/tree/config-node.ts";
+import { parseYaml } from "../../talos/tree/parse-yaml.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
+
+/** Lists the files of a cluster's Jobs in settings that nobody has approved. Nothing else of them is used. */
+export async function listJobFiles(
+  files: RepositoryFiles,
+  file: string,
+  cluster: string,
+  abortable: { readonly signal: AbortSignal },
+): Promise<readonly string[]> {
+  const parsing = files.read(file, abortable).then((text = "") => parseYaml(text, { file }));
+  const [root] = (await parsing.catch(ignoreUserError)) ?? [];
+
+  const clusters = nodeAt(root, "clusters");
+  const jobs = clusters?.kind === "map" ? nodeAt(clusters.entries.get(cluster), "jobs") : undefined;
+  return jobs?.kind === "list" ? jobs.items.flatMap((job) => scalarAt(job, "file")?.text ?? []) : [];
+}
