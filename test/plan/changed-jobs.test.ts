@@ -14,3 +14,14 @@ test.each(["pull request", "offline"] as const)("a plan (%s) shows all of a chan
   expect(comment).toContain(path);
   expect(comment).toContain("token=reboot");
 });
+
+test.each([
+  "# {#\n          command: [reboot]\n          # #}",
+  "command: [reboot] # {% macro a",
+  "env: [{ patch: 'a: 1 # ; reboot' }]",
+])("a Job is read as it runs, and not as a template or a patch: %s", async (lines) => {
+  const before = jobManifest("rotate");
+  const safe = await diff("offline", { [path]: `${before}          ${lines}\n` }, { [path]: before });
+
+  expect(renderComment(safe, {}).join()).toMatch(/^\+.*reboot/m);
+});

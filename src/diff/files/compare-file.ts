@@ -13,7 +13,7 @@ import { noteVersionChange } from "../note-version-change.ts";
 import { findNewFileErrors } from "./find-file-errors.ts";
 import { differsOnlyInVersions, findVersionChanges, type VersionChange } from "./find-version-changes.ts";
 import { noteGrants } from "./note-grants.ts";
-import { readTalosFile, type WrittenFile } from "./read-talos-file.ts";
+import { readPlainFile, readTalosFile, type WrittenFile } from "./read-talos-file.ts";
 
 export interface FileVersion {
   readonly path: string;
@@ -98,6 +98,8 @@ export function readWritten(version: FileVersion | undefined): WrittenFile {
   if (version === undefined) return absent;
 
   const { path, text, kind } = version;
+  if (kind === "job") return readPlainFile(path, text);
+
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;
   if (variables !== undefined) return readTalosFile(path, variables);
   return kind === "program" ? { ...absent, documents: undefined } : readTalosFile(path, text);

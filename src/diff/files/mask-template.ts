@@ -29,16 +29,20 @@ const macro = /(\{%|#%)[-+]? *(macro |endset|call )|\{\{-? *define /;
 const mark = /\uE000(\d+)\uE001/g;
 const onlyMarks = /^\s*(\uE000\d+\uE001\s*)+$/;
 
-/** Replaces the template syntax in a text. Plain YAML stays as it is. */
-export function maskTemplate(template: string): MaskedTemplate {
+/**
+ * Replaces the template syntax in a text. Plain YAML stays as it is.
+ *
+ * @param mayBePlain the text may also be used as it is, so its template comments stay, and no expression joins lines
+ */
+export function maskTemplate(template: string, { mayBePlain = false } = {}): MaskedTemplate {
   const expressions: string[] = [];
   const unmask = (text: string) => text.replace(mark, (whole, index) => expressions[Number(index)] ?? whole);
   const lineBreaks = (text: string) => text.replace(/[^\n]/g, "");
   const mask = (found: string) => `\uE000${expressions.push(found.replace(/(?<!\s)\s*\n\s*/g, " ")) - 1}\uE001`;
 
   const lines = template
-    .replace(comment, lineBreaks)
-    .replace(expression, (found) => mask(found) + lineBreaks(found))
+    .replace(comment, (found) => (mayBePlain ? found : lineBreaks(found)))
+    .replace(expression, (found) => (mayBePlain && found.includes("\n") ? found : mask(found) + lineBreaks(found)))
     .split("\n");
 
   return {

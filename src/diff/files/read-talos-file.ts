@@ -29,14 +29,27 @@ export interface WrittenFile {
 
 /** Reads a Talos file, or a template of one. A JSON patch becomes a map with keys like `add /machine/type`. */
 export function readTalosFile(file: string, text: string): WrittenFile {
-  const template = maskTemplate(text);
-  const isTemplate = templateEnding.test(file) || template.yaml !== text;
+  const masked = maskTemplate(text);
+  const isTemplate = templateEnding.test(file) || masked.yaml !== text;
+  const mayBePlain = isTemplate && !templateEnding.test(file) && isYaml(file, text);
+  const template = mayBePlain ? maskTemplate(text, { mayBePlain }) : masked;
   const isEncrypted = /ENC\[AES256_GCM,/.test(text);
 
   const parsed = template.hasMacros ? undefined : attempt(() => parseMasked(template.yaml, file, isEncrypted));
   const roots = parsed?.map((root) => restore(root, template));
   const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
   return { documents, logic: logicOf(template, file), isTemplate, isEncrypted };
+}
+
+/** Reads a file that is used as it is, whatever in it looks like a template, a patch or ciphertext. */
+export function readPlainFile(file: string, text: string): WrittenFile {
+  const roots = attempt(() => parseYaml(text, { file }));
+  const documents = roots?.every((root) => root.kind === "map") ? roots.map(toDocument) : undefined;
+  return { documents, isTemplate: false, isEncrypted: false };
+}
+
+function isYaml(file: string, text: string): boolean {
+  return attempt(() => parseYaml(text, { file, numbersDuplicates: true })) !== undefined;
 }
 
 function attempt<Result>(parse: () => Result): Result | undefined {

@@ -20,7 +20,7 @@ export function placeOfMap(map: MapNode, place: Place): Place {
   return kind === "Secret" ? secretPlace : unknownPlace;
 }
 
-/** Keys of schematics, talconfig.yaml and topf.yaml whose values end up in these fields, which are secret or look random. */
+/** Keys of schematics, talconfig.yaml and topf.yaml whose values end up in these fields, or in ones that are shown like them. */
 const aliases: ReadonlyMap<string, string> = new Map([
   ["machine", "/machine"],
   ["cluster", "/cluster"],
@@ -28,6 +28,9 @@ const aliases: ReadonlyMap<string, string> = new Map([
   ["installDiskSelector", "/machine/install/diskSelector"],
   ["talosImageURL", "/machine/install/image"],
   ["schematicId", "/machine/install/image"],
+  ["machineFiles", "/machine/files"],
+  ["configFiles", "/machine/files"],
+  ["inlineManifests", "/cluster/inlineManifests"],
   ["networkInterfaces", "/machine/network/interfaces"],
 ]);
 

@@ -53,10 +53,16 @@ export function findWrittenShapes(text: string, isPublic: ShapeOptions["isPublic
 
 /** Finds PEM blocks, also in base64, and whole words that have the prefix and the alphabet of a known kind of token. */
 export function findCertainShapes(text: string): readonly Shape[] {
-  const tokens = findFormats(text, [...certainFormats, encodedPem]).map(({ start, end }) =>
+  const encoded = findFormats(text, [encodedPem]).filter(({ start, end }) => decodesToPem(text.slice(start, end)));
+  const tokens = [...findFormats(text, certainFormats), ...encoded].map(({ start, end }) =>
     shapeAt(start, text.slice(start, end)),
   );
   return [...findPem(text, strictPem), ...tokens.filter(isWholeWordOf(text))];
+}
+
+/** A script can begin like a key. */
+function decodesToPem(base64: string): boolean {
+  return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
 }
 
 function isWholeWordOf(text: string) {
@@ -101,12 +107,13 @@ const certainFormats: readonly RegExp[] = [
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
-  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
+  /\b((?:gh[pousr]|npm)_[^\W_]{36,}|github_pat_[^\W_]{22}_[^\W_]{59}|dckr_pat_[\w-]{27}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
   /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg,
 ];
 
 const formats: readonly RegExp[] = [
   ...certainFormats,
+  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
   /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,
 ];

@@ -2,13 +2,15 @@
 import { type ConfigNode, type MapNode, type ScalarNode, scalarAt, scalarsOf } from "../../talos/tree/config-node.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { DocumentDiff } from "../node-diff.ts";
-import { isForSecrets, type Place } from "./classify-path.ts";
+import { isForSecrets, isInProgram, type Place } from "./classify-path.ts";
 import { placeInFile, placeOfMap, secretPlace, unknownPlace } from "./classify-written.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { asOld, placeholder, scalarText } from "./placeholders.ts";
 import { redactKey, toMap, toScalar } from "./redact-tree.ts";
 import { redactWritten } from "./redact-written.ts";
 import type { SafeDocumentDiff, SafeTree } from "./redacted.ts";
+
+const ciphertext = /^ENC\[AES256_GCM,[\w+/=:,]*\]$/;
 
 /** Redacts the documents of a file, and then its template's statements. */
 export function redactFileDocuments(file: FileDiff, secrets: KnownSecrets): readonly SafeDocumentDiff[] {
@@ -18,7 +20,7 @@ export function redactFileDocuments(file: FileDiff, secrets: KnownSecrets): read
 
 function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecrets) {
   const show = (node: ScalarNode, place: Place) =>
-    /^ENC\[\S+\]$/.test(node.text) ? placeholder() : redactWritten(node, place, secrets);
+    ciphertext.test(node.text) ? placeholder() : redactWritten(node, place, secrets);
 
   // Without a label, two different secrets would look the same.
   const replaced = new Set(document.changes.flatMap(({ live }) => (live ? scalarsOf(live) : [])));
@@ -27,15 +29,19 @@ function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecre
     return asOld(shown) === shown ? `<old> ${shown}` : asOld(shown);
   };
 
-  const strayKeys = new Set<string>();
-  const showKey = (key: string) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, secrets);
+  // A key has to look the same in both trees and in the paths of the changes.
+  const entries = [document.desired, document.live].flatMap((tree) => (tree ? listEntries(tree, root) : []));
+  const strayKeys = new Set(entries.filter(isStrayText).map(({ key }) => key));
+  const places = entries.map(({ key, parent }) => [key, placeInFile(parent, key)] as const);
+  const programPlaces = new Map(places.filter(([, place]) => isInProgram(place)));
+  const showKey = (key: string) =>
+    redactKey(strayKeys.has(key) ? "(key without a value)" : key, programPlaces.get(key) ?? unknownPlace, secrets);
 
   const redact = (node: ConfigNode, place: Place): ConfigNode => {
     if (node.kind === "scalar") return toScalar(node, label(node, show(node, place)));
     if (node.kind === "list")
       return { kind: "list", items: node.items.map((item) => redact(item, placeInFile(place, 0))) };
     const own = placeOfMap(node, place);
-    for (const [key, value] of node.entries) if (isStrayText(key, value, own)) strayKeys.add(key);
     return toMap(node, (key, value) => [showKey(key), redact(value, placeInFile(own, key))]);
   };
   const redactRoot = (tree: MapNode | undefined) => tree && (redact(tree, root) as SafeTree);
@@ -53,8 +59,25 @@ function redactDocument(document: DocumentDiff, root: Place, secrets: KnownSecre
   return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
 }
 
+interface Entry {
+  readonly key: string;
+  readonly value: ConfigNode;
+  readonly parent: Place;
+}
+
+function listEntries(node: ConfigNode, place: Place): readonly Entry[] {
+  if (node.kind === "scalar") return [];
+  if (node.kind === "list") return node.items.flatMap((item) => listEntries(item, placeInFile(place, 0)));
+
+  const parent = placeOfMap(node, place);
+  return [...node.entries].flatMap(([key, value]) => [
+    { key, value, parent },
+    ...listEntries(value, placeInFile(parent, key)),
+  ]);
+}
+
 /** In `{token: a,b}` or `{token:a}`, YAML reads a part of the secret as a key without a value. */
-function isStrayText(key: string, value: ConfigNode, parent: Place): boolean {
+function isStrayText({ key, value, parent }: Entry): boolean {
   const isOperation = /^remove \//.test(key);
   if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
 

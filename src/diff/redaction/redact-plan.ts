@@ -1,9 +1,11 @@
 import type { FileProblem, NoteSubject } from "../../shared/errors.ts";
 import { type Note, type SourceLocation, UserError } from "../../shared/errors.ts";
 import { type ConfigPath, formatPath, scalarAt } from "../../talos/tree/config-node.ts";
+import type { DocumentId } from "../../talos/tree/machine-config.ts";
 import type { FileDiff } from "../file-diff.ts";
 import type { Change, DocumentDiff, NodeDiff } from "../node-diff.ts";
 import type { Plan } from "../plan.ts";
+import { documentPlace, placeBelow } from "./classify-path.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
 import { showUnknown } from "./placeholders.ts";
 import type { Safe } from "./redact-data.ts";
@@ -131,7 +133,7 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
     changes: changes.map(({ kind, path, origin, isPending }) => ({
       kind,
       isPending: isPending || undefined,
-      path: redactPath({ kind, path }, secrets),
+      path: redactPath({ kind, path }, document.id, secrets),
       origin: origin && redactLocation(origin, secrets.text),
       basis: origin?.basis,
     })),
@@ -139,11 +141,12 @@ function redactDocument(document: DocumentDiff, secrets: KnownSecrets): SafeDocu
 }
 
 /** Redacts the keys in a change's path. The last key of a removal counts as live text, because only the node has it. */
-function redactPath({ kind, path }: Pick<Change, "kind" | "path">, secrets: KnownSecrets) {
+function redactPath({ kind, path }: Pick<Change, "kind" | "path">, id: DocumentId, secrets: KnownSecrets) {
   return path.map((step, index) => {
     if (typeof step === "number") return step;
     const isLive = kind === "removed" && index === path.length - 1;
-    return isLive ? redactLiveKey(step, secrets) : redactKey(step, secrets);
+    if (isLive) return redactLiveKey(step, secrets);
+    return redactKey(step, path.slice(0, index).reduce(placeBelow, documentPlace(id)), secrets);
   });
 }
 
@@ -151,7 +154,7 @@ function redactPath({ kind, path }: Pick<Change, "kind" | "path">, secrets: Know
 function redactRebootPaths(paths: readonly string[], documents: readonly DocumentDiff[], secrets: KnownSecrets) {
   const shown = documents.flatMap(({ id, changes }) => {
     const format = (path: ConfigPath) => formatPath(id.kind === undefined ? path : [id.kind, ...path]);
-    return changes.map((change) => [format(change.path), format(redactPath(change, secrets))] as const);
+    return changes.map((change) => [format(change.path), format(redactPath(change, id, secrets))] as const);
   });
   const byPath = new Map(shown);
   return paths.map((path) => secrets.text(byPath.get(path) ?? path));

@@ -4,9 +4,10 @@ import type { DocumentId } from "../../talos/tree/machine-config.ts";
 import { Secret } from "../../talos/tree/secret.ts";
 import { canonicalText } from "../compare-trees.ts";
 import type { DocumentDiff } from "../node-diff.ts";
-import { documentPlace, type Place, placeBelow } from "./classify-path.ts";
+import { documentPlace, isInProgram, type Place, placeBelow } from "./classify-path.ts";
+import { findCertainShapes } from "./find-shapes.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
-import { asOld, scalarText, showUnknown } from "./placeholders.ts";
+import { asOld, replaceRanges, scalarText, showUnknown } from "./placeholders.ts";
 import { redactLive } from "./redact-live.ts";
 import { redactUnknown } from "./redact-unknown.ts";
 import { redactWritten } from "./redact-written.ts";
@@ -22,7 +23,10 @@ function redactNode(node: ConfigNode, place: Place, secrets: KnownSecrets): Conf
     return { kind: "list", items: node.items.map((item) => redactNode(item, placeBelow(place, 0), secrets)) };
   }
   if (node.kind === "map") {
-    return toMap(node, (key, value) => [redactKey(key, secrets), redactNode(value, placeBelow(place, key), secrets)]);
+    return toMap(node, (key, value) => [
+      redactKey(key, place, secrets),
+      redactNode(value, placeBelow(place, key), secrets),
+    ]);
   }
 
   const isFromGit = secrets.sources.kinds.size > 0 || node.value instanceof Secret;
@@ -41,7 +45,7 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
 
     return toMap(live, (key, value) => {
       const other = desired?.kind === "map" ? desired.entries.get(key) : undefined;
-      const shown = other ? redactKey(key, secrets) : redactLiveKey(key, secrets);
+      const shown = other ? redactKey(key, place, secrets) : redactLiveKey(key, secrets);
       const isKind = path.length === 0 && key === "kind";
       if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets)];
       return [other ? shown : asOld(shown), redact(value, other, placeBelow(place, key), [...path, key])];
@@ -93,8 +97,9 @@ export function toMap(
   return { kind: "map", entries };
 }
 
-/** Redacts a map key. Users choose the keys of registries, labels and unknown kinds. */
-export function redactKey(key: string, secrets: KnownSecrets): SafeText {
+/** Redacts a key of the map at `place`. Users choose the keys of registries, labels, pods and unknown kinds. */
+export function redactKey(key: string, place: Place, secrets: KnownSecrets): SafeText {
+  if (isInProgram(place)) return replaceRanges(key, [...findCertainShapes(key), ...secrets.find(key)]) as SafeText;
   return secrets.replace(key, "setting") as SafeText;
 }
 
