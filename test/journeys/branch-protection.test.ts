@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { pushEvent } from "../../simulators/github/event-payloads.ts";
-import { describeStops, pushersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
+import { describeStops, mergersAreAdmins, pushersAreAdmins } from "../../src/cli/doctor/examine-credentials.ts";
 import { storeEnvironment } from "../support/action-scene.ts";
 import { type FirstDay, startFirstDay } from "../support/first-day-scene.ts";
 import { appRelease, homeOpsFiles, runnerRoles } from "../support/home-ops-files.ts";
@@ -47,6 +47,7 @@ test("a lone owner's setup leaves the default branch alone, and says once what t
 
   expect([setup.code, doctor.code, day.repository.rulesets]).toEqual([0, 0, []]);
   for (const { text } of [setup, doctor]) expect(text.split(pushersAreAdmins("main").message)).toHaveLength(2);
+  for (const { text } of [setup, doctor]) expect(text.split(mergersAreAdmins.message)).toHaveLength(2);
   expect(day.merge()[".github/CODEOWNERS"]).toBe("* @alice");
   expect(day.repository.environments.get("talos-chatops")).toMatchObject({ allowedBranches: ["main"] });
 
@@ -65,6 +66,7 @@ test("the rule for a reviewer lets an app's update through, and says what it sto
   expect(beforeChanges).toContain(stops);
   expect(beforeChanges).toMatch(/\.github\/, .*bootstrap\/, .*talos\//);
   expect(doctor.text).toContain(stops);
+  for (const text of [beforeChanges, doctor.text]) expect(text).toContain(mergersAreAdmins.message);
   expect(doctor.text).toContain("(runner_privileged)");
 
   expect(await automerge(day)).toEqual({ state: "closed", comments: [], writes: [] });

@@ -60,12 +60,13 @@ async function storeAuthority(scene: Scene, { certificate, talosKey }: Authority
 }
 
 /** Runs `setup`, and lets the time pass until the secrets have this many days left. */
-async function startAged(days: number, authority?: Authority) {
+async function startAged(days: number, authority?: Authority, reviewers = "alice") {
   const scene = await start();
+  scene.world.setRole(scene.repository, "bob", "write");
   await storeAuthority(scene, authority ?? scene.cluster.authority);
   const clone = await cloneForSetup(scene);
   await clone.write(".talos/config", scene.cluster.talosconfig);
-  await clone.setup("--backups none --reviewers alice --yes", storeEnvironment);
+  await clone.setup(`--backups none --reviewers ${reviewers} --yes`, storeEnvironment);
   clone.merge();
 
   const old = withDaysLeft(scene, days);
@@ -200,6 +201,25 @@ describe.concurrent("renew", () => {
     });
 
     for (const { stored, own, old } of [right, wrong]) expect([...stored(), own()]).toEqual([old, old, old]);
+  });
+
+  test("stores no certificate where a writer could read it", async () => {
+    const { scene, old, cli, stored } = await startAged(3, undefined, "bob");
+    const { world, repository } = scene;
+    const renew = async () => [(await cli("renew --yes")).code, ...stored().map((text) => text !== old)];
+
+    const rulesets = repository.rulesets.splice(0);
+    expect(await renew()).toEqual([2, false, false]);
+    repository.rulesets.push(...rulesets);
+
+    const owners = ".github/CODEOWNERS";
+    const text = textsOf(repository)[owners] ?? "";
+    world.push(repository, "main", { [owners]: null });
+    expect(await renew()).toEqual([2, false, false]);
+    world.push(repository, "main", { [owners]: text });
+
+    Object.assign(repository.environments.get("talos-main") ?? {}, { branches: "all" });
+    expect(await renew()).toEqual([2, false, true]);
   });
 
   test("keeps the roles and the other contexts of the user, and names the secrets that it can't replace", async () => {

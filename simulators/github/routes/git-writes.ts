@@ -57,9 +57,10 @@ function updateRef(call: Call): Answer {
   const { branches, objects } = repositoryOf(call);
   const branch = (call.parameters["ref"] ?? "").replace("heads/", "");
   const history = objects.history(requiredText(call, "sha", "Reference"));
-  if (!history.includes(branches.get(branch) ?? "")) throw new Refusal(422, "Update is not a fast forward");
+  const isFastForward = history.includes(branches.get(branch) ?? "");
+  if (!isFastForward && call.body["force"] !== true) throw new Refusal(422, "Update is not a fast forward");
   enforcePushRules(repositoryOf(call), branch, call.token.actor);
-  return move(call, branch, "push");
+  return move(call, branch, isFastForward ? "push" : "force_push");
 }
 
 /** GitHub closes the branch's open pull requests. */
@@ -75,7 +76,7 @@ function deleteRef(call: Call): Answer {
   return { status: 204 };
 }
 
-function move(call: Call, branch: string, type: "push" | "branch_creation"): Answer {
+function move(call: Call, branch: string, type: "push" | "force_push" | "branch_creation"): Answer {
   moveBranch(call.state, repositoryOf(call), {
     branch,
     type,

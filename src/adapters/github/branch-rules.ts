@@ -31,18 +31,24 @@ export const rulesetName = "talos-chatops: the default branch";
 
 const roleIds = { write: 4, admin: 5 };
 
-/** Reads whether code owners have to approve changes to their files, and approve again after each push. */
+/**
+ * Reads whether code owners have to approve changes to their files, and approve again after each push.
+ *
+ * @param without the ID of a ruleset to leave out
+ */
 export async function readBranchRules(
   github: GitHub,
   branch: string,
   options: GitHubCallOptions,
+  without?: number,
 ): Promise<BranchRules> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.repos.getBranchRules, { ...repo, branch, per_page: 100 });
   const rules = await awaitApi(call.catch(ignorePlanLimit), `read the rules of ${branch}`);
   if (rules === undefined) return { kind: "unavailable" };
 
-  const reviews = rules.flatMap((rule) => (rule.type === "pull_request" ? [rule] : []));
+  const counted = rules.filter(({ ruleset_id: id }) => without === undefined || id !== without);
+  const reviews = counted.flatMap((rule) => (rule.type === "pull_request" ? [rule] : []));
   const reviewsAll = reviews.some(({ parameters }) => requiresAnyReview(parameters));
   for (const { parameters, ruleset_id: id = 0 } of reviews) {
     if (!parameters?.require_code_owner_review || !parameters.dismiss_stale_reviews_on_push) continue;

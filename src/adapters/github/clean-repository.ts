@@ -8,6 +8,13 @@ export interface EnvironmentContents {
   readonly variables: readonly string[];
 }
 
+/** Lists the names of all environments. */
+export async function listEnvironments(github: GitHub, options: GitHubCallOptions): Promise<readonly string[]> {
+  const { rest, repo, paginate } = await openApi(github, options);
+  const call = paginate<{ name: string }>(rest.repos.getAllEnvironments.endpoint({ ...repo, per_page: 100 }));
+  return (await awaitApi(call, "list the environments", "actions: read")).map(nameOf);
+}
+
 /** Lists the names of an environment's secrets and variables. Returns undefined if there is no such environment. */
 export async function readEnvironmentContents(
   github: GitHub,

@@ -2,16 +2,23 @@
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi } from "./github-error.ts";
 
-export interface SetupBranch {
-  readonly name: string;
+/** A command's open pull request. Every writer can push to it, so it has no commit to read. */
+export interface OpenProposal {
+  readonly branch: string;
+  readonly url: string;
+}
+
+/** A pull request, and the commit that we have just put there. */
+export interface Proposal {
+  readonly url: string;
   readonly sha: string;
-  /** The URL of its open pull request. The default branch has none. */
-  readonly pullRequest?: string;
 }
 
 export interface ProposedFiles {
   /** Part of the branch name. */
   readonly command: "setup" | "migrate" | "uninstall";
+  /** Its commits are replaced. Default: a new pull request. */
+  readonly replaces?: OpenProposal;
   readonly title: string;
   readonly body: string;
   /** A file without text is deleted. */
@@ -20,22 +27,18 @@ export interface ProposedFiles {
 
 const branchPrefix = (command: ProposedFiles["command"]) => `talos-chatops/${command}-`;
 
-/**
- * Finds the branch of the command's open pull request.
- * Only the user's own pull request counts, because the command trusts its files.
- */
-export async function findSetupBranch(
+/** Finds the pull request into the branch `into` that this user has opened with the command. */
+export async function findOpenProposal(
   github: GitHub,
-  { command, login }: Pick<ProposedFiles, "command"> & { readonly login: string },
+  { command, login, into }: Pick<ProposedFiles, "command"> & Readonly<Record<"login" | "into", string>>,
   options: GitHubCallOptions,
-): Promise<SetupBranch | undefined> {
+): Promise<OpenProposal | undefined> {
   const { rest, repo, paginate } = await openApi(github, options);
   const call = paginate(rest.pulls.list, { ...repo, state: "open", per_page: 100 });
-  const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read")).find(
-    ({ head, base, user }) =>
-      head.ref.startsWith(branchPrefix(command)) && head.repo?.id === base.repo.id && user?.login === login,
-  );
-  return pull && { name: pull.head.ref, sha: pull.head.sha, pullRequest: pull.html_url };
+  const pull = (await awaitApi(call, "list the pull requests", "pull-requests: read"))
+    .filter(({ head, base }) => head.repo?.id === base.repo.id && base.ref === into)
+    .find(({ head, user }) => head.ref.startsWith(branchPrefix(command)) && user?.login === login);
+  return pull && { branch: pull.head.ref, url: pull.html_url };
 }
 
 /** Finds who has opened the latest pull request from a branch of this repository whose name starts with the prefix. */
@@ -46,23 +49,24 @@ export async function findLatestAuthor(github: GitHub, prefix: string, options: 
   return data.find(({ head, base }) => head.ref.startsWith(prefix) && head.repo?.id === base.repo.id)?.user?.login;
 }
 
-/** Adds a commit to the open pull request, or opens one. Returns its URL. */
+/** Proposes the files as one commit on top of `base`. */
 export async function proposeFiles(
   github: GitHub,
-  base: SetupBranch,
+  base: { readonly name: string; readonly sha: string },
   proposal: ProposedFiles,
   options: GitHubCallOptions,
-) {
+): Promise<Proposal> {
   const { rest, repo, onceFound } = await openApi(github, options);
   const sha = await awaitApi(commitFiles(github, base.sha, proposal, options), "commit the files", "workflows: write");
 
-  if (base.pullRequest !== undefined) {
+  const { replaces } = proposal;
+  if (replaces !== undefined) {
     await awaitApi(
-      onceFound(() => rest.git.updateRef({ ...repo, ref: `heads/${base.name}`, sha })),
+      onceFound(() => rest.git.updateRef({ ...repo, ref: `heads/${replaces.branch}`, sha, force: true })),
       "push the commit",
       "workflows: write",
     );
-    return base.pullRequest;
+    return { url: replaces.url, sha };
   }
 
   // The branch of an earlier pull request may still exist.
@@ -74,7 +78,8 @@ export async function proposeFiles(
   );
 
   const call = rest.pulls.create({ ...repo, head, base: base.name, title: proposal.title, body: proposal.body });
-  return (await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write")).data.html_url;
+  const { data } = await awaitApi(call, `open a pull request for ${head}`, "pull-requests: write");
+  return { url: data.html_url, sha };
 }
 
 async function commitFiles(

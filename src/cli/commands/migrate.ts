@@ -109,10 +109,11 @@ async function openDestination(call: CommandCall): Promise<Destination> {
   }
 
   const branch = await readDefaultBranch(github, call);
-  const save: Destination["save"] = (writes, summary) => {
+  const save: Destination["save"] = async (writes, summary) => {
     const files = [...writes].map(([path, text]) => ({ path, text }));
     const body = `Written by \`talos-chatops migrate\`.\n\n${summary}`;
-    return proposeFiles(github, branch, { command: "migrate", title: "Migrate the Talos configs", body, files }, call);
+    const title = "Migrate the Talos configs";
+    return (await proposeFiles(github, branch, { command: "migrate", title, body, files }, call)).url;
   };
   return { root: local.root, files: openRepositoryFiles(github, branch.sha), save };
 }

@@ -4,7 +4,6 @@
  * The repository then gets what the answers need, and loses what `setup` has created and they no longer need.
  */
 
-import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { logLine } from "../../report/text/terminal.ts";
 import { type Finding, renderFindings } from "../doctor/finding.ts";
 import { openGitHub } from "../doctor/open-github.ts";
@@ -29,7 +28,9 @@ export async function run(call: CommandCall): Promise<ExitCode> {
     call.output.say(formatSteps(call, "setup will:", changes) || "setup has nothing to change.\n");
     if (await confirmSteps(call, changes)) await applySteps(call, "setup", changes);
 
-    return call.options.flag("dryRun") ? report(call, plan.steps, {}) : await checkSetup(call, state, plan);
+    return call.options.flag("dryRun")
+      ? report(call, [...plan.steps, ...plan.afterMerge], {})
+      : await checkSetup(call, state, plan);
   } catch (error) {
     throw withUserTokenHint(error);
   }
@@ -38,12 +39,12 @@ export async function run(call: CommandCall): Promise<ExitCode> {
 /** Runs `doctor` as if the pull request were merged, and shows what it finds wrong. */
 async function checkSetup(
   call: CommandCall,
-  { remote, local }: SetupState,
-  { steps, access }: SetupPlan,
+  { local }: SetupState,
+  { steps, access, proposal, afterMerge }: SetupPlan,
 ): Promise<ExitCode> {
   const { output } = call;
   const start = access?.start;
-  const proposed = remote && (await findSetupBranch(remote.github, { command: "setup", login: remote.login }, call));
+  const proposed = proposal?.();
   // Opened again, because there may now be an App's key.
   const clients = await openGitHub(call, local.root);
   const examined = await examine(call, await openRepository(call), clients, proposed?.sha);
@@ -54,8 +55,8 @@ async function checkSetup(
   const heading = proposed ? "doctor, after the merge" : "doctor";
   if (!output.json) output.write(`\n${renderFindings(heading, findings, output.terminal)}\n`);
 
-  const merge = proposed ? [{ title: "Review and merge the pull request", manual: `${proposed.pullRequest}` }] : [];
-  report(call, [...steps, ...merge], { pullRequest: proposed?.pullRequest, findings, start });
+  const merge = proposed ? [{ title: "Review and merge the pull request", manual: proposed.url }] : [];
+  report(call, [...steps, ...merge, ...afterMerge], { pullRequest: proposed?.url, findings, start });
   // Not one of the steps, because those are wrapped, and a wrapped command can't be copied.
   if (start && !output.json) output.write(`\n${start.title}:\n  ${logLine(start.command)}\n`);
   return findings.some(({ severity }) => severity === "error") ? 1 : 0;

@@ -1,7 +1,5 @@
 /** Shows what talos-chatops has left in GitHub, the clusters and the nodes, asks once, then removes it. */
 
-import { awaitVisible } from "../../adapters/github/await-visible.ts";
-import { findSetupBranch } from "../../adapters/github/setup-pull-request.ts";
 import { applySteps, confirmSteps, formatSteps, withUserTokenHint } from "../setup/run-steps.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -38,13 +36,12 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
   ];
   output.say(sections.filter(Boolean).join("\n"));
 
-  const applies = await confirmSteps(call, changes);
-  if (applies) {
+  if (await confirmSteps(call, changes)) {
     await plan.underLocks(() => applySteps(call, "uninstall", changes));
     output.say("");
   }
 
-  const pullRequest = await findPullRequest(call, state, { isNew: applies && changes.some(({ files }) => files) });
+  const pullRequest = plan.proposal()?.url;
   const left = [...todo, ...planMerge(call, pullRequest)];
   if (output.json)
     output.writeJson({
@@ -58,14 +55,6 @@ async function uninstall(call: CommandCall, state: UninstallState, plan: Uninsta
     });
   else output.write(formatSteps(call, "Left for you:", left));
   return unread.length > 0 ? 2 : 0;
-}
-
-/** GitHub can take a moment to list a new pull request. */
-async function findPullRequest(call: CommandCall, { remote }: UninstallState, { isNew }: { readonly isNew: boolean }) {
-  if (remote === undefined) return undefined;
-
-  const find = () => findSetupBranch(remote.github, { command: "uninstall", login: remote.login }, call);
-  return (await awaitVisible(remote.github, find, (found) => !isNew || found !== undefined, call))?.pullRequest;
 }
 
 function planMerge(call: CommandCall, pullRequest: string | undefined): readonly SetupStep[] {

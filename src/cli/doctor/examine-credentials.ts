@@ -16,9 +16,8 @@ import {
   needsApproval,
   needsSecondPerson,
   ownsEverything,
-  type Review,
-  type Reviews,
   readOwnership,
+  readReviews,
 } from "./examine-owners.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 import { isOurs, secretsEnvironment, type Workflow } from "./read-workflow.ts";
@@ -41,9 +40,15 @@ export const writersAreAdmins = {
 
 /** What `setup` and `doctor` say about a default branch without a rule, if no command needs a second person. */
 export function pushersAreAdmins(branch: string): Finding {
-  const message = `Anyone who can push to the branch ${branch} is a cluster admin, as they already are through Flux or Argo CD`;
+  const message = `Anyone who can push to the branch ${branch} is a cluster admin`;
   return ok("pushers_are_admins", message);
 }
+
+/** What `setup` and `doctor` always say. It is no warning, because no setting changes it. */
+export const mergersAreAdmins = ok(
+  "mergers_are_admins",
+  "Anyone who can merge an app is a cluster admin through Flux or Argo CD, with or without approvals",
+);
 
 /** Says what the rule for a branch stops. */
 export function describeStops(branch: string, { reviewsAll }: { readonly reviewsAll: boolean }): string {
@@ -59,7 +64,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   if (rules.kind === "unavailable") {
     // An approval would be a false promise.
     const report = needsApproval(subject) ? error : warning;
-    return [report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint)];
+    return [report("writers_are_admins", writersAreAdmins.message, writersAreAdmins.hint), mergersAreAdmins];
   }
 
   const ours = subject.workflows.filter(({ uses }) => uses.some(isOurs));
@@ -67,6 +72,7 @@ export async function examineCredentials(github: GitHub, subject: Subject, optio
   const unreviewed = new Set(named.length > 0 ? named : [secretsEnvironment]);
   const findings = [
     ...(await examineBranch(github, rules, subject, options)),
+    mergersAreAdmins,
     checkExposed(await listSecretNames(github, options), ours),
   ];
 
@@ -97,15 +103,6 @@ async function examineBranch(
   const stops = describeStops(branch, { reviewsAll: rules.reviewsAll || ownsEverything(ownership) });
   const bots = await checkBotMerges(rules, subject, options);
   return [checkExempt(rules, branch), ok("rule_stops", stops), ...checkOwners(ownership), ...bots];
-}
-
-async function readReviews(github: GitHub, { clusters }: Settings, options: Abortable): Promise<Reviews> {
-  const reviews = new Map<string, Review>();
-  for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
-    const found = await readEnvironmentRules(github, name, options);
-    reviews.set(name, found.kind === "found" ? found.value : { reviewers: [], preventsSelfReview: false });
-  }
-  return reviews;
 }
 
 function checkExempt(rules: Extract<BranchRules, { kind: "reviewed" }>, branch: string): Finding {

@@ -1,12 +1,12 @@
 /**
- * Checks that the people who may approve changes own every file that talos-chatops renders or executes.
+ * Checks that the people who may approve changes own the workflows and the files of the clusters.
  *
  * A required number of reviews wouldn't do, because a writer can approve the pull request of their second account.
  */
 
 import { listRejectedOwners } from "../../adapters/github/branch-rules.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
-import type { EnvironmentRules } from "../../adapters/github/environment.ts";
+import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
 import { findUserId, readRole } from "../../adapters/github/people.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
@@ -51,6 +51,16 @@ export function needsSecondPerson({ clusters }: Settings, reviews: Reviews): boo
   });
 }
 
+/** Reads who reviews in each cluster's environment. */
+export async function readReviews(github: GitHub, { clusters }: Settings, options: Abortable): Promise<Reviews> {
+  const reviews = new Map<string, Review>();
+  for (const name of new Set(clusters.flatMap((cluster) => reviewedEnvironment(cluster) ?? []))) {
+    const found = await readEnvironmentRules(github, name, options);
+    reviews.set(name, found.kind === "found" ? found.value : { reviewers: [], preventsSelfReview: false });
+  }
+  return reviews;
+}
+
 /** Reads CODEOWNERS, the paths that it has to cover, and who may approve. */
 export async function readOwnership(github: GitHub, { settings, files, reviews }: OwnersSubject, options: Abortable) {
   const { path, text, paths: alsoTrusted } = await readCodeOwners(files, options);
@@ -88,12 +98,17 @@ export function ownsEverything({ rules }: Ownership): boolean {
   return rules.some(({ pattern }) => covers(pattern, "/")) && ownersOf("/", rules).every(({ length }) => length);
 }
 
+/** Lists the paths that need a code owner, and have none. */
+export function listUnowned({ needed, rules }: Ownership): readonly string[] {
+  return needed.filter((path) => ownersOf(path, rules).some(({ length }) => length === 0));
+}
+
 /** Reports the paths that a writer can change without a person who may approve. */
 export function* checkOwners(ownership: Ownership): Findings {
   const { path, rules, rejected, needed, owners, outsiders } = ownership;
   const fix = `Run talos-chatops setup, or name the approvers at the end of ${path}.`;
 
-  const unowned = needed.filter((each) => ownersOf(each, rules).some(({ length }) => length === 0));
+  const unowned = listUnowned(ownership);
   if (unowned.length > 0) {
     const message = `Any writer can become a cluster admin through files without a code owner in ${unowned.join(", ")}`;
     const rejection = `GitHub rejects line ${rejected.join(", ")} of ${path}. Check that each owner has write access.`;

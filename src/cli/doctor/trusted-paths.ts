@@ -1,14 +1,14 @@
-/** The files that talos-chatops renders or executes. Anyone who can change them alone is a cluster admin. */
+/**
+ * The files that decide what the workflows do. Anyone who can change them alone can get the credentials.
+ *
+ * Apps aren't among them, although `bootstrap` installs some: anyone who can merge any app is a cluster admin through Flux.
+ */
 import { posix } from "node:path";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { type RepositoryFiles, recordReads } from "../../desired/cluster/repository-files.ts";
-import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { watchedPaths } from "../../desired/layouts/watched-paths.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { inputRoots } from "../../operations/bootstrap/apps/collect-inputs.ts";
-import { bootstrapFolders, findAppsLayout } from "../../operations/bootstrap/apps/find-layout.ts";
-import { readKustomization } from "../../operations/bootstrap/apps/read-kustomization.ts";
-import { readReleases } from "../../operations/bootstrap/apps/read-releases.ts";
+import { bootstrapFolders } from "../../operations/bootstrap/apps/find-layout.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 
@@ -30,8 +30,9 @@ export async function trustedPaths(
     found.push(
       ...(await watchedPaths(cluster, files, settingsPath)),
       ...bootstrapFolders(cluster),
+      ...(cluster.bootstrap?.crds ?? []),
+      ...(cluster.bootstrap?.apps ?? []),
       ...(cluster.jobs ?? []).map(({ file }) => file),
-      ...((await findBootstrapInputs(cluster, recordReads(files, used), options).catch(ignoreBrokenFile)) ?? []),
       ...namedBySecretStores(cluster, tracked),
     );
   }
@@ -49,20 +50,6 @@ export async function trustedPaths(
 /** Renders the nodes, to find the patches and secrets that only the files name. */
 async function readConfigs(cluster: Cluster, files: RepositoryFiles, options: Abortable): Promise<void> {
   await planChanges({ cluster, files, base: files, selectors: ["all"], command: "diff all" }, {}, options);
-}
-
-/** Reads the resources and kustomizations, and lists what helmfile and its hooks get. */
-async function findBootstrapInputs(cluster: Cluster, files: RepositoryFiles, { signal }: Abortable) {
-  const { resources, crds, apps, appsDirectory } = await findAppsLayout(cluster, files);
-  const { include = [], variables: environment = {} } = cluster.bootstrap ?? {};
-
-  const context = await openRenderContext(files, { signal });
-  const readResource = async (path: string) =>
-    (await readKustomization(path, files)) ?? (await context.render(path, { environment }));
-  for (const path of resources) await readResource(path).catch(ignoreBrokenFile);
-
-  const releases = (await readReleases([...crds, ...apps], files).catch(ignoreBrokenFile)) ?? [];
-  return inputRoots(releases, { files, appsDirectory, include });
 }
 
 /** A broken file is used by nothing. It was read, so it gets an owner, who then reviews the fix. */

@@ -1,15 +1,21 @@
 /** Plans where a new certificate goes: into each secret that `setup` created, and into the user's own talosconfig. */
-import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { TalosAuthority } from "../../adapters/talos/talosconfig/read-authority.ts";
 import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
-import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
+import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import { UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
-import { describeSecret, formatContexts, listPlaces, whyNoContexts, workflowAccess } from "../setup/plan-secrets.ts";
+import {
+  describeSecret,
+  formatContexts,
+  listPlaces,
+  planGuarding,
+  whyNoContexts,
+  workflowAccess,
+} from "../setup/plan-secrets.ts";
 import type { SetupState } from "../setup/setup-state.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
+import { type Exposure, readBranchGuard, readPlace, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { findAuthority } from "./find-authority.ts";
 import { type IssuedContext, issueContext } from "./issue-context.ts";
@@ -31,9 +37,9 @@ const runAgain = "Run talos-chatops renew again.";
  * One secret holds all clusters. So the settings come from GitHub, because an old checkout could lack a cluster.
  * @throws UserError unless a node of every cluster accepts its new certificate
  */
-export async function planRenewal(call: CommandCall, proposed: SetupState): Promise<readonly SetupStep[]> {
-  const state = await atDefaultBranch(call, proposed);
-  const { clusters } = await readSettings(state.files, { signal: call.signal });
+export async function planRenewal(call: CommandCall, state: SetupState): Promise<readonly SetupStep[]> {
+  const settings = await readSettings(state.files, { signal: call.signal });
+  const { clusters } = settings;
   const hint = whyNoContexts(call, clusters, "renew");
   if (hint) throw new UserError("Cannot tell which context belongs to which cluster", { code: "input_invalid", hint });
 
@@ -44,16 +50,20 @@ export async function planRenewal(call: CommandCall, proposed: SetupState): Prom
     renewals.push({ cluster, authority: found.authority, own, issued: await issueContext(call, cluster, found, own) });
   }
 
-  return [...(await planSecret(call, state, renewals)), ...renewals.flatMap(planOwnContext)];
+  return [...(await planSecret(call, state, settings, renewals)), ...renewals.flatMap(planOwnContext)];
 }
 
-/** Only replaces. `setup` creates the secret, because it first limits the environment to the default branch. */
-async function planSecret(call: CommandCall, state: SetupState, renewals: readonly Renewal[]) {
-  const places = await listPlaces(call, state, { clusters: renewals.map(({ cluster }) => cluster) });
+/** Only replaces, and only in a guarded place. `setup` creates the secret, because it first guards the place. */
+async function planSecret(call: CommandCall, state: SetupState, settings: Settings, renewals: readonly Renewal[]) {
+  const places = await listPlaces(call, state, settings);
   const lacking = places.filter(({ existing }) => existing?.includes(secretName) === false);
-  const holding = places.filter((place) => !lacking.includes(place));
+  const writable = places.filter(({ existing }) => existing?.includes(secretName));
+  const exposures = await findExposures(call, state, settings, writable);
+  const holding = places.filter((place) => !lacking.includes(place) && !exposures.has(place.environment));
 
-  const steps: SetupStep[] = [];
+  const steps = [...exposures.values()].map((exposure) =>
+    planGuarding({ ...exposure, hint: `${exposure.hint} Then run renew again.` }),
+  );
   if (holding.length > 0) {
     const { where, store } = describeSecret(call, state, secretName, holding);
     const value = formatContexts(renewals.map(({ cluster, issued }) => [cluster, issued.entry]));
@@ -70,6 +80,24 @@ async function planSecret(call: CommandCall, state: SetupState, renewals: readon
     steps.push({ title: `Create the secret ${secretName} in ${where}`, manual: "Run talos-chatops setup." });
   }
   return steps;
+}
+
+/** Finds the unguarded places, by the name of their environment. */
+async function findExposures(
+  call: CommandCall,
+  { remote, files }: SetupState,
+  settings: Settings,
+  places: readonly { readonly environment: string | undefined }[],
+) {
+  const exposures = new Map<string | undefined, Exposure>();
+  if (remote === undefined || places.length === 0) return exposures;
+
+  const branch = await readBranchGuard(call, remote, { settings, files });
+  for (const { environment } of places) {
+    const exposure = whyUnguarded(await readPlace(call, remote, environment), branch);
+    if (exposure) exposures.set(environment, exposure);
+  }
+  return exposures;
 }
 
 function describeIssued({ cluster, issued: { entry, expires, acceptedBy } }: Renewal): string {
@@ -94,12 +122,3 @@ function planOwnContext({ authority, own }: Renewal): readonly SetupStep[] {
 }
 
 const dayOf = (date: Date): string => date.toISOString().slice(0, 10);
-
-/** A forgotten pull request of `setup` could lack a cluster too, so it counts only until the first one is merged. */
-async function atDefaultBranch({ signal }: CommandCall, state: SetupState): Promise<SetupState> {
-  if (state.remote === undefined) return state;
-
-  const files = openRepositoryFiles(state.remote.github, state.remote.branch.sha);
-  const hasSettings = (await files.read(defaultSettingsPath, { signal })) !== undefined;
-  return hasSettings ? { ...state, files } : state;
-}

@@ -4,7 +4,7 @@ import { logLine, wrapText } from "../../report/text/terminal.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { checkRunnerAccess } from "../doctor/check-runner-access.ts";
 import { botsThatSync } from "../doctor/check-settings.ts";
-import { pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
+import { mergersAreAdmins, pushersAreAdmins, writersAreAdmins } from "../doctor/examine-credentials.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -67,6 +67,7 @@ async function listRisks({ signal }: CommandCall, state: SetupState, { settings 
   ];
 
   const isOpen = hasEnvironments(state) && !needsSecondPerson(settings, reviews);
-  const notes: readonly Row[] = isOpen ? [["Note", `${pushersAreAdmins(state.defaultBranch).message}.`]] : [];
-  return [...notes, ...warnings.map(({ message, hint }): Row => ["Warning", `${message}. ${hint}`])];
+  const notes = isOpen ? [pushersAreAdmins(state.defaultBranch), mergersAreAdmins] : [mergersAreAdmins];
+  const note: Row = ["Note", notes.map(({ message }) => `${message}.`).join(" ")];
+  return [note, ...warnings.map(({ message, hint }): Row => ["Warning", `${message}. ${hint}`])];
 }

@@ -59,8 +59,10 @@ export async function editSettings(
 async function findApprovers({ name, approvals, environment }: Cluster, { call, state, document }: Editing) {
   if (approvals.change !== "environment") return approvals.change;
 
-  const found = state.remote && environment && (await readEnvironmentRules(state.remote.github, environment, call));
-  if (found && found.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
+  // Until the first pull request is merged, the settings don't name the environment that `setup` has created.
+  const named = environment ?? environmentFor(name);
+  const found = state.remote && (await readEnvironmentRules(state.remote.github, named, call));
+  if (found?.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
 
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
   return isChosen ? you : "none";
@@ -73,8 +75,11 @@ function editApprovals({ name, approvals, environment }: Cluster, { kind }: Appr
 
   if (change !== approvals.change)
     setKey(document, [name, "approvals"], { change, destroy: isCliOnly ? "cli" : change });
-  if (change === "environment" && environment === undefined) setKey(document, [name, "environment"], `talos-${name}`);
+  if (change === "environment" && environment === undefined)
+    setKey(document, [name, "environment"], environmentFor(name));
 }
+
+const environmentFor = (cluster: string) => `talos-${cluster}`;
 
 /** Sets what a merge does. Clusters that differ keep their values, unless the flag is given. */
 async function editOnMerge({ call, state, clusters, document }: Editing): Promise<void> {

@@ -1,7 +1,6 @@
 import { listDisabledWorkflows } from "../../adapters/github/actions-settings.ts";
 import { findCommitBeforeDeletion } from "../../adapters/github/commits.ts";
 import { enableWorkflow } from "../../adapters/github/configure-repository.ts";
-import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
@@ -13,12 +12,11 @@ const manual = "Open Actions, select the workflow, and choose Enable workflow.";
  *
  * GitHub may not list a deleted workflow until its file is back, so that one has to wait for the merge.
  */
-export async function planEnabling(call: CommandCall, { remote }: SetupState, paths: readonly string[]) {
+export async function planEnabling(call: CommandCall, { remote, files }: SetupState, paths: readonly string[]) {
   if (remote === undefined) return [];
 
   const { github, branch } = remote;
   const disabled = await listDisabledWorkflows(github, call);
-  const files = openRepositoryFiles(github, branch.sha);
   const steps: SetupStep[] = [];
   let isReturning = false;
 

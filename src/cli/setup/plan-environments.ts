@@ -12,6 +12,7 @@ import type { CommandCall } from "../terminal/command.ts";
 import { you } from "./choose.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
+import type { SecretPlace } from "./why-unguarded.ts";
 
 type Rules = Review & Pick<EnvironmentRules, "branches">;
 
@@ -23,7 +24,7 @@ export function environmentsOf({ clusters }: Pick<Settings, "clusters">): readon
 }
 
 /**
- * Plans each environment and its branch rule. Also returns the review that each environment will have.
+ * Plans each environment and its branch rule. Also returns the review and the branches that each will have.
  *
  * @param chosen the reviewers, by the name of the cluster
  */
@@ -35,15 +36,17 @@ export async function planEnvironments(
 ) {
   const steps: SetupStep[] = [];
   const reviews = new Map<string, Review>();
+  const places: SecretPlace[] = [];
   for (const name of environmentsOf(settings)) {
     if (hasEnvironments(state)) {
       const cluster = settings.clusters.find((each) => reviewedEnvironment(each) === name);
       const planned = await planEnvironment(call, state, name, cluster && chosen.get(cluster.name));
       steps.push(...planned.steps);
       reviews.set(name, planned.review);
+      places.push({ kind: "environment", name, branches: planned.branches });
     } else if (name !== secretsEnvironment) throw reviewersUnavailable(name);
   }
-  return { steps, reviews };
+  return { steps, reviews, places };
 }
 
 async function planEnvironment(call: CommandCall, state: SetupState, name: string, chosen?: readonly string[]) {
@@ -58,12 +61,10 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
 
   const found = remote && (await readEnvironmentRules(remote.github, name, call));
   if (remote === undefined || found?.kind === "forbidden") {
-    return { steps: [create, limit], review: reviewBy(chosen ?? [you], remote?.login) };
+    return { steps: [create, limit], review: reviewBy(chosen ?? [you], remote?.login), branches: [defaultBranch] };
   }
 
   const rules: Rules = found?.kind === "found" ? found.value : unprotected;
-  refuseOtherBranches(name, rules, defaultBranch);
-
   const review = isReviewed ? chooseReview(rules, chosen, remote.login) : rules;
   const isOpen = typeof rules.branches === "string";
   const creates = found?.kind === "missing" ? [`environment ${name}` as const] : [];
@@ -75,9 +76,11 @@ async function planEnvironment(call: CommandCall, state: SetupState, name: strin
     const protection = { name, reviewers: [], preventsSelfReview: false };
     steps.push({ ...create, creates, apply: () => protectEnvironment(remote.github, protection, call) });
   }
-  if (isOpen || rules.branches.length === 0)
-    steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
-  return { steps, review };
+
+  // `setup` doesn't replace rules that a person has made.
+  const addsLimit = isOpen ? rules.reviewers.length === 0 : rules.branches.length === 0;
+  if (addsLimit) steps.push({ ...limit, apply: () => allowBranch(remote.github, name, defaultBranch, call) });
+  return { steps, review, branches: addsLimit ? [defaultBranch] : rules.branches };
 }
 
 /** Returns `current` itself if it has the chosen reviewers, or if it has some and none were chosen. */
@@ -96,22 +99,6 @@ function chooseReview(current: Review, chosen: readonly string[] | undefined, lo
 function reviewBy(names: readonly string[], login = you): Review {
   const reviewers = [...new Set(names.map((name) => (name === you ? login : name)))];
   return { reviewers, preventsSelfReview: reviewers.join().toLowerCase() !== login.toLowerCase() };
-}
-
-/**
- * Throws if other branches could still use the environment after setup.
- *
- * `setup` neither replaces rules that a person made, nor stores a secret where other branches can read it.
- */
-function refuseOtherBranches(name: string, { reviewers, branches }: Rules, defaultBranch: string): void {
-  const staysOpen =
-    typeof branches === "string" ? reviewers.length > 0 : branches.some((branch) => branch !== defaultBranch);
-  if (!staysOpen) return;
-
-  throw new UserError(`Nothing was changed: other branches than ${defaultBranch} can use the environment ${name}`, {
-    code: "input_invalid",
-    hint: `Open Settings, Environments, ${name}. Under "Deployment branches and tags", select only ${defaultBranch}.`,
-  });
 }
 
 async function planReviewers(call: CommandCall, remote: RemoteState, name: string, review: Review) {

@@ -1,13 +1,24 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { lacksWorkflowScope } from "../../adapters/github/configure-repository.ts";
-import { type ProposedFiles, proposeFiles } from "../../adapters/github/setup-pull-request.ts";
+import {
+  deleteBranch,
+  type Proposal,
+  type ProposedFiles,
+  proposeFiles,
+} from "../../adapters/github/setup-pull-request.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import type { SetupState } from "./setup-state.ts";
+import type { RemoteState, SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
+
+export interface FilesPlan {
+  readonly steps: readonly SetupStep[];
+  /** Returns undefined until the steps have written a pull request. */
+  readonly proposal?: () => Proposal | undefined;
+}
 
 const pullRequests = {
   setup: {
@@ -29,6 +40,7 @@ After you merge this, run \`talos-chatops uninstall\` again. It removes what had
 /**
  * Puts the files that differ into a pull request, or without a token into the working tree.
  *
+ * An open pull request of the command is replaced or closed, because any writer may have pushed to it.
  * @param complete fills in what only the earlier steps can know, before a text goes into the pull request
  */
 export async function planFiles(
@@ -36,27 +48,28 @@ export async function planFiles(
   state: SetupState,
   desired: ReadonlyMap<string, string | undefined>,
   complete: (text: string) => string = (text) => text,
-): Promise<readonly SetupStep[]> {
+): Promise<FilesPlan> {
   const { command, remote, local, defaultBranch } = state;
   const { title, body, manual } = pullRequests[command];
   const all = await Promise.all(
     [...desired].map(async ([path, text]) => ({ path, text, old: await state.files.read(path, call) })),
   );
   const files = all.filter(({ text, old }) => text !== old);
-  if (files.length === 0) return [];
+  if (files.length === 0) return { steps: remote ? planClosing(call, remote) : [] };
 
   const details = files.map(({ path, text, old }) => `${changeVerb(old, text)} ${path}`);
   if (remote === undefined) {
-    return [
+    const steps = [
       { title: "Write the files", details, files, manual, apply: () => writeFiles(local.root, files) },
       {
         title: `Merge the files into the branch ${defaultBranch}`,
         manual: "Commit .github on a new branch, and open a pull request.",
       },
     ];
+    return { steps };
   }
 
-  const { github, base } = remote;
+  const { github, branch, proposal: replaces } = remote;
   if (await lacksWorkflowScope(github, call)) {
     throw new UserError("Nothing was changed: the token lacks the scope workflow", {
       code: "github_failed",
@@ -64,14 +77,27 @@ export async function planFiles(
     });
   }
 
+  let proposal: Proposal | undefined;
   const apply = async () => {
     const completed = files.map(({ path, text }) => ({ path, text: text && complete(text) }));
-    await proposeFiles(github, base, { command, title, body, files: completed }, call);
+    proposal = await proposeFiles(github, branch, { command, replaces, title, body, files: completed }, call);
   };
-  const stepTitle = base.pullRequest ? `Update ${base.pullRequest}` : "Open a pull request";
+  const stepTitle = replaces ? `Overwrite ${replaces.url} with only the changes of this run` : "Open a pull request";
   const addsSettings = files.some(({ path, old }) => path === defaultSettingsPath && old === undefined);
   const creates = addsSettings ? [`file ${defaultSettingsPath}` as const] : [];
-  return [{ title: stepTitle, details, files, manual, creates, apply }];
+  return { steps: [{ title: stepTitle, details, files, manual, creates, apply }], proposal: () => proposal };
+}
+
+function planClosing(call: CommandCall, { github, branch, proposal }: RemoteState): readonly SetupStep[] {
+  if (proposal === undefined) return [];
+
+  const step = {
+    title: `Close ${proposal.url}, and delete its branch`,
+    details: [`The branch ${branch.name} already has all that this run needs.`],
+    manual: "Open Pull requests.",
+    apply: () => deleteBranch(github, proposal.branch, call),
+  };
+  return [step];
 }
 
 function changeVerb(before: string | undefined, after: string | undefined): string {

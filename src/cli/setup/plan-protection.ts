@@ -1,5 +1,5 @@
 /** The ruleset and the code owners. Together they require a review of the cluster's files, and of nothing else. */
-import { protectDefaultBranch, rulesetName } from "../../adapters/github/branch-rules.ts";
+import { findRuleset, protectDefaultBranch, readBranchRules, rulesetName } from "../../adapters/github/branch-rules.ts";
 import { covers, ownersOf } from "../doctor/code-owners.ts";
 import { describeStops } from "../doctor/examine-credentials.ts";
 import {
@@ -13,6 +13,7 @@ import {
 import type { CommandCall } from "../terminal/command.ts";
 import { hasEnvironments, type RemoteState, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
+import type { BranchGuard } from "./why-unguarded.ts";
 
 export interface ProtectionPlan {
   readonly steps: readonly SetupStep[];
@@ -29,30 +30,32 @@ export async function planProtection(
   call: CommandCall,
   state: SetupState,
   subject: Omit<OwnersSubject, "files">,
-): Promise<ProtectionPlan> {
+): Promise<ProtectionPlan & Pick<BranchGuard, "isReviewed">> {
   const { remote, defaultBranch, files } = state;
   const isProtected = remote?.rules.kind === "reviewed";
-  if (!hasEnvironments(state) || !needsSecondPerson(subject.settings, subject.reviews)) return { steps: [], files: [] };
+  if (!hasEnvironments(state) || !needsSecondPerson(subject.settings, subject.reviews))
+    return { steps: [], files: [], isReviewed: false };
 
   const title = `Require a code owner's review on the branch ${defaultBranch}`;
   const manual = "See docs/guides/action.md#3-protect-the-default-branch.";
-  if (remote === undefined) return { steps: [{ title, manual }], files: [] };
+  if (remote === undefined) return { steps: [{ title, manual }], files: [], isReviewed: true };
 
   const found = await readOwnership(remote.github, { ...subject, files }, call);
-  const ownership = hasNoRule(remote) && !found.needed.includes("/") ? withoutCatchAll(found) : found;
+  const addsFirstRule = !found.needed.includes("/") && (await hadNoRule(call, remote, found));
+  const ownership = addsFirstRule ? withoutCatchAll(found) : found;
   const text = withOwners(ownership, await chooseOwners(call, remote, ownership));
 
   const details = [
     `${describeStops(defaultBranch, { reviewsAll: found.needed.includes("/") || ownsEverything(ownership) })}.`,
     `Renovate can't merge changes to these by itself: ${found.needed.join(", ")}`,
-    `Admins can bypass the rule. New code owners count only after you merge ${found.path}.`,
+    `Admins can bypass the rule. Until you merge ${found.path}, any writer can still merge a workflow that reads the secrets.`,
   ];
   if (ownership.text !== found.text)
     details.push(`The line for all files in ${found.path} becomes a comment, because it would stop all automerge.`);
 
   const creates = [`ruleset ${rulesetName}` as const];
   const step = { title, details, manual, creates, apply: () => protectDefaultBranch(remote.github, call) };
-  return { steps: isProtected ? [] : [step], files: [[found.path, text]] };
+  return { steps: isProtected ? [] : [step], files: [[found.path, text]], isReviewed: true };
 }
 
 /** Undoes the changes that `setup` made to CODEOWNERS. Returns undefined if no line is left. */
@@ -69,7 +72,11 @@ export function restoreOwners(text: string): string | undefined {
   return restored === "" && text !== "" ? undefined : restored;
 }
 
-function hasNoRule({ rules }: RemoteState): boolean {
+/** Our own ruleset doesn't count while its code owners are waiting for their merge. */
+async function hadNoRule(call: CommandCall, remote: RemoteState, { text }: Ownership): Promise<boolean> {
+  const { github, branch, proposal } = remote;
+  const ours = proposal && !text.includes(heading) ? await findRuleset(github, call) : undefined;
+  const rules = ours ? await readBranchRules(github, branch.name, call, ours.id) : remote.rules;
   return rules.kind === "open" && rules.classic === undefined && !rules.hasRuleset;
 }
 

@@ -3,14 +3,16 @@
 import { listRunners, readForkApproval } from "../../adapters/github/actions-settings.ts";
 import { createLabel, findLabel, requireForkApproval } from "../../adapters/github/configure-repository.ts";
 import type { Settings } from "../../desired/cluster/cluster.ts";
+import { UserError } from "../../shared/errors.ts";
 import { issueLabel } from "../../shared/issue-label.ts";
 import { hasLabel } from "../doctor/check-runners.ts";
-import type { Reviews } from "../doctor/examine-owners.ts";
+import { needsSecondPerson, type Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { planEnvironments } from "./plan-environments.ts";
 import { type ProtectionPlan, planProtection } from "./plan-protection.ts";
-import type { SetupState } from "./setup-state.ts";
+import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
+import { type BranchGuard, type Exposure, type SecretPlace, whyUnguarded } from "./why-unguarded.ts";
 
 type Steps = Promise<readonly SetupStep[]>;
 
@@ -24,6 +26,8 @@ export interface DesiredRepository {
 
 export interface RepositoryPlan extends ProtectionPlan {
   readonly reviews: Reviews;
+  /** Set if the GitHub plan has no guarded place for the secrets. */
+  readonly exposure: Exposure | undefined;
 }
 
 /** Plans fork approval, environments, labels and the runner, and for a second person the ruleset with its code owners. */
@@ -33,10 +37,22 @@ export async function planRepository(
   { settings, reviewers, ownRunner }: DesiredRepository,
 ): Promise<RepositoryPlan> {
   const forks = await planForks(call, state);
-  const { steps, reviews } = await planEnvironments(call, state, settings, reviewers);
+  const { steps, reviews, places } = await planEnvironments(call, state, settings, reviewers);
   const protection = await planProtection(call, state, { settings, reviews });
+
+  const trustsWriters = !needsSecondPerson(settings, reviews);
+  const branch = { name: state.defaultBranch, trustsWriters, isReviewed: protection.isReviewed };
+  for (const place of places) refuseUnguarded(place, branch);
+  const exposure = hasEnvironments(state) ? undefined : whyUnguarded({ kind: "repository" }, branch);
+
   const others = [...(await planLabels(call, state, settings)), ...(await planRunner(call, state, ownRunner))];
-  return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files, reviews };
+  return { steps: [...forks, ...steps, ...protection.steps, ...others], files: protection.files, reviews, exposure };
+}
+
+function refuseUnguarded(place: SecretPlace, branch: BranchGuard): void {
+  const exposure = whyUnguarded(place, branch);
+  if (exposure === undefined) return;
+  throw new UserError(`Nothing was changed: ${exposure.reason}`, { code: "input_invalid", hint: exposure.hint });
 }
 
 async function planForks(call: CommandCall, { remote }: SetupState): Steps {

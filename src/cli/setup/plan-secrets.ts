@@ -16,6 +16,7 @@ import { environmentsOf } from "./plan-environments.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { hasEnvironments, type SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
+import type { Exposure } from "./why-unguarded.ts";
 
 /** An environment, or the repository if the GitHub plan has none. */
 interface Place {
@@ -48,8 +49,10 @@ export async function planSecrets(
   call: CommandCall,
   state: SetupState,
   layout: SetupLayout,
+  exposure: Exposure | undefined,
 ): Promise<readonly SetupStep[]> {
   if (call.options.isOff("secrets")) return [];
+  if (exposure) return [planGuarding(exposure)];
 
   const places = await listPlaces(call, state, layout);
   const steps: SetupStep[] = [];
@@ -66,6 +69,11 @@ export async function planSecrets(
     steps.push({ ...step, creates });
   }
   return [...steps, ...planRunnerNeeds(layout.clusters)];
+}
+
+/** Returns the step that is left to you, in place of one that would store a secret where a writer can read it. */
+export function planGuarding({ reason, hint }: Exposure): SetupStep {
+  return { title: `Guard the secrets first, because ${reason}`, manual: hint };
 }
 
 /** Lists the places for secrets, with the names of the secrets that each has. */
@@ -135,7 +143,7 @@ function credentialsOf(cluster: Cluster): readonly string[] {
 function planCredential(name: string, value: string | undefined, { where, page, store }: SecretTarget): SetupStep {
   const step = { title: `Create the secret ${name} in ${where}`, manual: `Open ${page}.` };
   if (!store) return step;
-  if (!value) return { ...step, manual: `Set $${name} and run setup again, or open ${page}.` };
+  if (!value) return { ...step, manual: `Set $${name} and run setup again with the same answers, or open ${page}.` };
   return { ...step, title: `${step.title} from $${name}`, apply: () => store(value) };
 }
 

@@ -4,12 +4,12 @@ import { withSettings } from "../../desired/settings/propose-clusters.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
 import type { Reviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { chooseRunner } from "./choose.ts";
+import { chooseRunner, hasRunner } from "./choose.ts";
 import { type EditedSettings, editSettings } from "./edit-settings.ts";
 import { type ActionSource, findAction } from "./find-action.ts";
 import { findScaleSets } from "./find-scale-sets.ts";
 import { planEnabling } from "./plan-enabling.ts";
-import { planFiles } from "./plan-files.ts";
+import { type FilesPlan, planFiles } from "./plan-files.ts";
 import type { ProtectionPlan } from "./plan-protection.ts";
 import { planRepository } from "./plan-repository.ts";
 import { neededSecrets, planSecrets } from "./plan-secrets.ts";
@@ -20,13 +20,14 @@ import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { planWorkflows } from "./workflows/plan-workflows.ts";
 
-export interface SetupPlan {
+export interface SetupPlan extends FilesPlan {
   readonly action: ActionSource;
   /** As they will be. */
   readonly settings: Settings;
   /** Undefined for diffs only. */
   readonly access: NodeAccess | undefined;
-  readonly steps: readonly SetupStep[];
+  /** What is left to you once the pull request is merged. */
+  readonly afterMerge: readonly SetupStep[];
 }
 
 /** How the workflows will reach the nodes. */
@@ -42,12 +43,22 @@ interface Runner {
   readonly isScaleSet: boolean;
 }
 
-/** What the repository will have. Undefined for diffs only. */
+/** What the workflows need. Undefined for diffs only. */
 export type Needs = { readonly settings: Settings; readonly reviews: Reviews } | undefined;
+
+/** The needs of the default branch, before and after the merge of the pull request. */
+export interface Transition {
+  readonly current: Needs;
+  readonly desired: Needs;
+  /** They name the environments, also if no workflow needs them. */
+  readonly settings: Settings;
+}
 
 export interface TakeBackPlan extends ProtectionPlan {
   /** The lines of the receipt whose things are gone after the steps. */
   readonly removed: readonly string[];
+  /** The lines whose things can go only after the merge. */
+  readonly waiting: readonly string[];
 }
 
 /** Plans to remove what the receipt lists, and is no longer needed. `uninstall` has the rules for that. */
@@ -55,7 +66,7 @@ type PlanTakeBack = (
   call: CommandCall,
   state: SetupState,
   receipt: readonly string[],
-  needs: Needs,
+  transition: Transition,
 ) => Promise<TakeBackPlan>;
 
 /** Asks the questions, and compares the repository with what the answers need. */
@@ -72,20 +83,40 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   const workflows = await planWorkflows(call, state, values);
   const access = runner && edited && (await planAccess(call, state, { runner, edited, settings, layout }));
   const known = state.remote && (await readReceipt(call, state.remote));
-  const unneeded = await planTakeBack(call, state, known ?? [], access && { settings, reviews: access.reviews });
+  const desired = access && { settings, reviews: access.reviews };
+  const current = await readNeeds(state, found, desired);
+  const unneeded = await planTakeBack(call, state, known ?? [], { current, desired, settings });
 
   const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
   const owners = [...(access?.files ?? []), ...unneeded.files];
   const files = new Map([[defaultSettingsPath, text], ...newFiles, ...owners, ...workflows]);
   const kept = [...workflows].flatMap(([path, text]) => (text === undefined ? [] : path));
+  const proposed = await planFiles(call, state, files, edited?.bot?.complete);
   const steps = [
     ...(access?.steps ?? []),
     // No workflow may exist before its protection, and no protection may go before the pull request exists.
-    ...(await planFiles(call, state, files, edited?.bot?.complete)),
+    ...proposed.steps,
     ...(await planEnabling(call, state, kept)),
     ...unneeded.steps,
   ];
-  return { action, settings, access, steps: withReceipt(call, state, steps, { known, removed: unneeded.removed }) };
+  const all = withReceipt(call, state, steps, { known, removed: unneeded.removed });
+  return { ...proposed, action, settings, access, steps: all, afterMerge: planSecondRun(proposed, unneeded) };
+}
+
+/** An environment gets its new reviewers at once, without a merge. */
+async function readNeeds(state: SetupState, { text }: SetupLayout, desired: Needs): Promise<Needs> {
+  if (!hasRunner(state)) return undefined;
+  return {
+    settings: await readSettings(withSettings(text, state.local.files)),
+    reviews: desired?.reviews ?? new Map(),
+  };
+}
+
+function planSecondRun({ proposal }: FilesPlan, { waiting }: TakeBackPlan): readonly SetupStep[] {
+  if (proposal === undefined || waiting.length === 0) return [];
+
+  const manual = `Until then, the default branch needs: ${waiting.join(", ")}.`;
+  return [{ title: "After the merge, run setup again to delete what is no longer needed", manual }];
 }
 
 async function findRunner(call: CommandCall, state: SetupState): Promise<Runner | undefined> {
@@ -105,10 +136,10 @@ async function planAccess(call: CommandCall, state: SetupState, { runner, edited
   const { reviewers, snapshotKey, bot } = edited;
   const ownRunner = runner.isScaleSet ? undefined : runner.label;
   const repository = await planRepository(call, state, { settings, reviewers, ownRunner });
-  const secrets = await planSecrets(call, state, layout);
+  const secrets = await planSecrets(call, state, layout, repository.exposure);
   const apps = await planStart(call, state, { bot: bot?.app, label: runner.label });
 
-  const key = snapshotKey ? [snapshotKey.step] : [];
+  const key = snapshotKey?.steps ?? [];
   const steps = [...repository.steps, ...secrets, ...key, ...apps.steps, ...edited.steps];
   return { ...repository, runner, start: apps.start, steps };
 }

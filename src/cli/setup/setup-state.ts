@@ -7,7 +7,7 @@ import { type DefaultBranch, readDefaultBranch } from "../../adapters/github/com
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import { readIdentity } from "../../adapters/github/own-comments.ts";
 import { openRepositoryFiles } from "../../adapters/github/repository-files.ts";
-import { findSetupBranch, type ProposedFiles, type SetupBranch } from "../../adapters/github/setup-pull-request.ts";
+import { findOpenProposal, type OpenProposal, type ProposedFiles } from "../../adapters/github/setup-pull-request.ts";
 import { guessDefaultBranch } from "../../adapters/workspace/git.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
@@ -24,7 +24,7 @@ export interface SetupState {
   readonly clients: GitHubClients;
   readonly remote: RemoteState | undefined;
   readonly defaultBranch: string;
-  /** The files that the command changes. */
+  /** Of the default branch, or without a token of the working tree. */
   readonly files: RepositoryFiles;
   /** The workflows that use talos-chatops. */
   readonly workflows: readonly Workflow[];
@@ -36,21 +36,21 @@ export interface RemoteState {
   readonly login: string;
   readonly branch: DefaultBranch;
   readonly rules: BranchRules;
-  /** The open pull request of an earlier run of the command, or else the default branch. */
-  readonly base: SetupBranch;
+  /** The pull request of an earlier run of the command. It is only ever replaced or closed. */
+  readonly proposal: OpenProposal | undefined;
 }
 
 /** Reads what is already set up. Throws outside a Git repository, and for `--cluster` or another settings path. */
 export async function readSetupState(call: CommandCall, name: SetupState["command"] | "renew"): Promise<SetupState> {
   const local = await openRepository(call);
   requireUsualPlaces(call, name, local);
-  // `renew` changes no file. It serves what `setup` has written or proposed.
+  // `renew` changes no file.
   const command = name === "renew" ? "setup" : name;
 
   const clients = await openGitHub(call, local.root);
   const remote = clients.github && (await readRemote(clients.github, command, call));
 
-  const files = remote ? openRepositoryFiles(remote.github, remote.base.sha) : local.files;
+  const files = remote ? openRepositoryFiles(remote.github, remote.branch.sha) : local.files;
   const workflows = (await readWorkflows(files, call)).filter(({ uses }) => uses.some(isOurs));
   const defaultBranch = remote?.branch.name ?? (await guessDefaultBranch(local.root));
   return { command, local, clients, remote, defaultBranch, files, workflows };
@@ -80,5 +80,6 @@ async function readRemote(github: GitHub, command: SetupState["command"], call: 
   const branch = await readDefaultBranch(github, call);
   const { login } = await readIdentity(github, call);
   const rules = await readBranchRules(github, branch.name, call);
-  return { github, login, branch, rules, base: (await findSetupBranch(github, { command, login }, call)) ?? branch };
+  const proposal = await findOpenProposal(github, { command, login, into: branch.name }, call);
+  return { github, login, branch, rules, proposal };
 }

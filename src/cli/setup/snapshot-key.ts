@@ -1,3 +1,4 @@
+import { readdir, readFile, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
@@ -10,21 +11,37 @@ import type { SetupStep } from "./setup-step.ts";
 export interface SnapshotKey {
   readonly recipient: string;
   /** Saves the private key. It must run before the settings name the recipient. */
-  readonly step: SetupStep;
+  readonly steps: readonly SetupStep[];
 }
 
-/** Creates a key in memory. Its file is named after it, so it never replaces the key of older snapshots. */
-export async function prepareSnapshotKey({ environment }: CommandCall, { local }: SetupState): Promise<SnapshotKey> {
+/**
+ * Creates a key in memory. Its file is named after it, so it never replaces the key of older snapshots.
+ *
+ * A run that replaces an open pull request takes the last saved key, which you may have copied already.
+ */
+export async function prepareSnapshotKey(call: CommandCall, { local, remote }: SetupState): Promise<SnapshotKey> {
+  const folder = join(call.environment["HOME"] || homedir(), ".talos");
+  const prefix = `${basename(local.root)}-snapshots-`;
+  const saved = remote?.proposal && (await readLastKey(folder, prefix));
+  if (saved) return { recipient: await identityToRecipient(saved), steps: [] };
+
   const identity = await generateX25519Identity();
   const recipient = await identityToRecipient(identity);
-  const name = `${basename(local.root)}-snapshots-${recipient.slice(0, 16)}.txt`;
-  const path = join(environment["HOME"] || homedir(), ".talos", name);
-
+  const path = join(folder, `${prefix}${recipient.slice(0, 16)}.txt`);
   const step = {
     title: `Save a new key for etcd snapshots in ${path}`,
     details: ["Copy it to your password manager, because a restore needs it. It is not sent to GitHub."],
     manual: "See docs/guides/snapshots.md.",
     apply: () => writeFileAtomically(path, `${identity}\n`, { replace: false, mode: 0o600 }),
   };
-  return { recipient, step };
+  return { recipient, steps: [step] };
+}
+
+async function readLastKey(folder: string, prefix: string): Promise<string | undefined> {
+  const names = await readdir(folder).catch(() => []);
+  const paths = names.filter((name) => name.startsWith(prefix)).map((name) => join(folder, name));
+  const files = await Promise.all(paths.map(async (path) => ({ path, savedMs: (await stat(path)).mtimeMs })));
+
+  const [last] = files.toSorted((a, b) => b.savedMs - a.savedMs);
+  return last && /^AGE-SECRET-KEY-1\w+$/m.exec(await readFile(last.path, "utf8"))?.[0];
 }

@@ -4,13 +4,14 @@ import {
   deleteEnvironment,
   deleteSecret,
   type EnvironmentContents,
+  listEnvironments,
   listRepositorySecrets,
   readEnvironmentContents,
 } from "../../adapters/github/clean-repository.ts";
-import type { Workflow } from "../doctor/read-workflow.ts";
+import { secretsEnvironment, type Workflow } from "../doctor/read-workflow.ts";
 import { secretCreation } from "../setup/creation.ts";
-import { environmentsOf } from "../setup/plan-environments.ts";
 import type { RemoteState } from "../setup/setup-state.ts";
+import { readPlace, type SecretPlace, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { isMaintained, isOnlyOurs, usesAction } from "./plan-workflows.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
@@ -19,8 +20,8 @@ import { type RemovalState, validSettings } from "./uninstall-state.ts";
 export interface CredentialsRemoval extends Removal {
   /** GitHub has an admin's talosconfig, whether it stays or not. */
   readonly hasTalosconfig: boolean;
-  /** An environment in which a secret for the cluster stays. The default branch must stay protected for it. */
-  readonly environmentInUse: string | undefined;
+  /** Our environments in which any secret stays. */
+  readonly inUse: readonly SecretPlace[];
 }
 
 interface Planning {
@@ -38,13 +39,18 @@ interface Environment extends EnvironmentContents {
 const talosconfig = "TALOSCONFIG";
 const snapshotKey = "TALOS_SNAPSHOT_KEY";
 
-/** Plans the secrets of the repository, and the environments with theirs. */
+/**
+ * Plans the secrets of the repository, and the environments with theirs.
+ *
+ * @param receipt the lines whose things may go (default: all)
+ */
 export async function planCredentials(
   call: CommandCall,
   state: RemovalState,
   remote: RemoteState,
+  receipt = state.receipt,
 ): Promise<CredentialsRemoval> {
-  const { receipt, activeWorkflows } = state;
+  const { activeWorkflows } = state;
   const planning = { call, remote, receipt, running: activeWorkflows.filter((workflow) => !isOnlyOurs(workflow)) };
   const environments = await readEnvironments(call, state, remote);
 
@@ -57,20 +63,45 @@ export async function planCredentials(
     ...secrets.map((name) => planSecret(name, undefined, planning)),
     ...environments.map((environment) => planEnvironment(environment, planning)),
   ];
+  const inUse = environments.filter(({ name, secrets }) =>
+    secrets.some((each) => whySecretStays(each, name, planning)),
+  );
   return {
     ...joinRemovals(parts),
     hasTalosconfig: [secrets, ...environments.map(({ secrets }) => secrets)].flat().includes(talosconfig),
-    environmentInUse: environments.find((environment) => keepsClusterSecret(environment, planning))?.name,
+    inUse: await Promise.all(inUse.map(({ name }) => readPlace(call, remote, name))),
   };
 }
 
-/** Reads the environments that the settings or the receipt name. */
-async function readEnvironments(call: CommandCall, state: RemovalState, { github }: RemoteState) {
-  const noted = state.receipt.flatMap((line) => /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1] ?? []);
+/** Names an environment whose secrets a writer could read without our ruleset and code owners. */
+export function findGuardedByRule(
+  { inUse }: CredentialsRemoval,
+  { branch }: RemoteState,
+  { trustsWriters }: { readonly trustsWriters: boolean },
+): string | undefined {
+  const unreviewed = { name: branch.name, isReviewed: false, trustsWriters };
+  const place = inUse.find((each) => whyUnguarded(each, unreviewed));
+  return place?.kind === "environment" ? place.name : undefined;
+}
+
+/**
+ * Reads our environments: those that the settings or the receipt name, and any other with a talosconfig or a snapshot key.
+ *
+ * The workflows can't tell which others they use, because they are gone by the second run.
+ */
+async function readEnvironments(call: CommandCall, state: RemovalState, { github, rules }: RemoteState) {
+  const named = [
+    ...(validSettings(state)?.clusters ?? []).flatMap(({ environment }) => environment ?? []),
+    secretsEnvironment,
+    ...state.receipt.flatMap((line) => /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1] ?? []),
+  ];
+  const all = rules.kind === "unavailable" ? [] : await listEnvironments(github, call);
+
   const environments: Environment[] = [];
-  for (const name of new Set([...environmentsOf(validSettings(state) ?? { clusters: [] }), ...noted])) {
+  for (const name of new Set([...named, ...all])) {
     const contents = await readEnvironmentContents(github, name, call);
-    if (contents) environments.push({ name, ...contents });
+    const isOurs = named.includes(name) || contents?.secrets.some((each) => [talosconfig, snapshotKey].includes(each));
+    if (contents && isOurs) environments.push({ name, ...contents });
   }
   return environments;
 }
@@ -130,12 +161,6 @@ function whySecretStays(name: string, environment: string | undefined, { receipt
     (workflow) => canRead(workflow) && workflow.secrets.some((used) => used.toUpperCase() === name),
   );
   return user && describeUse(user);
-}
-
-function keepsClusterSecret({ name, secrets }: Environment, planning: Planning): boolean {
-  const isForCluster = (secret: string) =>
-    [talosconfig, snapshotKey].includes(secret) || planning.receipt.includes(secretCreation(secret, name));
-  return secrets.some((secret) => isForCluster(secret) && whySecretStays(secret, name, planning) !== undefined);
 }
 
 /** An expression can name any environment, as that of our job `operate` does. */

@@ -26,7 +26,7 @@ export async function planFileRemoval(
     await planOwners(call, state, keepsOwners),
   ];
   const desired = new Map(changes.flatMap(({ file }) => (file ? [file] : [])));
-  return joinRemovals([{ steps: await planFiles(call, state, desired) }, ...changes]);
+  return joinRemovals([await planFiles(call, state, desired), ...changes]);
 }
 
 function planWorkflowFiles({ workflows }: UninstallState): readonly FileChange[] {

@@ -6,8 +6,9 @@ import { deleteBranch, listProposedBranches } from "../../adapters/github/setup-
 import { labelsOf } from "../setup/plan-repository.ts";
 import { receiptVariable, writeReceipt } from "../setup/receipt.ts";
 import type { RemoteState } from "../setup/setup-state.ts";
+import { readBranchGuard, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { planCredentials } from "./plan-credentials.ts";
+import { type CredentialsRemoval, findGuardedByRule, planCredentials } from "./plan-credentials.ts";
 import { planFileRemoval } from "./plan-file-removal.ts";
 import { joinRemovals, notCreated, type Removal } from "./removal.ts";
 import { type RemovalState, type UninstallState, validSettings } from "./uninstall-state.ts";
@@ -23,9 +24,10 @@ export async function planGitHub(call: CommandCall, state: UninstallState): Prom
   }
 
   const credentials = await planCredentials(call, state, remote);
-  const { environmentInUse, hasTalosconfig } = credentials;
+  const environmentInUse = findGuardedByRule(credentials, remote, { trustsWriters: false });
   const removal = joinRemovals([
     credentials,
+    await planExposed(call, state, remote, credentials),
     await planRuleset(call, state, remote, environmentInUse),
     await planIssues(call, remote),
     await planLabels(call, state, remote),
@@ -33,7 +35,7 @@ export async function planGitHub(call: CommandCall, state: UninstallState): Prom
     await planRequiredChecks(call, remote),
     await planFileRemoval(call, state, { keepsOwners: environmentInUse !== undefined }),
     planForkApproval(state),
-    hasTalosconfig ? { kept: [certificate] } : {},
+    credentials.hasTalosconfig ? { kept: [certificate] } : {},
   ]);
   return joinRemovals([removal, planReceipt(call, state, remote, removal.stillOurs)]);
 }
@@ -43,6 +45,26 @@ const certificate = {
   manual:
     "If setup issued it, it expires after one year. If anyone may have a copy, replace the CA with talosctl rotate-ca.",
 };
+
+/** Keeping the rule doesn't help a secret that is unguarded already, as before the first merge of `setup`. */
+async function planExposed(
+  call: CommandCall,
+  state: UninstallState,
+  remote: RemoteState,
+  { inUse }: CredentialsRemoval,
+): Promise<Removal> {
+  const settings = validSettings(state);
+  if (settings === undefined || inUse.length === 0) return {};
+
+  const branch = await readBranchGuard(call, remote, { settings, files: state.files });
+  const steps = inUse
+    .flatMap((place) => whyUnguarded(place, branch) ?? [])
+    .map(({ reason }) => ({
+      title: `Delete the secrets that stay, because ${reason}`,
+      manual: "Open Settings, Environments.",
+    }));
+  return { steps };
+}
 
 /** Plans to delete the ruleset of `setup`, unless the owner has changed it, or it protects a secret that stays. */
 export async function planRuleset(

@@ -7,47 +7,66 @@ import { readWorkflows } from "../doctor/read-workflow.ts";
 import { environmentsOf } from "../setup/plan-environments.ts";
 import { type ProtectionPlan, restoreOwners } from "../setup/plan-protection.ts";
 import { labelsOf } from "../setup/plan-repository.ts";
-import type { Needs, TakeBackPlan } from "../setup/plan-setup.ts";
+import type { Needs, TakeBackPlan, Transition } from "../setup/plan-setup.ts";
 import type { SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { planCredentials } from "./plan-credentials.ts";
+import { findGuardedByRule, planCredentials } from "./plan-credentials.ts";
 import { planLabels, planRuleset } from "./plan-github.ts";
 import { joinRemovals } from "./removal.ts";
 
-/** Plans to delete the ruleset, environments, secrets and labels that are no longer needed, and to restore CODEOWNERS. */
+const rulesetLine = `ruleset ${rulesetName}`;
+
+/**
+ * Plans to delete the ruleset, environments, secrets and labels that are no longer needed, and to restore CODEOWNERS.
+ *
+ * What the default branch still needs waits for the next run, because the pull request may never be merged.
+ */
 export async function planTakeBack(
   call: CommandCall,
   state: SetupState,
   receipt: readonly string[],
-  desired: Needs,
+  { current, desired, settings }: Transition,
 ): Promise<TakeBackPlan> {
   const { remote } = state;
-  const unneeded = receipt.filter((line) => !isNeeded(line, desired));
-  if (remote === undefined || unneeded.length === 0) return { steps: [], files: [], removed: [] };
+  const unwanted = receipt.filter((line) => !isNeeded(line, desired));
+  const owners = isNeeded(rulesetLine, desired) ? [] : await planOwners(call, state);
+  if (remote === undefined || unwanted.length + owners.length === 0)
+    return { steps: [], files: [], removed: [], waiting: [] };
 
-  const activeWorkflows = await readWorkflows(state.files, call);
-  const removing = { receipt: unneeded, activeWorkflows, settings: undefined };
-  const credentials = await planCredentials(call, removing, remote);
-  // A lone owner's secrets stay without a rule.
-  const ruleset = await planRuleset(call, removing, remote, desired ? undefined : credentials.environmentInUse);
-  const { steps, stillOurs } = joinRemovals([credentials, ruleset, await planLabels(call, removing, remote)]);
+  const whole = { receipt, activeWorkflows: await readWorkflows(state.files, call), settings };
+  const unused = unwanted.filter((line) => line !== rulesetLine && !isNeeded(line, current));
+  const credentials = await planCredentials(call, whole, remote, unused);
+  const labels = await planLabels(call, { ...whole, receipt: unused }, remote);
 
-  const removed = unneeded.filter((line) => !stillOurs.includes(line));
-  const files = removed.includes(`ruleset ${rulesetName}`) ? await planOwners(call, state) : [];
-  return { steps, files, removed };
+  // The code owners go with the merge. The ruleset goes at once, so the default branch must do without it already.
+  const guardedBy = (needs: Needs) => findGuardedByRule(credentials, remote, { trustsWriters: isSolo(needs) });
+  const ruleset = await planRuleset(call, { ...whole, receipt: unwanted }, remote, guardedBy(desired));
+  const losesRule = ruleset.kept === undefined && guardedBy(desired) === undefined;
+  const rulesetWaits = isNeeded(rulesetLine, current) || guardedBy(current) !== undefined;
+
+  const { steps, stillOurs } = joinRemovals([credentials, losesRule && rulesetWaits ? {} : ruleset, labels]);
+  const waits = (line: string) => (line === rulesetLine ? rulesetWaits : !unused.includes(line));
+  const going = unwanted.filter((line) => !stillOurs.includes(line));
+  const { removed = [], waiting = [] } = Object.groupBy(going, (line) => (waits(line) ? "waiting" : "removed"));
+  return { steps, files: losesRule ? owners : [], removed, waiting };
+}
+
+/** Without workflows that reach the nodes, nobody has chosen to trust every writer with a secret that stays. */
+function isSolo(needs: Needs): boolean {
+  return needs !== undefined && !needsSecondPerson(needs.settings, needs.reviews);
 }
 
 /** The settings file and the approval of forks always stay. */
-function isNeeded(line: string, desired: Needs): boolean {
+function isNeeded(line: string, needs: Needs): boolean {
   if (!/^(environment|secret|label|ruleset) /.test(line)) return true;
-  if (desired === undefined) return false;
+  if (needs === undefined) return false;
 
-  const { settings, reviews } = desired;
+  const { settings, reviews } = needs;
   if (line.startsWith("ruleset ")) return needsSecondPerson(settings, reviews);
   if (line.startsWith("label ")) return labelsOf(settings.bot).some((name) => line === `label ${name}`);
 
-  const environment = /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1];
-  return environment === undefined || environmentsOf(settings).includes(environment);
+  const environment = /^(?:environment|secret \w+ in) (.+)$/.exec(line)?.[1]?.toLowerCase();
+  return environment === undefined || environmentsOf(settings).some((name) => name.toLowerCase() === environment);
 }
 
 async function planOwners(call: CommandCall, { files }: SetupState): Promise<ProtectionPlan["files"]> {

@@ -1,3 +1,4 @@
+import type { FilesPlan } from "../setup/plan-files.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 
 /** What `uninstall` does about one part, such as a cluster or the labels. */
@@ -10,6 +11,7 @@ export interface Removal {
   readonly unread?: readonly SetupStep[];
   /** The lines of the receipt that are needed after these steps, because their things stay. */
   readonly stillOurs?: readonly string[];
+  readonly proposal?: FilesPlan["proposal"];
 }
 
 /** Joins the parts, and keeps their order. */
@@ -19,6 +21,7 @@ export function joinRemovals(parts: readonly Removal[]): Required<Removal> {
     kept: parts.flatMap(({ kept = [] }) => kept),
     unread: parts.flatMap(({ unread = [] }) => unread),
     stillOurs: parts.flatMap(({ stillOurs = [] }) => stillOurs),
+    proposal: () => parts.map(({ proposal }) => proposal?.()).find(Boolean),
   };
 }
 

@@ -25,7 +25,7 @@ export interface UninstallState extends SetupState {
 /** Reads the repository. @throws UserError `github_failed` if the token can't read the receipt */
 export async function readUninstallState(call: CommandCall): Promise<UninstallState> {
   const state = await readSetupState(call, "uninstall");
-  const { remote, local } = state;
+  const { remote, files } = state;
 
   const receipt = remote ? await readReceipt(call, remote) : [];
   if (receipt === undefined) {
@@ -35,9 +35,8 @@ export async function readUninstallState(call: CommandCall): Promise<UninstallSt
     });
   }
 
-  const current = remote ? openRepositoryFiles(remote.github, remote.branch.sha) : local.files;
-  const clusterFiles = await findClusterFiles(call, state, current);
-  const activeWorkflows = await readWorkflows(current, call);
+  const clusterFiles = await findClusterFiles(call, state);
+  const activeWorkflows = await readWorkflows(files, call);
   return { ...state, activeWorkflows, clusterFiles, settings: await tryToRead(call, clusterFiles), receipt };
 }
 
@@ -50,8 +49,8 @@ export function validSettings({ settings }: RemovalState): Settings | undefined 
 }
 
 /** Takes the default branch, else the working tree, else the last commit before the settings were deleted. */
-async function findClusterFiles(call: CommandCall, { remote, local }: SetupState, current: RepositoryFiles) {
-  if (remote === undefined || (await current.read(defaultSettingsPath, call)) !== undefined) return current;
+async function findClusterFiles(call: CommandCall, { remote, local, files }: SetupState) {
+  if (remote === undefined || (await files.read(defaultSettingsPath, call)) !== undefined) return files;
 
   const sha = await findCommitBeforeDeletion(
     remote.github,

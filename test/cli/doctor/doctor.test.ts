@@ -89,6 +89,7 @@ describe("talos-chatops doctor", () => {
       "credentials: unknown exempt_unknown",
       "credentials: ok rule_stops",
       "credentials: ok owners_named",
+      "credentials: ok mergers_are_admins",
       "credentials: unknown secrets_unknown",
       "runners: unknown runners_unknown",
       "runners: unknown forks_unknown",

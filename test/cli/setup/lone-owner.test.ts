@@ -25,6 +25,8 @@ test.each([
 
   await setup(`--reviewers ${reviewers} --yes`);
   expect(merge()[owners]).toBe("* @alice\n");
+  await setup("--yes");
+  expect(repository.rulesets).toEqual([]);
   expect([...repository.environments.keys()].sort()).toEqual(environments);
   expect(await setup("--yes")).toContain("setup has nothing to change");
   expect(mergeAlone(base)).not.toThrow();

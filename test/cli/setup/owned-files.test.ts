@@ -1,17 +1,21 @@
 import { describe, expect, test } from "vitest";
 import { appRelease } from "../../support/home-ops-files.ts";
 import { jobManifest } from "../../support/job-manifest.ts";
-import { base, files, helmfile, owners, settings, setUp } from "./protection-scene.ts";
+import { base, files, owners, settings, setUp } from "./protection-scene.ts";
+
+test("an app that bootstrap installs gets no code owner", async () => {
+  const { mergeAlone, text } = await setUp();
+
+  expect(text).not.toContain("kubernetes/apps");
+  expect(mergeAlone("kubernetes/apps/kube-system/cilium/app/helmrelease.yaml")).not.toThrow();
+});
 
 describe("setup gives a code owner to", () => {
   test.each<{ what: string; path: string; more: Record<string, string> }>([
     {
       what: "an include that doesn't exist yet",
-      path: "first/my site.j2",
-      more: {
-        [settings]: `${files[settings]}    bootstrap: { resources: [first/all.yaml.j2] }\n`,
-        "first/all.yaml.j2": '{% include "my site.j2" ignore missing %}',
-      },
+      path: "shared/my site.j2",
+      more: { [base]: `${files[base]}{% include "../shared/my site.j2" ignore missing %}` },
     },
     {
       what: "a SOPS file",
@@ -27,9 +31,9 @@ describe("setup gives a code owner to", () => {
       },
     },
     {
-      what: "a hook outside the bootstrap folder",
-      path: "hack/wait.sh",
-      more: { [helmfile]: `${files[helmfile]}hooks: [{ command: ../../hack/wait.sh }]\n` },
+      what: "a helmfile that the settings name",
+      path: "hack/apps.yaml",
+      more: { [settings]: `${files[settings]}    bootstrap: { apps: [hack/apps.yaml] }\n` },
     },
     {
       what: "the manifest of a Job",
@@ -39,17 +43,7 @@ describe("setup gives a code owner to", () => {
         "hack/noout.yaml": jobManifest("noout"),
       },
     },
-    { what: "the values of a release", path: "kubernetes/apps/kube-system/cilium/values.yaml.gotmpl", more: {} },
     { what: "a folder where bootstrap would look", path: "kubernetes/bootstrap/helmfile.yaml", more: {} },
-    {
-      what: "an input of kustomize",
-      path: "components/token.yaml",
-      more: {
-        [settings]: `${files[settings]}    bootstrap: { resources: [first] }\n`,
-        "first/kustomization.yaml": "resources: [../components/token.yaml]\n",
-        "components/token.yaml": "",
-      },
-    },
     { what: "a CODEOWNERS file that would replace yours", path: "CODEOWNERS", more: { "docs/CODEOWNERS": "" } },
     { what: "files of an owner who may not approve", path: base, more: { [owners]: "/talos/ @carol\n" } },
   ])("$what", async ({ path, more }) => {

@@ -71,8 +71,9 @@ describe("talos-chatops setup --bot new", () => {
   });
 
   test("uses webhooks with --bot-url, and can move them later", async () => {
-    const { setup, apps } = await start();
+    const { setup, apps, merge } = await start();
     await setup("--bot new --bot-url https://bot.example.invalid --yes");
+    merge();
     expect(apps()).toMatchObject([{ webhookUrl: "https://bot.example.invalid/api/github/webhooks" }]);
 
     await setup("--bot-url https://other.example.invalid/hook --yes");

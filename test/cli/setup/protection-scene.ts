@@ -5,7 +5,6 @@ import { cloneForSetup } from "../../support/setup-scene.ts";
 export const settings = ".github/talos-chatops.yaml";
 export const owners = ".github/CODEOWNERS";
 export const base = "talos/machineconfig.yaml.j2";
-export const helmfile = "bootstrap/helmfile.d/01-apps.yaml";
 const example = await openWorkspace("examples/talos-v1.11");
 export const files = Object.fromEntries(
   await Promise.all((await example.list("")).map(async (path) => [path, await example.read(path)])),

@@ -81,9 +81,8 @@ describe("talos-chatops setup", () => {
     await setup("--runner none --yes");
     await setup("--reviewers me --runner nas --yes");
     expect(repository.issues.size).toBe(1);
-    const { length } = writes();
-    await setup("");
     const before = merge();
+    const { length } = writes();
     expect(await setup("")).toContain("setup has nothing to change");
     expect(writes()).toHaveLength(length);
     const edited = `${before[schedule]}# mine\n`;
@@ -110,8 +109,8 @@ describe("talos-chatops setup", () => {
     expect(merge()[settings]).toContain("approvals: { change: environment, destroy: environment }");
     await setup("--runner none --yes");
     expect(workflowsIn(merge())).toEqual([copied]);
-    expect([...repository.environments.keys()]).toEqual([]);
     await setup("--yes");
+    expect([...repository.environments.keys()]).toEqual([]);
     expect(workflowsIn(merge())).toEqual([copied]);
   });
 
@@ -257,16 +256,19 @@ describe("talos-chatops setup", () => {
   });
 
   test.each([
-    { line: "--reviewers none", severity: "warning" },
-    { line: "--reviewers comment --bot 7", severity: "error" },
-  ])("says before and after $line that GitHub Free makes every writer an admin", async ({ line, severity }) => {
-    const { setup, repository } = await start({}, { isPrivate: true });
-    repository.plan = "free";
+    { line: "--reviewers none", severity: "warning", secrets: { AKEYLESS_ACCESS_KEY: "key" } },
+    { line: "--reviewers comment --bot 7", severity: "error", secrets: {} },
+  ])(
+    "says before and after $line that GitHub Free makes every writer an admin",
+    async ({ line, severity, secrets }) => {
+      const { setup, repository } = await start({}, { isPrivate: true });
+      repository.plan = "free";
 
-    const text = await setup(`${line} --yes`, { AKEYLESS_ACCESS_KEY: "key" });
-    expect(text).toMatch(new RegExp(`is a cluster admin.*setup will:.*${severity} +Everyone with write access`, "s"));
-    expect(repository.secrets).toEqual({ AKEYLESS_ACCESS_KEY: "key" });
-  });
+      const text = await setup(`${line} --yes`, { AKEYLESS_ACCESS_KEY: "key" });
+      expect(text).toMatch(new RegExp(`is a cluster admin.*setup will:.*${severity} +Everyone with write access`, "s"));
+      expect(repository.secrets).toEqual(secrets);
+    },
+  );
 
   test("stores no secret in an environment that another branch can use", async () => {
     const { setup, world, repository, writes } = await start();

@@ -120,7 +120,7 @@ test("a workflow with an owner's job stays on, and keeps its secrets and their p
   ]);
 });
 
-test.each(["TALOSCONFIG", "TALOS_SNAPSHOT_KEY"])(
+test.each(["TALOSCONFIG", "TALOS_SNAPSHOT_KEY", "VAULT_TOKEN"])(
   "an owner's %s stays, with its environment and the protection",
   async (name) => {
     const { repository, addSecret, finish } = await install();
@@ -135,6 +135,39 @@ test.each(["TALOSCONFIG", "TALOS_SNAPSHOT_KEY"])(
     expect(textsOf(repository)[owners]).toContain("/.github/ @bob @alice");
   },
 );
+
+test.each([
+  { name: "TALOSCONFIG", rulesets: 1 },
+  { name: "DEPLOY_KEY", rulesets: 0 },
+])("$name in an environment that nothing names leaves $rulesets ruleset", async ({ name, rulesets }) => {
+  const { world, repository, finish } = await install();
+  world.addEnvironment(repository, "mine", {
+    branches: "custom",
+    allowedBranches: ["main"],
+    secrets: { [name]: "key" },
+  });
+
+  await finish();
+  expect(repository.rulesets).toHaveLength(rulesets);
+  expect(repository.environments.get("mine")?.secrets).toEqual({ [name]: "key" });
+});
+
+test("it says that a secret which stays is unguarded, if the code owners were never merged", async () => {
+  const { uninstall, addSecret } = await install({ isMerged: false });
+  addSecret("VAULT_TOKEN");
+
+  expect(await uninstall(withoutCluster)).toMatch(/Left for you:.*Delete the secrets that stay/s);
+});
+
+test("it overwrites what a writer has pushed to its pull request", async () => {
+  const { uninstall, world, repository, merge } = await install();
+  await uninstall(withoutCluster);
+  const branch = [...repository.branches.keys()].find((name) => name.includes("/uninstall-")) ?? "";
+  world.push(repository, branch, { ".github/workflows/planted.yaml": "on: push" }, { author: "bob" });
+
+  await uninstall(withoutCluster);
+  expect(Object.keys(merge()).filter((path) => path.includes("workflows/"))).toEqual([]);
+});
 
 test("a secret stays if an owner's workflow uses it", async () => {
   const { repository, append, finish } = await install();

@@ -25,7 +25,7 @@ export async function collectInputs(releases: readonly Release[], { files, appsD
 }
 
 /** Lists the files and folders that helmfile gets. */
-export async function inputRoots(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
+async function inputRoots(releases: readonly Release[], { files, appsDirectory, include }: InputOptions) {
   const folders = releases.map(({ file }) => (file.includes("/") ? posix.dirname(file) : file));
   const named = [...(await readAll(folders, files))].flatMap(([file, text]) => namedPaths(file, text));
   const apps = releases.map(({ id }) => `${appsDirectory}/${id}`);

@@ -1,0 +1,75 @@
+/** The one rule for where a secret may be. Every command asks it before it stores a secret or removes a protection. */
+import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
+import type { Settings } from "../../desired/cluster/cluster.ts";
+import { listUnowned, needsSecondPerson, readOwnership, readReviews } from "../doctor/examine-owners.ts";
+import type { CommandCall } from "../terminal/command.ts";
+import type { RemoteState, SetupState } from "./setup-state.ts";
+
+/** Where secrets are kept. */
+export type SecretPlace =
+  | { readonly kind: "environment"; readonly name: string; readonly branches: EnvironmentRules["branches"] }
+  | { readonly kind: "repository" };
+
+/** What stands between a writer and the default branch. */
+export interface BranchGuard {
+  readonly name: string;
+  /** A rule requires a code owner's review, and the workflows and the clusters' files have owners. */
+  readonly isReviewed: boolean;
+  /** The owner has chosen that no second person approves, so every writer may be a cluster admin. */
+  readonly trustsWriters: boolean;
+}
+
+export interface Exposure {
+  /** Starts in lower case. */
+  readonly reason: string;
+  readonly hint: string;
+}
+
+/**
+ * Says how a writer could read the secrets of a place. Returns undefined if the place is guarded.
+ *
+ * Pass the place and the branch as they will be after your steps. The names of the secrets don't matter.
+ */
+export function whyUnguarded(place: SecretPlace, branch: BranchGuard): Exposure | undefined {
+  if (place.kind === "repository") {
+    if (branch.trustsWriters) return undefined;
+    return {
+      reason: "any branch can read the secrets of the repository, so a writer could skip the approval",
+      hint: "Upgrade to GitHub Pro or Team and run setup again, or run setup with --reviewers none.",
+    };
+  }
+
+  const { name, branches } = place;
+  if (typeof branches === "string" || branches.some((pattern) => pattern !== branch.name)) {
+    return {
+      reason: `other branches than ${branch.name} can use the environment ${name}`,
+      hint: `Open Settings, Environments, ${name}. Under "Deployment branches and tags", select only ${branch.name}.`,
+    };
+  }
+
+  if (branch.isReviewed || branch.trustsWriters) return undefined;
+  return {
+    reason: `a writer can change the branch ${branch.name} without a code owner's review, and so read the secrets in ${name}`,
+    hint: "Run talos-chatops setup, and merge its pull request.",
+  };
+}
+
+/** Reads an environment as it is now, or else takes the repository. Rules that can't be read count as none. */
+export async function readPlace(call: CommandCall, { github }: RemoteState, name?: string): Promise<SecretPlace> {
+  if (name === undefined) return { kind: "repository" };
+
+  const found = await readEnvironmentRules(github, name, call);
+  return { kind: "environment", name, branches: found.kind === "found" ? found.value.branches : "all" };
+}
+
+/** Reads the default branch as it is now. */
+export async function readBranchGuard(
+  call: CommandCall,
+  { github, branch, rules }: RemoteState,
+  { settings, files }: { readonly settings: Settings } & Pick<SetupState, "files">,
+): Promise<BranchGuard> {
+  const reviews = await readReviews(github, settings, call);
+  const trustsWriters = !needsSecondPerson(settings, reviews);
+  const ownership = rules.kind === "reviewed" && (await readOwnership(github, { settings, files, reviews }, call));
+  return { name: branch.name, trustsWriters, isReviewed: ownership && listUnowned(ownership).length === 0 };
+}

@@ -1,0 +1,84 @@
+/** What `setup` does while its pull request isn't merged. */
+import { describe, expect, test } from "vitest";
+import type { Repository } from "../../../simulators/github/state.ts";
+import { cloneExample, textsOf } from "../../support/setup-scene.ts";
+import { files, owners, settings, setUp } from "./protection-scene.ts";
+
+const chatops = ".github/workflows/talos-chatops.yaml";
+const key = { AKEYLESS_ACCESS_KEY: "key" };
+const openPulls = ({ issues }: Repository) => [...issues.values()].filter(({ state }) => state === "open");
+const environmentsOf = ({ environments }: Repository) => [...environments.keys()].sort();
+
+test.each([
+  { line: "--on-merge sync", pulls: 1 },
+  { line: "--reviewers bob", pulls: 0 },
+])("setup $line neither reads nor keeps what a writer has pushed to its pull request", async ({ line, pulls }) => {
+  const { world, repository, setup, merge } = await setUp();
+  await setup("--on-merge sync --yes");
+  const branch = openPulls(repository)[0]?.pull?.headRef ?? "";
+  const texts = textsOf(repository, branch);
+  const planted = {
+    [chatops]: `${texts[chatops]}# planted\n`,
+    [settings]: texts[settings]?.replace("environment: talos-main", "environment: planted") ?? "",
+    "talos/new.yaml": "planted",
+  };
+  world.push(repository, branch, planted, { author: "carol" });
+
+  expect(await setup(`${line} --yes`, key)).not.toContain("planted");
+  expect(environmentsOf(repository)).toEqual(["talos-chatops", "talos-main"]);
+  expect(openPulls(repository)).toHaveLength(pulls);
+  expect(JSON.stringify(merge())).not.toContain("planted");
+});
+
+test("a second run before the first merge proposes the same reviewers, code owners and snapshot key", async () => {
+  const unnamed = files[settings].replace(/^ +environment: talos-main.*\n/m, "");
+  const { world, repository, setup, merge } = await cloneExample({ [owners]: "* @alice\n", [settings]: unnamed });
+  world.setRole(repository, "bob", "write");
+  await setup("--reviewers bob --yes");
+  const first = textsOf(repository, openPulls(repository)[0]?.pull?.headRef);
+
+  await setup("--yes", key);
+  expect(merge()).toEqual(first);
+  expect(repository.rulesets).toHaveLength(1);
+});
+
+describe("setup takes back", () => {
+  test.each([
+    { line: "--reviewers none", left: ["talos-chatops"] },
+    { line: "--runner none", left: [] },
+  ])("nothing for $line until the default branch does without it", async ({ line, left }) => {
+    const { repository, setup, merge } = await setUp();
+    await setup("--yes", key);
+
+    for (const _ of ["first", "second"]) {
+      expect(await setup(`${line} --yes`)).toContain("After the merge, run setup again");
+      expect(environmentsOf(repository)).toEqual(["talos-chatops", "talos-main"]);
+      expect(repository.rulesets).toHaveLength(1);
+    }
+
+    merge();
+    for (const _ of ["first", "second"]) await setup("--yes");
+    expect([environmentsOf(repository), repository.rulesets, merge()[owners]]).toEqual([left, [], undefined]);
+  });
+
+  test("no protection while an unknown secret stays in an environment that the owner has created", async () => {
+    const { world, repository, setup, merge } = await cloneExample();
+    world.setRole(repository, "bob", "write");
+    world.addEnvironment(repository, "talos-main", { secrets: { VAULT_TOKEN: "by hand" } });
+
+    for (const line of ["--reviewers bob --no-secrets", "--runner none", "--runner none"]) {
+      await setup(`${line} --yes`);
+      expect(merge()[owners]).toContain("/.github/ @bob @alice");
+    }
+    expect([environmentsOf(repository), repository.rulesets.length]).toEqual([["talos-main"], 1]);
+  });
+
+  test("no rule that guards a secret before any choice to work alone is merged", async () => {
+    const { world, repository, setup } = await cloneExample();
+    world.setRole(repository, "bob", "write");
+    await setup("--reviewers bob --yes", key);
+
+    await setup("--reviewers none --yes");
+    expect(repository.rulesets).toHaveLength(1);
+  });
+});
