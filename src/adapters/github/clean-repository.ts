@@ -10,8 +10,8 @@ export interface EnvironmentContents {
 
 /** Lists the names of all environments. */
 export async function listEnvironments(github: GitHub, options: GitHubCallOptions): Promise<readonly string[]> {
-  const { rest, repo, paginate } = await openApi(github, options);
-  const call = paginate<{ name: string }>(rest.repos.getAllEnvironments.endpoint({ ...repo, per_page: 100 }));
+  const { repo, paginate } = await openApi(github, options);
+  const call = paginate("GET /repos/{owner}/{repo}/environments", { ...repo, per_page: 100 });
   return (await awaitApi(call, "list the environments", "actions: read")).map(nameOf);
 }
 

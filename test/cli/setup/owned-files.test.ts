@@ -13,14 +13,9 @@ test("an app that bootstrap installs gets no code owner", async () => {
 describe("setup gives a code owner to", () => {
   test.each<{ what: string; path: string; more: Record<string, string> }>([
     {
-      what: "an include that doesn't exist yet",
-      path: "shared/my site.j2",
-      more: { [base]: `${files[base]}{% include "../shared/my site.j2" ignore missing %}` },
-    },
-    {
-      what: "a SOPS file",
-      path: "secrets/talos.yaml",
-      more: { [base]: files[base].replace("ak://talos/", "ref+sops://secrets/talos.yaml#/") },
+      what: "a SOPS file with an unusual name, which doesn't exist yet",
+      path: "secrets/talos!.yaml",
+      more: { [base]: files[base].replace("ak://talos/", "ref+sops://secrets/talos!.yaml#/") },
     },
     {
       what: "a file that a secret command names",
