@@ -236,7 +236,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   template_invalid: ["A template has an error.", "Fix the named line, then run `validate`."],
   diff_too_large: [
     "A diff needs more [time or memory](action-reference.md#size-of-a-diff) than it may use.",
-    "Make the files that the error names smaller, split the pull request, or select fewer nodes.",
+    "Look for a very large or unusual file in the changes, split the pull request, or select fewer nodes.",
   ],
   template_limit: [
     "A template exceeds a [limit](templates.md#limits).",

@@ -22,4 +22,6 @@ export async function runPostStep(): Promise<void> {
   await useProxy(process.env);
   const { cleanUp } = await import("./operate-phase/clean-up.ts");
   await cleanUp(runner);
+  const { closeDiff } = await import("./plan-phase/close-diff.ts");
+  await closeDiff(runner);
 }

@@ -19,6 +19,7 @@ import {
   expectRunNote,
   internalError,
   outcomeOfError,
+  writeFailureOutputs,
   writeOutputs,
   writeRunNote,
   writeSummary,
@@ -201,7 +202,6 @@ async function reportFailure(error: unknown, log: RunLog): Promise<void> {
   const safe = log.redactor.error(error);
   setFailed(safe.kind === "user" ? visibleText(safe.message) : internalError);
 
-  const result = JSON.stringify({ version: 1, kind: "run", plans: [], errors: [{ error: safe }] });
-  writeOutputs({ changed: "false", nodes: "[]", reboot: "[]", digest: "", result });
+  writeFailureOutputs(safe);
   await writeSummary(renderErrorComment(safe, {}));
 }

@@ -14,7 +14,6 @@ import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
 import { isUnseen, noteAbsent, noteUnseen } from "../diff/note-absent.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
-import { checkBudget } from "../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../shared/errors.ts";
 import { isSchematicId, parseImageReference } from "../talos/images/image-reference.ts";
 import {
@@ -220,7 +219,6 @@ function compareLiveNode(
   redactor: Redactor,
   schematic?: SchematicFacts,
 ): Compared {
-  checkBudget();
   if (result.kind === "failed") return invalid(result.name, result.error);
 
   const { name, desired } = result;

@@ -11,7 +11,6 @@ import { digestPlan } from "../diff/digest-plan.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
-import { budgetForNodes } from "../shared/diff-budget.ts";
 import { type Product, UserError } from "../shared/errors.ts";
 import { compareWithLive } from "./compare-with-live.ts";
 import { noteConfigOwner } from "./note-config-owner.ts";
@@ -49,7 +48,7 @@ export async function planChanges(
   if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
 
   // A fork gets no live diff.
-  if (base === undefined) budgetForNodes(cluster.nodes.length);
+  if (base === undefined) ports.allowNodes?.(cluster.nodes.length);
   const open = base === undefined ? openRevision : openOffline;
   const head = await open(cluster, files, withoutUploads(ports, request), signal);
   redactor.addVisible([cluster.name, command, ...head.nodes.map(({ name }) => name)]);

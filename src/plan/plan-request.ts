@@ -48,6 +48,8 @@ export interface PlanPorts {
   /** As `SecretScope.onVisible`. */
   readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;
+  /** Gets the number of nodes that a stranger can't have added, because the limit of a diff grows with them. */
+  readonly allowNodes?: (count: number) => void;
   /** Nodes processed in parallel (default: 8). */
   readonly concurrency?: number;
 }

@@ -193,11 +193,14 @@ parent: ak://talos/CLUSTER_ETCD_CA_KEY
     // Without GraphQL, each file has a call of its own.
     scene.server.faults.add({ path: /graphql/, fault: { kind: "status", status: 404 }, times: 99 });
     scene.server.faults.add({ path: blob, fault: { kind: "slow", delayMs: 600_000 }, times: 99 });
-    const run = scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), { signal: cancel.signal });
+    const run = scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), {
+      signal: cancel.signal,
+      hasPostStep: true,
+    });
     // The check run is there, and the plan waits for a file that will not come.
     await vi.waitFor(() => expect(scene.repository.checkRuns.size).toBe(1), { timeout: 60_000, interval: 100 });
     cancel.abort();
-    expect((await run).exitCode).toBe(1);
+    expect(await run).toMatchObject({ exitCode: null, post: { exitCode: 0 } });
     const [check] = scene.repository.checkRuns.values();
     expect(check).toMatchObject({ status: "completed", conclusion: "cancelled" });
     expect(issue.comments).toHaveLength(0);

@@ -7,6 +7,7 @@ import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { type ExampleRepository, editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli, startCli } from "../support/run-cli.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
+import { withSpentCpu } from "../support/with-spent-cpu.ts";
 
 /** A cluster that matches the repository, with a talosconfig on disk. */
 async function startMatching({ root }: ExampleRepository) {
@@ -91,9 +92,14 @@ describe("talos-chatops diff", () => {
       stderr += chunk;
       if (stderr.includes("read 2/3")) child.kill("SIGINT");
     });
-    const [code] = await once(child, "close");
-    expect(code).toBe(130);
-    expect(stderr).toMatch(/error: interrupted\n$/);
+    expect(await once(child, "close")).toEqual([null, "SIGINT"]);
+  });
+
+  test("ends with diff_too_large over its limit", async () => {
+    const { reach, cluster } = await startMatching(await exampleRepository("talos-v1.11"));
+    await cluster.node("talos-m03").setFault({ kind: "hang" });
+    const { code, stdout } = await runCli(["diff", "--json", ...reach], { environment: withSpentCpu(60) });
+    expect([code, JSON.parse(stdout)]).toMatchObject([1, { error: { code: "diff_too_large" } }]);
   });
 
   test("compares with a Git revision without nodes, stores or a talosconfig", async () => {

@@ -1,6 +1,6 @@
 /** The setup for running the action: a simulated GitHub with the example repository, nodes and a secret store. */
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { parse } from "yaml";
 import { type Drift, startExampleCluster } from "../../playground/example-cluster.ts";
 import type { EventPayload } from "../../simulators/github/event-payloads.ts";
@@ -32,6 +32,7 @@ export interface RunOptions {
   /** False: the run has no talosconfig at all. */
   readonly hasTalosconfig?: boolean;
   readonly signal?: AbortSignal;
+  readonly hasPostStep?: boolean;
 }
 
 export interface SceneOptions extends Pick<WatchOptions, "violations"> {
@@ -67,6 +68,7 @@ export async function startActionScene(
   const run: ActionScene["run"] = (event, options = {}) =>
     runAction({
       main,
+      post: options.hasPostStep ? join(dirname(main), "post.mjs") : undefined,
       event,
       repository: "acme/home-ops",
       apiUrl: server.url,

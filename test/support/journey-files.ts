@@ -10,6 +10,7 @@ export const journeyFiles = [
   "main-path",
   "{docs,fuzz,journeys,playground,release}/**/*",
   "action/{action-!(abort|entry),plan-comment}",
+  "adapters/clock/create-diff-limit",
   "cli/{command-line,completion,diff,download-image,jobs,kubeconfig,operate*}",
   "cli/{process,proxy,redact,render,schematic,talosconfig,untrusted-files}",
 

@@ -28,6 +28,12 @@ export function writeOutputs(outputs: Partial<Record<(typeof outputNames)[number
   for (const [name, value] of Object.entries(outputs)) setOutput(name, value);
 }
 
+/** Sets the outputs of a step that has failed without a plan. */
+export function writeFailureOutputs(error: ReturnType<Redactor["error"]>): void {
+  const result = JSON.stringify({ version: 1, kind: "run", plans: [], errors: [{ error }] });
+  writeOutputs({ changed: "false", nodes: "[]", reboot: "[]", digest: "", result });
+}
+
 /** Appends Markdown to the job summary. It doesn't redact it. */
 export async function writeSummary(text: string): Promise<void> {
   // There is no summary file when you run the action locally.

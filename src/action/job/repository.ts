@@ -1,6 +1,6 @@
 /** Reads the repository on GitHub: files at pinned commits, and settings from the default branch. */
 
-import { readUsage } from "../../adapters/clock/read-usage.ts";
+import { createDiffLimit, type DiffLimit } from "../../adapters/clock/create-diff-limit.ts";
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import type { GitHub } from "../../adapters/github/connect-github.ts";
 import type { PullRequest } from "../../adapters/github/pull-request.ts";
@@ -11,8 +11,8 @@ import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
-import { createDiffBudget, type WithinBudget } from "../../shared/diff-budget.ts";
 import type { Inputs } from "./inputs.ts";
+import { reportOverrun } from "./open-diff.ts";
 
 interface RepositoryAccess {
   readonly github: GitHub;
@@ -38,8 +38,8 @@ export interface CurrentRun {
 
 export interface JobRepository extends RepositoryAccess {
   readonly settingsPath: string;
-  /** All diffs of the job share one budget of time and memory. */
-  readonly withinBudget: WithinBudget;
+  /** For work on a pull request's files that changes nothing. */
+  readonly limit: DiffLimit;
   filesAt(sha: string): RepositoryFiles;
   /** @param nodesAt the commit whose files define the nodes that the settings don't list */
   settingsAt(sha: string, nodesAt?: string): Promise<Settings>;
@@ -96,7 +96,7 @@ export function openJobRepository(
   return {
     ...access,
     settingsPath: path,
-    withinBudget: createDiffBudget(readUsage),
+    limit: createDiffLimit({ signal, report: reportOverrun }),
     filesAt,
     settingsAt: (sha, nodesAt = sha) => readSettings(filesAt(sha), { path, nodesFrom: filesAt(nodesAt), signal }),
     async select(target, selectors, options) {

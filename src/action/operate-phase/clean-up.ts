@@ -8,6 +8,7 @@ import { resumesByRerun } from "../../report/operation/progress-events.ts";
 import { renderProgress } from "../../report/operation/render-progress.ts";
 import { findCluster } from "../job/find-clusters.ts";
 import { listenForCancel } from "../job/listen-for-cancel.ts";
+import { readOpenDiff } from "../job/open-diff.ts";
 import { type Job, openJob, type Runner } from "../job/open-job.ts";
 import { cancelledOutcome, writeRunNote } from "../job/outputs.ts";
 import { redactionFailed } from "../job/publisher.ts";
@@ -25,7 +26,8 @@ import { tellEnding } from "./tell-ending.ts";
 export async function cleanUp(runner: Runner): Promise<void> {
   const { held, note } = readSavedState();
   const operation = held?.operation;
-  if (note) writeRunNote(note, { ...cancelledOutcome(note.phase), code: "interrupted", operation });
+  const code = readOpenDiff().overrun ? "diff_too_large" : "interrupted";
+  if (note) writeRunNote(note, { ...cancelledOutcome(note.phase), code, operation });
   if (held === undefined) return;
 
   const log = createRunLog((text) => process.stdout.write(text));

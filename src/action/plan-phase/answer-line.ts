@@ -8,12 +8,16 @@ import { onlyInTerminal } from "../../chatops/refusals.ts";
 import { requireOwnComment } from "../../chatops/require-own-comment.ts";
 import { explainProblem } from "../../report/answers/render-answers.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { CommandContext } from "../command/command-context.ts";
+import { type CommandContext, replyPlace } from "../command/command-context.ts";
 import { requireNamedCommit } from "../command/verify-command.ts";
 import type { Job } from "../job/open-job.ts";
 import { outcomeOfError } from "../job/outputs.ts";
 import { requireCurrentWorkflow } from "../job/require-current-workflow.ts";
 import type { CommandResult } from "./command-result.ts";
+import { limitDiff } from "./limit-diff.ts";
+
+/** These commands build a pull request's files, also those of a fork. */
+const fileCommands: ReadonlySet<Command["name"]> = new Set(["diff", "render", "schematic", "download-image"]);
 
 /**
  * Parses and handles one command. An error becomes its answer, unless the run was cancelled.
@@ -37,7 +41,10 @@ export async function answerLine(
     requireCurrentWorkflow(context.repository.run);
     requireOwnComment(parsed.command, context.event.lines);
     if (parsed.command.commit !== undefined) requireNamedCommit(parsed.command, await context.target());
-    return await route(parsed.command, number, context.forCommand(parsed.command), job);
+
+    const answer = () => route(parsed.command, number, context.forCommand(parsed.command), job);
+    if (!fileCommands.has(parsed.command.name)) return await answer();
+    return await limitDiff(answer, { comment: replyPlace(context, "answer") }, job.repository);
   } catch (error) {
     context.repository.signal.throwIfAborted();
     log.failure(error);

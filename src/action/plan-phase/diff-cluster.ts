@@ -27,7 +27,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  */
 export async function diffCluster(
   { cluster, files, selectors, target, isDetected, baseClusters, seeksDrift, changedPaths, onStarted }: DiffRequest,
-  { filesAt, signal }: JobRepository,
+  { filesAt, limit, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
 ): Promise<PlanResult> {
@@ -41,7 +41,7 @@ export async function diffCluster(
   };
 
   const request = { cluster, files, selectors, command: `diff ${selectors.join(" ")}` };
-  const ports = { isPublished: connector.isPublished, onProgress };
+  const ports = { isPublished: connector.isPublished, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
     const live = {
       ...request,

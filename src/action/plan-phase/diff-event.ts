@@ -21,6 +21,7 @@ import { announceExpiry } from "./announce-expiry.ts";
 import type { CommandResult } from "./command-result.ts";
 import { diffCluster } from "./diff-cluster.ts";
 import type { ForecastRequest } from "./forecast-sync.ts";
+import { limitDiff } from "./limit-diff.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces } from "./publish-diff.ts";
@@ -44,7 +45,13 @@ interface CommitTask {
  *
  * @throws UserError `github_failed` if the commits can't be resolved. Later failures are posted like diffs.
  */
-export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
+export function diffEvent(task: DiffTask, job: Job): Promise<void> {
+  const pull = task.kind === "pull-request" ? { sha: task.headSha, pullRequest: task.number } : undefined;
+  const places = pull ? defaultPlaces(pull, undefined, { ...job.inputs, isDrift: false }) : {};
+  return limitDiff(() => showDiffs(task, job), places, job.repository);
+}
+
+async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
   const screening = task.kind === "pull-request" ? await screenPullRequest(task, job) : undefined;
   if (screening?.kind === "answered") return;
@@ -61,7 +68,7 @@ export async function diffEvent(task: DiffTask, job: Job): Promise<void> {
   let diffs: readonly ClusterDiff[];
   try {
     const options = { mayDetect: task.kind === "pull-request" };
-    const selection = await repository.withinBudget(() => repository.select(target, inputs.selectors, options));
+    const selection = await repository.select(target, inputs.selectors, options);
     if (isDrift) for (const cluster of selection.clusters) await announceExpiry(cluster, job);
     diffs = await diffClusters(selection, placesOf, job);
     const oldFailure = placesOf().comment;
@@ -118,7 +125,7 @@ async function pinCommits(task: DiffTask, repository: JobRepository, defaultSha?
 
 /** Chooses where to show a diff. Without a cluster: where to report that no cluster could be planned. */
 function defaultPlaces(
-  { sha, pullRequest: number }: Target,
+  { sha, pullRequest: number }: Pick<Target, "sha" | "pullRequest">,
   cluster: string | undefined,
   { check, comment, isDrift }: Readonly<Record<"check" | "comment" | "isDrift", boolean>>,
 ): DiffPlaces {
@@ -149,7 +156,7 @@ async function openDiffs(selection: Selection, job: Job) {
   return async (cluster: Cluster, places: DiffPlaces, onStarted: () => void): Promise<ClusterDiff> => {
     try {
       const request = { ...selection, cluster, changedPaths, seeksDrift: places.seeksDrift === true, onStarted };
-      const result = await repository.withinBudget(() => diffCluster(request, repository, connector, publisher.log));
+      const result = await diffCluster(request, repository, connector, publisher.log);
       const base = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
       const noted = { ...result.safe, notes: [...base, ...result.safe.notes, ...notes] };
       const safe = completeHints(noted, aboutCluster(cluster), inComment);

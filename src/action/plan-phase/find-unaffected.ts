@@ -13,7 +13,6 @@ import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-ch
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { findUnevaluated } from "../../plan/offline/find-unevaluated.ts";
 import { desireOptions, openOffline } from "../../plan/open-revision.ts";
-import { budgetForNodes } from "../../shared/diff-budget.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
 
 export interface Changes extends Revisions {
@@ -30,6 +29,8 @@ interface Choice {
   readonly cluster: string | undefined;
   readonly selectors: readonly string[];
   readonly settingsPath: string;
+  /** As `PlanPorts.allowNodes`. */
+  readonly allowNodes?: (count: number) => void;
 }
 
 /** What building the configs has asked for, whether or not it exists. */
@@ -118,7 +119,7 @@ async function buildFromSettings({ base, head, settings }: Changes, used: Used, 
 
   const read = await readSettings(files, { path, signal }).catch(ignoreUserError);
   if (read === undefined) return { clusters: [], isComplete: false };
-  return buildClusters(chooseClusters(read, { name, selectors }), { base, head: watched }, signal);
+  return buildClusters(chooseClusters(read, { name, selectors }), { base, head: watched }, choice, signal);
 }
 
 /** Builds the detected clusters. Detection reads nearly every file, so its results are compared instead of its reads. */
@@ -144,6 +145,7 @@ async function buildDetected(changes: Changes, used: Used, choice: Choice, signa
   return buildClusters(
     chooseClusters({ path, clusters: withNodes }, { name, selectors }),
     { base, head: watch(head, used) },
+    choice,
     signal,
   );
 }
@@ -153,13 +155,18 @@ async function isTalosEnvFile(path: string, files: RepositoryFiles, signal: Abor
   return /\.env(rc)?$/.test(path) && mayBuildConfigs(path, (await files.read(path, { signal })) ?? "");
 }
 
-async function buildClusters(clusters: readonly Cluster[], { base, head: files }: Revisions, signal: AbortSignal) {
+async function buildClusters(
+  clusters: readonly Cluster[],
+  { base, head: files }: Revisions,
+  choice: Choice,
+  signal: AbortSignal,
+) {
   let isComplete = true;
   const placeholders: string[] = [];
   for (const cluster of clusters) {
     // The first read decides which files come with it, so it has to be in the cluster's folder.
     await files.read(cluster.config.base, { signal }).catch(ignoreUserError);
-    budgetForNodes((await clusterAt(cluster, base, { signal })).nodes.length);
+    choice.allowNodes?.((await clusterAt(cluster, base, { signal })).nodes.length);
 
     const { nodes, context } = await openOffline(cluster, files, {}, signal);
     const results = await desireStates(cluster, nodes, context, desireOptions({}, nodes.length));

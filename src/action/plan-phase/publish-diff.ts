@@ -4,6 +4,7 @@ import type { CheckResult, CheckRun } from "../../adapters/github/check-run.ts";
 import { beginCheckRun, finishCheckRun } from "../../adapters/github/check-run.ts";
 import { listOwnComments, readIdentity } from "../../adapters/github/own-comments.ts";
 import { saysMoreThanGit } from "../../report/plan/summarize-plan.ts";
+import { saveOpenDiff } from "../job/open-diff.ts";
 import type { CommentPlace, Publisher } from "../job/publisher.ts";
 import type { JobRepository } from "../job/repository.ts";
 import type { ClusterDiff } from "./present-diff.ts";
@@ -17,6 +18,8 @@ export interface DiffPlaces {
   readonly seeksDrift?: boolean;
 }
 
+const failed: CheckResult = { conclusion: "failure", title: "Failed", summary: "See the run.", annotations: [] };
+
 /**
  * Computes a diff, and shows it in each of the given places.
  *
@@ -28,30 +31,35 @@ export async function publishDiff(
   { github, signal }: JobRepository,
   publisher: Publisher,
 ): Promise<ClusterDiff> {
+  saveOpenDiff(places);
   let started: Promise<CheckRun | undefined> | undefined;
   const start = () => {
     if (started !== undefined) return;
 
     const check = places.check && { ...places.check, detailsUrl: publisher.links.runUrl };
-    started = publisher.post(async () => check && beginCheckRun(github, check, { signal }));
+    started = publisher.post(async () => {
+      const run = check && (await beginCheckRun(github, check, { signal }));
+      saveOpenDiff({ ...places, started: run });
+      return run;
+    });
     // The comment needs our identity. Both calls report their errors where they are awaited.
     void Promise.allSettled([started, readIdentity(github, { signal })]);
   };
 
-  const finish = async (result: CheckResult, deadline: AbortSignal) => {
+  const finish = async (result: CheckResult) => {
     const check = await started;
-    if (check) await publisher.post(() => finishCheckRun(github, check, result, { signal: deadline }));
+    if (check) await publisher.post(() => finishCheckRun(github, check, result, { signal }));
+    saveOpenDiff({});
   };
 
   try {
     const diff = await compute(start);
     start();
     if (await needsComment(diff, places, publisher)) await publisher.comment(places.comment, diff.comment);
-    await finish(diff.check, signal);
+    await finish(diff.check);
     return diff;
   } catch (error) {
-    // A cancelled job has only a few seconds left.
-    await finish(unfinished(signal.aborted), AbortSignal.timeout(5_000)).catch(() => undefined);
+    await finish(failed).catch(() => undefined);
     throw error;
   }
 }
@@ -73,10 +81,4 @@ async function needsComment(
 
   const earlier = await post((github, abortable) => listOwnComments(github, comment, abortable));
   return earlier?.length !== 0;
-}
-
-function unfinished(isCancelled: boolean): CheckResult {
-  if (!isCancelled) return { conclusion: "failure", title: "Failed", summary: "See the run.", annotations: [] };
-  const summary = "The run was cancelled. Nothing was changed.";
-  return { conclusion: "cancelled", title: "Cancelled", summary, annotations: [] };
 }

@@ -23,7 +23,7 @@ export type Screening =
 
 /** Gives an unrelated pull request its check. In any doubt, the pull request needs a diff. */
 export async function screenPullRequest(pull: PullRequestCommits, job: Job): Promise<Screening> {
-  const { github, settingsPath, withinBudget, signal } = job.repository;
+  const { github, settingsPath, limit, signal } = job.repository;
   if (!isOfflinePlan(pull, job)) return { kind: "needs-diff" };
 
   const { mergeBase, changed } = await compareCommits(github, { base: pull.baseSha, head: pull.headSha }, { signal });
@@ -39,7 +39,7 @@ export async function screenPullRequest(pull: PullRequestCommits, job: Job): Pro
 
   const sides = openSides({ ...changed, mergeBase, headSha: pull.headSha }, overview, job);
   const changes = { ...changed, ...sides, settings: overview.settings };
-  const unaffected = await withinBudget(() => findUnaffected(changes, job.inputs, signal));
+  const unaffected = await findUnaffected(changes, { ...job.inputs, allowNodes: limit.allowNodes }, signal);
   if (unaffected === undefined) return needsDiff;
 
   await answerUnrelated(pull, unaffected, overview, job);

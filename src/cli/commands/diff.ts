@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { isAbsolute, resolve } from "node:path";
-import { readUsage } from "../../adapters/clock/read-usage.ts";
+import { createDiffLimit, type DiffLimit } from "../../adapters/clock/create-diff-limit.ts";
 import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
@@ -13,22 +13,26 @@ import { needsUpgrade } from "../../report/plan/plan-facts.ts";
 import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { isBroken, summarizePlan } from "../../report/plan/summarize-plan.ts";
-import { createDiffBudget } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
 import { clusterOptions, openRepository, type Repository, readCluster } from "../terminal/open-repository.ts";
 import { progressLine } from "../terminal/output.ts";
+import { showError } from "../terminal/show-error.ts";
 
 /** Prints how the desired configs differ from the live nodes, or from `--base`. */
-export async function run(call: CommandCall): Promise<ExitCode> {
+export function run(call: CommandCall): Promise<ExitCode> {
+  const limit = createDiffLimit({ signal: call.signal, report: (error) => showError(error, call.output) });
+  return limit.run(() => showDiff(call, limit));
+}
+
+async function showDiff(call: CommandCall, limit: DiffLimit): Promise<ExitCode> {
   const { output } = call;
   const repository = await openRepository(call);
   const revisions = await openRevisions(call, repository);
-  const withinBudget = createDiffBudget(readUsage);
-  const planned = await withinBudget(async () =>
-    revisions ? planOffline(call, repository, revisions) : [await planLive(call, repository)],
-  );
+  const planned = revisions
+    ? await planOffline(call, repository, revisions, limit)
+    : [await planLive(call, repository, limit)];
 
   const plans = completeHints(planned, output.subject, output.reader);
   if (output.json) for (const plan of plans) output.writeJson(resultJson(plan));
@@ -44,18 +48,23 @@ function selectionOf({ args }: CommandCall) {
   return { selectors, command: `diff ${selectors.join(" ")}` };
 }
 
-async function planLive(call: CommandCall, repository: Repository): Promise<SafePlan> {
+async function planLive(call: CommandCall, repository: Repository, { allowNodes }: DiffLimit): Promise<SafePlan> {
   const { files } = repository;
   const cluster = await readCluster(call, repository, call.args);
   const confirmed = await confirmBranch(call, repository, cluster);
 
   const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, confirmed));
-  const ports = { factory: await openFactory(cluster), onProgress: progressLine(call.output), openAccess };
+  const ports = { allowNodes, factory: await openFactory(cluster), onProgress: progressLine(call.output), openAccess };
   return (await planChanges({ cluster, files, ...selectionOf(call) }, ports, call)).safe;
 }
 
 /** Compares two revisions: the chosen cluster of the settings, or without settings every cluster that they have. */
-async function planOffline(call: CommandCall, repository: Repository, { base, head }: Revisions) {
+async function planOffline(
+  call: CommandCall,
+  repository: Repository,
+  { base, head }: Revisions,
+  { allowNodes }: DiffLimit,
+) {
   const isUnconfigured =
     call.options.text("config") === undefined && (await repository.files.read(defaultSettingsPath)) === undefined;
   const pairs = isUnconfigured
@@ -64,7 +73,7 @@ async function planOffline(call: CommandCall, repository: Repository, { base, he
 
   const plans: SafePlan[] = [];
   for (const pair of pairs) {
-    const ports = { factory: await openFactory(pair.cluster), onProgress: progressLine(call.output) };
+    const ports = { allowNodes, factory: await openFactory(pair.cluster), onProgress: progressLine(call.output) };
     plans.push((await planChanges({ ...pair, files: head, base, ...selectionOf(call) }, ports, call)).safe);
   }
   return plans;

@@ -1,7 +1,6 @@
 /** Builds the desired state of the selected nodes. One node's failure doesn't stop the others. */
 
 import pMap from "p-map";
-import { checkBudget } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import type { Cluster, Node } from "../cluster/cluster.ts";
@@ -59,7 +58,6 @@ async function desireEach<State extends DesiredState>(
 ): Promise<readonly Desired<State>[]> {
   const desire = async (node: IdentifiedNode): Promise<Desired<State>> => {
     const { name } = node;
-    checkBudget();
     if ("error" in node) return { kind: "failed", name, error: node.error };
     try {
       const desired = await build(cluster, node, context);

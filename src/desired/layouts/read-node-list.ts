@@ -1,6 +1,5 @@
 import { Document, isNode } from "yaml";
 import * as z from "zod/mini";
-import { spendOn } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
 import type { NodeEntry } from "../cluster/cluster.ts";
@@ -35,7 +34,7 @@ async function readEntries<Item>(
   const text = await files.read(file, options);
   // SOPS turns a comment in a list into an item.
   const source = text?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
-  const { documents, lineCounter } = spendOn(file, () => parseWithMergeKeys(source));
+  const { documents, lineCounter } = parseWithMergeKeys(source);
   const invalid = (reason: string, offset = 0) =>
     new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
       code: "config_invalid",

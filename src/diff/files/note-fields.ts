@@ -4,7 +4,6 @@
  * A file is only a part of a config. So a field that it lacks is unknown, and so is a value that a template fills in.
  */
 
-import { checkBudget } from "../../shared/diff-budget.ts";
 import type { Note } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { newestTalos } from "../../talos/releases.ts";
@@ -87,7 +86,6 @@ function addsOrRemovesNode({ head, base }: FileChange, { now, old }: Edit): bool
 
 /** Checks whether one file gains a value that the other loses. It may be in another field there. */
 function takesValue(taker: Edit, giver: Edit): boolean {
-  checkBudget();
   const [now, old] = [textsOf(giver.now), textsOf(giver.old)];
   return [...textsOf(taker.now)].some((text) => !textsOf(taker.old).has(text) && old.has(text) && !now.has(text));
 }
@@ -146,7 +144,6 @@ function withSharedFields(documents: Edit["now"], others: Edit["now"]): Edit["no
 
   const byKey = Map.groupBy(others, ({ id }) => documentKey(id));
   return documents.flatMap(({ id, root }) => {
-    checkBudget();
     const peers = byKey.get(documentKey(id))?.map((other) => other.root);
     return peers ? { id, root: share(root, peers) } : [];
   });

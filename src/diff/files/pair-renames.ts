@@ -1,4 +1,3 @@
-import { checkBudget } from "../../shared/diff-budget.ts";
 import type { FileChange } from "./compare-file.ts";
 
 /** Git has the same limit. */
@@ -41,7 +40,6 @@ function pairSimilar(added: readonly FileChange[], removed: readonly FileChange[
 }
 
 function similarity(lines: ReadonlySet<string>, others: ReadonlySet<string>): number {
-  checkBudget();
   return [...lines].filter((line) => others.has(line)).length / Math.max(lines.size, others.size);
 }
 

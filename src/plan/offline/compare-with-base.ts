@@ -14,7 +14,6 @@ import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import { isBrokenAt } from "../../diff/files/find-file-errors.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
-import { budgetForNodes, checkBudget } from "../../shared/diff-budget.ts";
 import { isAboutFiles, type Note, type UserError } from "../../shared/errors.ts";
 import { type ConfigNode, scalarsOf } from "../../talos/tree/config-node.ts";
 import { placeholderNames } from "../../talos/tree/placeholder.ts";
@@ -43,7 +42,7 @@ export async function compareWithBase(
 ): Promise<BaseComparison> {
   const { signal } = head.context;
   const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
-  budgetForNodes(baseCluster.nodes.length);
+  ports.allowNodes?.(baseCluster.nodes.length);
   const base = await openOffline(baseCluster, withCiphertextOf(request.files, request.base), ports, signal);
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
@@ -64,10 +63,7 @@ export async function compareWithBase(
 
   redactor.addVisible(known.map(({ name }) => name));
   const configs = [...now, ...old].flatMap(builtOf).map(({ config }) => config);
-  for (const config of configs) {
-    checkBudget();
-    redactor.addSource(config, "trusted");
-  }
+  for (const config of configs) redactor.addSource(config, "trusted");
 
   const clusters = {
     head: head.cluster,
@@ -76,10 +72,7 @@ export async function compareWithBase(
     keys: collectKeys(configs),
     writtenErrors: await findWrittenErrors(now, head),
   };
-  const results = pairNodes(now, old).map((sides) => {
-    checkBudget();
-    return compareSides(sides, clusters);
-  });
+  const results = pairNodes(now, old).map((sides) => compareSides(sides, clusters));
   const uncompared = results.filter((result) => "cause" in result);
   return {
     compared: results.filter((result) => "diff" in result),
@@ -117,9 +110,6 @@ async function findWrittenErrors(results: readonly Desired[], { context }: Revis
 /** Lists the names of the placeholders in the configs that could be built. */
 export function listPlaceholders(results: readonly DesiredResult[]): readonly string[] {
   const documents = configsOf(results).flatMap((config) => config.documents);
-  const namesIn = (root: ConfigNode) => {
-    checkBudget();
-    return scalarsOf(root).flatMap(({ text }) => placeholderNames(text));
-  };
+  const namesIn = (root: ConfigNode) => scalarsOf(root).flatMap(({ text }) => placeholderNames(text));
   return [...new Set(documents.flatMap(({ root }) => namesIn(root)))];
 }

@@ -10,7 +10,6 @@ import {
   type Scalar,
   type YAMLMap,
 } from "yaml";
-import { spendOn } from "../../shared/diff-budget.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { ConfigNode, MapNode, Origin, ScalarNode, ScalarValue } from "./config-node.ts";
 import { parseDocuments } from "./parse-documents.ts";
@@ -44,11 +43,9 @@ const maxDepth = 100;
  */
 export function parseYaml(text: string, options: ParseOptions): readonly ConfigNode[] {
   refuseLarge(text, options);
-  return spendOn(options.file, () => {
-    const { documents, lineCounter } = parseDocuments(text);
-    const reader = new Reader(text, options, lineCounter);
-    return documents.flatMap((document) => reader.read(document));
-  });
+  const { documents, lineCounter } = parseDocuments(text);
+  const reader = new Reader(text, options, lineCounter);
+  return documents.flatMap((document) => reader.read(document));
 }
 
 function refuseLarge(text: string, options: ParseOptions): void {

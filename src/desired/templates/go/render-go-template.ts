@@ -1,5 +1,4 @@
 /** A Go template and its data come in. Text goes out, with the template line of each line. A missing key is an error. */
-import { spendOn } from "../../../shared/diff-budget.ts";
 import { type SourceLocation, UserError } from "../../../shared/errors.ts";
 import { callFunction, functions, type TemplateFunction } from "./functions.ts";
 import {
@@ -44,7 +43,7 @@ export function renderGoTemplate(source: string, { file, data, environment, spen
       ["$", data],
       [".", data],
     ]);
-    const jump = spendOn(file, () => evaluation.execute(parseGoTemplate(source, evaluation, isKnown), [globals]));
+    const jump = evaluation.execute(parseGoTemplate(source, evaluation, isKnown), [globals]);
     if (jump !== undefined) throw new GoTemplateError(`${jump} is outside a range`);
     return { text: evaluation.text, origins: evaluation.origins };
   } catch (cause) {

@@ -1,6 +1,5 @@
 /** A template and its variables in; the text and the origin of each line out. */
 import { posix } from "node:path";
-import { spendOn } from "../../../shared/diff-budget.ts";
 import { executeTemplate, type Template } from "./execute.ts";
 import { createTimeLimit, defaultTemplateLimits, type Limits } from "./limits.ts";
 import type { RenderedText } from "./output.ts";
@@ -42,7 +41,7 @@ export async function renderTemplate(path: string, options: RenderOptions): Prom
 
     try {
       const render = () => renderLoaded(path, templates, limits, options);
-      return spendOn(path, isPlainText(templates.get(path)) ? render : () => withTimeLimit(render));
+      return isPlainText(templates.get(path)) ? render() : withTimeLimit(render);
     } catch (error) {
       if (error instanceof TemplateError) throw error.toUserError(path);
       if (!(error instanceof UnreadFile)) throw error;

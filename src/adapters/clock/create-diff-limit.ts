@@ -1,0 +1,122 @@
+/**
+ * A pull request decides what its diff has to parse, so a second thread watches the work and ends the process.
+ *
+ * Never change a node within this limit: an overrun or a cancel ends the process wherever it is.
+ */
+import { closeSync } from "node:fs";
+import { setImmediate } from "node:timers/promises";
+import { Worker } from "node:worker_threads";
+import { UserError } from "../../shared/errors.ts";
+
+export interface DiffLimit {
+  /** Runs the work. If it takes too much CPU time or memory, the process exits with 1. Waiting costs nothing. */
+  run<Result>(work: () => Promise<Result>): Promise<Result>;
+  /** Raises the limit for a cluster's nodes. Count only nodes that a stranger can't have added. */
+  allowNodes(count: number): void;
+}
+
+interface LimitOptions {
+  readonly signal: AbortSignal;
+  /** Shows `diff_too_large`. It interrupts the work, and the process exits right after, so it must be synchronous. */
+  readonly report: (error: UserError) => void;
+}
+
+const basicLimit = { seconds: 20, mebibytes: 512 };
+const limitPerNode = { seconds: 0.25, mebibytes: 1 };
+
+/** Creates the limit for the diffs of this process. They must run one after the other. */
+export function createDiffLimit({ signal, report }: LimitOptions): DiffLimit {
+  const nodes = sharedNumber();
+  return {
+    allowNodes: (count) => void Atomics.add(nodes, 0, count),
+    async run(work) {
+      // A signal that has arrived but isn't handled yet would get lost with its listener.
+      await setImmediate();
+      signal.throwIfAborted();
+
+      const restoreListeners = removeCancelListeners();
+      const stopWatchdog = startWatchdog(nodes, report);
+      try {
+        return await work();
+      } finally {
+        stopWatchdog();
+        restoreListeners();
+      }
+    },
+  };
+}
+
+function sharedNumber(): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(4));
+}
+
+/** A busy thread never calls a listener, and no other thread can have one. Without any, the system ends the process. */
+function removeCancelListeners(): () => void {
+  const emitter: NodeJS.EventEmitter = process;
+  const removed = ["SIGINT", "SIGTERM"].map((name) => ({ name, listeners: emitter.rawListeners(name) }));
+  for (const { name } of removed) emitter.removeAllListeners(name);
+
+  return () => {
+    for (const { name, listeners } of removed) for (const listener of listeners) emitter.on(name, listener);
+  };
+}
+
+const exitFunction = "talosChatopsExitDiff";
+
+/**
+ * The inspector runs a function on the main thread even in the middle of a loop or a regular expression. It opens no port.
+ * It can't interrupt native code, so the process is killed if it works on for two more seconds.
+ */
+const watchdogScript = `
+const { isOver, nodes, start, basicLimit, limitPerNode } = require("node:worker_threads").workerData;
+const limitOf = (unit) => Math.round(basicLimit[unit] + Atomics.load(nodes, 0) * limitPerNode[unit]);
+const usedSeconds = () => (({ user, system }) => (user + system) / 1e6 - start.seconds)(process.cpuUsage());
+const usedMebibytes = () => process.memoryUsage.rss() / 2 ** 20 - start.mebibytes;
+const goesOn = () => Atomics.wait(isOver, 0, 0, 100) === "timed-out";
+
+let exceeded;
+while (!exceeded && goesOn()) {
+  if (usedSeconds() > limitOf("seconds")) exceeded = limitOf("seconds") + " seconds";
+  if (usedMebibytes() > limitOf("mebibytes")) exceeded = limitOf("mebibytes") + " MiB of memory";
+}
+
+if (exceeded) {
+  const session = new (require("node:inspector").Session)();
+  session.connectToMainThread();
+  session.post("Runtime.evaluate", { expression: "globalThis.${exitFunction}?.('" + exceeded + "')" });
+
+  const lastSecond = usedSeconds() + 2;
+  while (goesOn()) {
+    if (usedSeconds() < lastSecond) continue;
+    require("node:fs").writeSync(2, "error: the diff needs more than " + exceeded + " (diff_too_large)\\n");
+    process.kill(process.pid, "SIGKILL");
+  }
+  session.disconnect();
+}`;
+
+function startWatchdog(nodes: Int32Array, report: LimitOptions["report"]): () => void {
+  Reflect.set(globalThis, exitFunction, (exceeded: string) => exit(exceeded, report));
+
+  const isOver = sharedNumber();
+  const { user, system } = process.cpuUsage();
+  const start = { seconds: (user + system) / 1e6, mebibytes: process.memoryUsage.rss() / 2 ** 20 };
+  const workerData = { isOver, nodes, start, basicLimit, limitPerNode };
+  new Worker(watchdogScript, { eval: true, workerData, env: {}, execArgv: [] }).unref();
+
+  return () => {
+    Reflect.deleteProperty(globalThis, exitFunction);
+    Atomics.store(isOver, 0, 1);
+    Atomics.notify(isOver, 0);
+  };
+}
+
+function exit(exceeded: string, report: LimitOptions["report"]): void {
+  const hint = "Look for a very large or unusual file in the changes, split the pull request, or select fewer nodes.";
+  try {
+    report(new UserError(`Cannot finish the diff: it needs more than ${exceeded}`, { code: "diff_too_large", hint }));
+  } finally {
+    // Node.js would print that it waits for a debugger.
+    closeSync(2);
+    process.exit(1);
+  }
+}

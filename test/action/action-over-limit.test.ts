@@ -1,0 +1,37 @@
+import { describe, expect, it } from "vitest";
+import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { comment, openPull, type Scene, start } from "../support/drive-action.ts";
+import { withSpentCpu } from "../support/with-spent-cpu.ts";
+
+const options = { environment: withSpentCpu(60), hasPostStep: true };
+
+/** The diff waits for its files, so it can't end before the limit is noticed. */
+async function startSlow(): Promise<Scene> {
+  const scene = await start();
+  scene.server.faults.add({ path: /trees/, fault: { kind: "slow", delayMs: 600_000 }, times: 99 });
+  return scene;
+}
+
+describe.concurrent("a diff over its limit", () => {
+  it("fails the step, the check run and the comment of a pull request", async () => {
+    const scene = await startSlow();
+    const issue = openPull(scene);
+    const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), options);
+
+    expect(run).toMatchObject({ exitCode: 1, post: { exitCode: 0 } });
+    expect(JSON.parse(run.outputs["result"] ?? "").errors).toMatchObject([{ error: { code: "diff_too_large" } }]);
+    expect(run.summary).toContain("diff_too_large");
+    expect([...scene.repository.checkRuns.values()]).toMatchObject([{ status: "completed", conclusion: "failure" }]);
+    expect(issue.comments).toMatchObject([{ body: expect.stringContaining("diff_too_large") }]);
+  });
+
+  it("replies to `/talos diff`, and leaves no check run open", async () => {
+    const scene = await start();
+    await scene.cluster.node("talos-m03").setFault({ kind: "hang" });
+    const { issue, event } = comment(scene, "/talos diff");
+
+    expect(await scene.run(event, options)).toMatchObject({ exitCode: 1, post: { exitCode: 0 } });
+    expect([...scene.repository.checkRuns.values()].filter(({ status }) => status !== "completed")).toEqual([]);
+    expect(issue.comments.at(-1)?.body).toContain("diff_too_large");
+  });
+});
