@@ -48,10 +48,13 @@ async function act(
   }
   if (review.kind !== "unfinished") return;
 
-  const { id, command, state, reason = "", url = links.runUrl } = review.entry;
+  const { id, command, state, reason } = review.operation;
   const hint = "Run `status` to see the nodes, and `continue` to resume.";
   const safe = redactor.data({ command, cluster: cluster.name, reason: { code: "unfinished", message: reason, hint } });
-  const notice = describeEnding({ ...safe, state, hasNeighbors: hasNeighbors(cluster) }, { reader: inComment, url });
+  const notice = describeEnding(
+    { ...safe, state, hasNeighbors: hasNeighbors(cluster) },
+    { reader: inComment, url: links.runUrl },
+  );
   if (notice === undefined) return;
 
   if (review.isNews) await tell({ ...message, notice, incident: id }, publisher);

@@ -70,7 +70,7 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
     lock: createClusterLock(call, { namespace: lockNamespace, signer, now, timers }),
     leftovers: createLeftovers(call, lockNamespace),
     audit: {
-      ...createHistoryStore(call, lockNamespace, signer),
+      ...createHistoryStore(call, lockNamespace),
       postEvent: (event, abortable) => postEvent(call, event, abortable),
     },
     reachService: createServiceProxy(call),

@@ -5,6 +5,7 @@
 
 import type { NodeConfigs } from "../../diff/digest-plan.ts";
 import { type Difference, findDifferences, overlap } from "../../diff/find-differences.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { shorten, shortList } from "../../shared/plain-text.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import { isOpenFor } from "../state/merge-state.ts";
@@ -78,17 +79,21 @@ async function findUnapproved(
   return [{ changes: pending }];
 }
 
-/** Names the nodes that a command or the CLI has synced since the push. If one lacks it now, a person has done that. */
+/**
+ * Names the nodes that a command or the CLI has synced since the push. If one lacks it now, a person has done that.
+ *
+ * Others can write the history. A forged entry can only make the sync ask, and GitHub may not know its commit.
+ */
 async function listSynced(push: Push, context: SyncContext): Promise<readonly string[]> {
   const { handled, history, ports } = context;
-  const { entries = [] } = (handled && (await ports.audit?.readHistory(context))) ?? {};
+  const entries = (handled && (await ports.audit?.readHistory(context))) ?? [];
   const since = entries.filter(
     ({ command, state, startedAt }) => /^sync\b/.test(command) && state === "succeeded" && startedAt >= push.at,
   );
 
   const names: string[] = [];
   for (const { revision, changes } of since) {
-    if (await history.predates(revision, push)) continue;
+    if (await history.predates(revision, push).catch(ignoreUserError)) continue;
     names.push(...changes.flatMap(({ nodes, state }) => (state === "done" ? nodes : [])));
   }
   return names;

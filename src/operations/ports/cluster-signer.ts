@@ -2,7 +2,7 @@
 
 export interface Statement {
   /** A signature for one purpose is invalid for the others. */
-  readonly purpose: "bad-changes" | "history" | "journal" | "merges" | "snapshot";
+  readonly purpose: "bad-changes" | "journal" | "merges" | "snapshot";
   readonly fields: readonly (string | number)[];
   /** The time that the statement claims, in Unix milliseconds. A credential that had expired by then can't sign it. */
   readonly at: number;

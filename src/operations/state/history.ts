@@ -29,19 +29,12 @@ export interface HistoryChange {
   readonly state: NodeState;
 }
 
-export interface StoredHistory {
-  /** Newest first. */
-  readonly entries: readonly HistoryEntry[];
-  /** How many entries are left out, because no admin of this cluster has signed them. */
-  readonly unverified: number;
-}
-
 /** An entry as people see it. One that never ended is `interrupted` if the journal shows that, and otherwise `unknown`. */
 export type PastOperation = Omit<HistoryEntry, "state"> & {
   readonly state: OperationState | "interrupted" | "unknown";
 };
 
-export interface HistoryReport extends Pick<StoredHistory, "unverified"> {
+export interface HistoryReport {
   /** Newest first. */
   readonly operations: readonly PastOperation[];
 }

@@ -4,8 +4,8 @@ import type { Abortable } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import type { ClusterLock } from "../../operations/ports/cluster-lock.ts";
-import type { HistoryChange, HistoryEntry } from "../../operations/state/history.ts";
-import { isBetweenJobs, isWaiting, type OperationRecord } from "../../operations/state/operation-record.ts";
+import type { OperationState } from "../../operations/state/operation.ts";
+import { isBetweenJobs, isWaiting, type OperationRecord, statesIn } from "../../operations/state/operation-record.ts";
 
 export type Review =
   /** An operation is running or will resume, or nothing is on record. */
@@ -13,7 +13,12 @@ export type Review =
   /** The last operation didn't succeed, but nothing is left of it, or it was given up. */
   | { readonly kind: "over" }
   /** `isNews`: nobody has been told, because it was killed in a terminal or its next run got lost. */
-  | { readonly kind: "unfinished"; readonly entry: HistoryEntry; readonly isNews: boolean };
+  | { readonly kind: "unfinished"; readonly operation: Unfinished; readonly isNews: boolean };
+
+interface Unfinished extends Pick<OperationRecord, "id" | "command"> {
+  readonly state: OperationState;
+  readonly reason: string;
+}
 
 interface ReviewPorts {
   readonly clock: Pick<Clock, "now">;
@@ -22,41 +27,48 @@ interface ReviewPorts {
 }
 
 const abandoned = "The operation should have continued in another run, but that run never resumed it";
+const unresolved = "Nobody has resumed it or given it up";
 const maxHandoverMs = 3_600_000;
 const killed = "Its process ended without a result, so a node may be down or cordoned";
 
 /**
- * Compares the newest entry of the history with the journal. It ends the entry of a process that has died.
+ * Judges the signed journal, and ends the history's entry of a process that has died.
+ *
+ * Others can write the history, so it can neither hide an unfinished operation nor add text to a notice.
  *
  * @throws UserError `kubernetes_unreachable`, `kubernetes_failed`
  */
 export async function reviewLastOperation({ lock, audit, clock }: ReviewPorts, abortable: Abortable): Promise<Review> {
   const state = await lock.read(abortable);
-  const [entry] = (await audit.readHistory(abortable)).entries;
+  const entries = await audit.readHistory(abortable);
   const isBusy = state.kind === "person" || (state.kind === "operation" && !state.expired);
-  if (isBusy || entry === undefined || entry.state === "succeeded") return { kind: "nothing-to-say" };
+  if (isBusy) return { kind: "nothing-to-say" };
 
   const { record } = state;
-  if (record?.id !== entry.id || record.givenUpBy !== undefined) return { kind: "over" };
-  if (isAbandoned(record, clock.now())) {
-    return {
-      kind: "unfinished",
-      entry: { ...entry, state: "paused", reason: abandoned },
-      isNews: entry.url !== undefined,
-    };
-  }
-  if (entry.state !== "running") {
-    const needsPerson = isWaiting(record) || entry.state === "failed" || entry.changes.some(isUnsettled);
-    return needsPerson ? { kind: "unfinished", entry, isNews: false } : { kind: "nothing-to-say" };
+  if (record === undefined || record.givenUpBy !== undefined) {
+    const [last] = entries;
+    return { kind: last === undefined || last.state === "succeeded" ? "nothing-to-say" : "over" };
   }
 
-  const ended = { ...entry, state: "cancelled", reason: killed } as const;
-  await audit.saveEntry(ended, abortable);
-  return { kind: "unfinished", entry: ended, isNews: entry.url === undefined };
+  const { id, command } = record;
+  const unfinished = (state: OperationState, reason: string, isNews: boolean): Review => {
+    return { kind: "unfinished", operation: { id, command, state, reason }, isNews };
+  };
+  if (isAbandoned(record, clock.now())) return unfinished("paused", abandoned, record.approval !== undefined);
+
+  const entry = entries.find((candidate) => candidate.id === id);
+  if (entry?.state === "running" && (record.state === "running" || record.state === "cancelled")) {
+    await audit.saveEntry({ ...entry, state: "cancelled", reason: killed }, abortable);
+    return unfinished("cancelled", killed, entry.url === undefined);
+  }
+
+  if (record.state === "running") return unfinished("cancelled", killed, false);
+  return needsPerson(record) ? unfinished(record.state, unresolved, false) : { kind: "nothing-to-say" };
 }
 
-function isUnsettled({ state }: HistoryChange): boolean {
-  return state === "failed" || state === "running";
+function needsPerson(record: OperationRecord): boolean {
+  const isUnsettled = statesIn(record, []).some(({ state }) => state === "failed" || state === "running");
+  return isWaiting(record) || record.state === "failed" || (record.state === "cancelled" && isUnsettled);
 }
 
 function isAbandoned(record: OperationRecord, now: number): boolean {

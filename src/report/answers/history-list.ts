@@ -57,13 +57,9 @@ function entryText(entry: Entry, options: TerminalOptions): string {
   return [title, ...details].join("\n");
 }
 
-function listNotes({ operations, unverified }: Report): readonly string[] {
+function listNotes({ operations }: Report): readonly string[] {
   const older = operations.length - maxRows;
-  const unsigned = `Left out ${plural(unverified, "operation")} that no admin certificate of this cluster has signed.`;
-  return [
-    ...(older > 0 ? [`To see ${plural(older, "older operation")} too, run \`talos-chatops history --json\`.`] : []),
-    ...(unverified > 0 ? [unsigned] : []),
-  ];
+  return older > 0 ? [`To see ${plural(older, "older operation")} too, run \`talos-chatops history --json\`.`] : [];
 }
 
 function timeOf({ startedAt }: Entry): string {

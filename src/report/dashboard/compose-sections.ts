@@ -51,11 +51,11 @@ export function composeGit(given: SafePlan, drift: Drift, context: SectionContex
 const maxOperations = 5;
 
 /** Lists the last operations. */
-export function composeOperations({ operations, unverified }: Safe<HistoryReport>, context: SectionContext): string {
+export function composeOperations({ operations }: Safe<HistoryReport>, context: SectionContext): string {
   const latest = operations
     .slice(0, maxOperations)
     .map(({ url, ...entry }) => ({ ...withoutAddresses(entry, context), url }));
-  return pack(composeHistory({ operations: latest, unverified }, context), undefined, context);
+  return pack(composeHistory({ operations: latest }, context), undefined, context);
 }
 
 /** Returns undefined for a snapshot that wasn't kept. Its location can name a host, so it isn't shown. */

@@ -36,13 +36,13 @@ export async function readHistory(
   try {
     // An operation ends its entry after it has released the lock, so the lock is read first.
     const lock = await access.lock.read({ signal });
-    const { entries, unverified } = await access.audit.readHistory({ signal });
+    const entries = await access.audit.readHistory({ signal });
     // A commit's hash looks like a secret.
     for (const { revision } of entries) if (isCommit(revision)) redactor.allow(revision);
 
     const all = entries.map((entry, index) => withOutcome(entry, entries.slice(0, index), lock));
     const operations = chosen === undefined ? all : all.flatMap((operation) => limitTo(chosen, operation));
-    return redactor.data({ operations, unverified });
+    return redactor.data({ operations });
   } finally {
     access.close();
   }

@@ -6,11 +6,13 @@ import { reviewLastOperation } from "../../../src/report/announce/review-last-op
 const hour = 3_600_000;
 const operation = { id: "a", command: "reboot all", revision: "main", requester: "alice", startedAt: 0 };
 const record = { ...operation, version: 1, cluster: "main", digest: "", digestParts: {}, nodes: [] } as const;
+const approval = { kind: "command", at: 0, requester: { login: "alice", id: 1 }, approvedBy: [], rules: "" } as const;
 
 interface Case {
   readonly name: string;
   readonly state: HistoryEntry["state"];
   readonly journal?: Partial<OperationRecord>;
+  readonly forged?: Partial<HistoryEntry>;
   readonly review: object;
 }
 
@@ -33,23 +35,30 @@ const cases: readonly Case[] = [
   {
     name: "a lost handover",
     state: "handed-over",
-    journal: { pausedAt: 0 },
+    journal: { pausedAt: 0, approval },
     review: { kind: "unfinished", isNews: true },
   },
   {
     name: "a lost next job",
     state: "paused",
-    journal: { pausedAt: 0, pausedFor: "time_limit" },
+    journal: { pausedAt: 0, approval, pausedFor: "time_limit" },
     review: { isNews: true },
   },
+  ...[{ state: "succeeded" } as const, { id: "b" }, { command: "forged", reason: "forged" }].map((forged) => ({
+    name: `a failure by its journal, although the history says ${JSON.stringify(forged)}`,
+    state: "failed" as const,
+    journal: {},
+    forged,
+    review: { operation: { command: "reboot all", state: "failed", reason: expect.not.stringContaining("forged") } },
+  })),
 ];
 
-it.each(cases)("reviewLastOperation() judges $name", async ({ state, journal, review }) => {
+it.each(cases)("reviewLastOperation() judges $name", async ({ state, journal, forged, review }) => {
   const entry = { ...operation, isResumed: false, approvedBy: [], url: "https://example.com/run", state, changes: [] };
   const ports = {
     clock: { now: () => 2 * hour },
     lock: { read: async () => ({ kind: "free", record: journal && { ...record, state, ...journal } }) as const },
-    audit: { readHistory: async () => ({ entries: [entry], unverified: 0 }), saveEntry: async () => undefined },
+    audit: { readHistory: async () => [{ ...entry, ...forged }], saveEntry: async () => undefined },
   };
 
   expect(await reviewLastOperation(ports, { signal: new AbortController().signal })).toMatchObject(review);

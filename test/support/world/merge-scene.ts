@@ -269,7 +269,7 @@ export class MergeScene {
       cluster: this.cluster,
       sha: this.head,
       history: this.#historyOf(process),
-      ports: { ...ports, audit: { readHistory: async () => ({ entries: this.history, unverified: 0 }) } },
+      ports: { ...ports, audit: { readHistory: async () => this.history } },
       lock: ports.write.lock,
       readReport: this.readReport,
       signal,

@@ -1,12 +1,9 @@
 /**
  * Keeps the history in a ConfigMap, with one key for each entry.
- * Many controllers may write every ConfigMap of a cluster, so each entry is signed.
+ * Many controllers may write every ConfigMap of a cluster, so it is only a log, and any key may hold anything.
  */
 import type { V1ConfigMap } from "@kubernetes/client-node";
-import * as z from "zod/mini";
 import type { AuditTrail } from "../../../operations/ports/audit-trail.ts";
-import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
-import type { HistoryEntry } from "../../../operations/state/history.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
 import { attempt, ignoreNotFound, refused } from "../connection/api-failure.ts";
 import type { CallApi, CallOptions } from "../connection/call-api.ts";
@@ -14,7 +11,7 @@ import { fieldManager, mergePatch, readJson, requestJson } from "../connection/r
 import type { ApiRequest } from "../connection/send-request.ts";
 import { hasOurLabel } from "../leftovers/list-others.ts";
 import { createInNamespace } from "../lock/create-in-namespace.ts";
-import { readAnnotation } from "../lock/lease.ts";
+import { formatEntry, keyOf, parseEntry } from "./history-entry.ts";
 
 type HistoryStore = Pick<AuditTrail, "readHistory" | "saveEntry" | "removeEntry">;
 
@@ -23,10 +20,8 @@ const maxEntries = 200;
 /** Kubernetes allows 1 MiB. */
 const maxBytes = 512 * 1024;
 
-const signedSchema = z.object({ at: z.number(), entry: z.unknown(), signature: z.string() });
-
 /** Creates the store for the history in the lock's namespace. */
-export function createHistoryStore(call: CallApi, namespace: string, signer: ClusterSigner): HistoryStore {
+export function createHistoryStore(call: CallApi, namespace: string): HistoryStore {
   const collection = `/api/v1/namespaces/${encodeURIComponent(namespace)}/configmaps`;
   const path = `${collection}/${name}`;
   const find = (options: CallOptions) => requestJson<V1ConfigMap>(call, { path }, options).catch(ignoreNotFound);
@@ -53,15 +48,16 @@ export function createHistoryStore(call: CallApi, namespace: string, signer: Clu
     readHistory: (options) =>
       attempt("read the history", async () => {
         const { data = {} } = (await find(options)) ?? {};
-        const entries = newestFirst(data).flatMap(([key, text]) => verify(key, text, signer) ?? []);
-        return { entries, unverified: Object.keys(data).length - entries.length };
+        return newestFirst(data).flatMap(([key, text]) => parseEntry(key, text) ?? []);
       }),
     saveEntry: (entry, options) =>
       attempt("save the history", async () => {
         const found = (await findOurs(options)) ?? (await create(options));
-        const added = { [keyOf(entry)]: sign(entry, signer) };
+        const added = { [keyOf(entry)]: formatEntry(entry) };
         const removed = findSurplus({ ...found?.data, ...added }).map((key) => [key, null]);
-        await requestJson(call, mergePatch(path, { data: { ...Object.fromEntries(removed), ...added } }), options);
+        // Binary keys count towards the ConfigMap's size too.
+        const patch = { data: { ...Object.fromEntries(removed), ...added }, binaryData: null };
+        await requestJson(call, mergePatch(path, patch), options);
       }),
     removeEntry: (entry, options) =>
       attempt("save the history", async () => {
@@ -71,36 +67,19 @@ export function createHistoryStore(call: CallApi, namespace: string, signer: Clu
   };
 }
 
-/** Keys sort by time: `20261123T084026.120Z-1f3c`. */
-function keyOf({ startedAt, id }: HistoryEntry): string {
-  return `${new Date(startedAt).toISOString().replace(/[-:]/g, "")}-${id.slice(-4)}`;
-}
-
 function newestFirst(data: Readonly<Record<string, string>>): readonly (readonly [string, string])[] {
   return Object.entries(data).toSorted(([a], [b]) => (a < b ? 1 : -1));
 }
 
-/** Lists the keys of the oldest entries that no longer fit. */
+/** Lists the keys that hold no entry, and those of the oldest entries that no longer fit. */
 function findSurplus(data: Readonly<Record<string, string>>): readonly string[] {
+  let count = 0;
   let bytes = 0;
-  return newestFirst(data).flatMap(([key, text], index) => {
+  return newestFirst(data).flatMap(([key, text]) => {
+    if (parseEntry(key, text) === undefined) return [key];
+
+    count += 1;
     bytes += Buffer.byteLength(text);
-    return index >= maxEntries || bytes > maxBytes ? [key] : [];
+    return count > maxEntries || bytes > maxBytes ? [key] : [];
   });
-}
-
-function sign(entry: HistoryEntry, signer: ClusterSigner): string {
-  const at = entry.startedAt;
-  return JSON.stringify({ at, entry, signature: signer.sign(statementOf(keyOf(entry), entry, at)) });
-}
-
-function verify(key: string, text: string, signer: ClusterSigner): HistoryEntry | undefined {
-  const signed = readAnnotation(text, signedSchema);
-  if (!signed || !signer.verify(statementOf(key, signed.entry, signed.at), signed.signature)) return undefined;
-  return signed.entry as HistoryEntry; // the signature shows that `sign` has written it
-}
-
-/** The key is signed too, so that nobody can copy an entry. */
-function statementOf(key: string, entry: unknown, at: number): Statement {
-  return { purpose: "history", at, fields: [key, JSON.stringify(entry) ?? ""] };
 }

@@ -12,7 +12,6 @@ type Keys = Pick<TalosContext, "authorities" | "certificate" | "key">;
 /** The roles that Talos lets do the same. Workers get certificates from this CA too, but without a role. */
 const signingRoles: Readonly<Record<Statement["purpose"], readonly string[]>> = {
   "bad-changes": ["os:admin"],
-  history: ["os:admin"],
   journal: ["os:admin"],
   merges: ["os:admin"],
   snapshot: ["os:admin", "os:operator", "os:etcd:backup"],

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { createAuthority } from "../../../../simulators/certificates/authority.ts";
+import { keyOf } from "../../../../src/adapters/kubernetes/audit/history-entry.ts";
 import type { HistoryEntry } from "../../../../src/operations/state/history.ts";
-import { signerFor } from "../../../support/signer.ts";
 import { configMap } from "./objects.ts";
 import { abortable, type OpenServer, openScene } from "./open-scene.ts";
 
@@ -28,7 +27,7 @@ const count = (length: number) => Array.from({ length }, (_, index) => index);
 export function describeAudit(openServer: OpenServer): void {
   describe("AuditTrail's history", () => {
     describeEntries(openServer);
-    describeForgeries(openServer);
+    describeBadKeys(openServer);
   });
 
   test("AuditTrail.postEvent() creates an Event for the Node in the namespace default", async () => {
@@ -56,7 +55,7 @@ function describeEntries(openServer: OpenServer): void {
     const { audit, list, read } = await withHistory(openServer);
     await audit.removeEntry(entryAt(0), abortable);
 
-    expect(await list()).toEqual({ entries: [], unverified: 0 });
+    expect(await list()).toEqual([]);
     expect(await read(history)).toBeUndefined();
   });
 
@@ -66,7 +65,7 @@ function describeEntries(openServer: OpenServer): void {
     for (const entry of [entryAt(0), entryAt(2), entryAt(1), ended]) await save(entry);
     await audit.removeEntry(entryAt(1), abortable);
 
-    expect(await list()).toEqual({ entries: [entryAt(2), ended], unverified: 0 });
+    expect(await list()).toEqual([entryAt(2), ended]);
     expect((await read(history)).metadata.labels).toEqual(labels);
   });
 
@@ -87,50 +86,60 @@ function describeEntries(openServer: OpenServer): void {
     const entries = count(5).map((second) => entryAt(second));
 
     await Promise.all(entries.map((entry) => open().saveEntry(entry, abortable)));
-    expect((await open().readHistory(abortable)).entries).toEqual(entries.toReversed());
+    expect(await open().readHistory(abortable)).toEqual(entries.toReversed());
   });
 
   test("keeps the newest 200 entries", async () => {
-    const { apply, save, list, read } = await withHistory(openServer);
-    const oldKeys = count(199).map((index) => `20200101T000000.${100 + index}Z-1f3c`);
-    await apply(configMap(history.metadata.name, Object.fromEntries(oldKeys.map((key) => [key, "{}"])), { labels }));
-    for (const second of count(3)) await save(entryAt(second));
+    const { apply, save, list } = await withHistory(openServer);
+    const entries = count(202).map((second) => entryAt(second));
+    const old = entries.slice(0, 199).map((entry) => [keyOf(entry), JSON.stringify(entry)]);
+    await apply(configMap(history.metadata.name, Object.fromEntries(old), { labels }));
+    for (const entry of entries.slice(199)) await save(entry);
 
-    expect(await list()).toEqual({ entries: [entryAt(2), entryAt(1), entryAt(0)], unverified: 197 });
-    expect(Object.keys((await read(history)).data).toSorted()[0]).toBe(oldKeys[2]);
+    expect(await list()).toEqual(entries.slice(2).toReversed());
   });
 
   test("drops old entries before Kubernetes refuses the size", async () => {
     const { save, list } = await withHistory(openServer);
     // Each arrow has three bytes.
-    const entries = count(6).map((second) => entryAt(second, { reason: "→".repeat(70_000) }));
-    for (const entry of entries) await save(entry);
+    for (const second of count(20)) await save(entryAt(second, { reason: "→".repeat(20_000) }));
 
-    expect((await list()).entries.map(({ command }) => command)).toEqual(["upgrade talos-w5", "upgrade talos-w4"]);
+    expect(await list()).toHaveLength(8);
+  });
+
+  test("saves an oversized entry without its nodes, and keeps the others", async () => {
+    const { save, list } = await withHistory(openServer);
+    const nodes = count(50_000).map((index) => `talos-w${index}`);
+    await save(entryAt(0));
+    await save(entryAt(1, { changes: [{ nodes, summary: "reboots", state: "done" }] }));
+
+    expect(await list()).toEqual([entryAt(1, { changes: [] }), entryAt(0)]);
   });
 }
 
-function describeForgeries(openServer: OpenServer): void {
-  test.for<[string, (key: string, text: string) => object]>([
-    ["changed", (key, text) => ({ [key]: text.replace("alice", "carol") })],
-    ["moved to another key", (key, text) => ({ [key]: null, [`${key}0`]: text })],
-    ["replaced by text", (key) => ({ [key]: "{ not JSON" })],
-    ["left without its content", (key, text) => ({ [key]: JSON.stringify({ ...JSON.parse(text), entry: undefined }) })],
-  ])("counts an entry that was %s, and doesn't show it", async ([, forge]) => {
+function describeBadKeys(openServer: OpenServer): void {
+  const later = entryAt(9);
+  const withFields = (fields: object) => ({ data: { [keyOf(later)]: JSON.stringify({ ...later, ...fields }) } });
+
+  test.for<[string, object]>([
+    ["an oversized key", { data: { z: "x".repeat(1_040_000) } }],
+    ["an oversized binary key", { binaryData: { z: btoa("x".repeat(1_040_000)) } }],
+    ["an oversized entry", withFields({ reason: "x".repeat(523_900) })],
+    ["many keys", { data: Object.fromEntries(count(300).map((index) => [`z${index}`, "{}"])) }],
+    ["text", { data: { [keyOf(later)]: "{ not JSON" } }],
+    ["an entry under another key", { data: { z: JSON.stringify(later) } }],
+    ["an unknown state", withFields({ state: "constructor" })],
+    ["an impossible time", withFields({ startedAt: 1e99 })],
+    ["an entry without its changes", withFields({ changes: null })],
+  ])("loses no entry for %s, and removes that", async ([, written]) => {
     const { save, list, read, patch } = await withHistory(openServer);
     await save(entryAt(0));
-    const [[key, text] = ["", ""]] = Object.entries<string>((await read(history)).data);
+    await patch(history, written);
+    expect(await list()).toEqual([entryAt(0)]);
+
     await save(entryAt(1));
-
-    await patch(history, { data: forge(key, text) });
-    expect(await list()).toEqual({ entries: [entryAt(1)], unverified: 1 });
-  });
-
-  test("shows the entry of another admin, but not that of another cluster's admin", async () => {
-    const { connect, list } = await withHistory(openServer);
-    await connect({ signer: signerFor() }).audit.saveEntry(entryAt(0), abortable);
-    await connect({ signer: signerFor(["os:admin"], createAuthority()) }).audit.saveEntry(entryAt(1), abortable);
-
-    expect(await list()).toEqual({ entries: [entryAt(0)], unverified: 1 });
+    const { data, binaryData } = await read(history);
+    expect(await list()).toEqual([entryAt(1), entryAt(0)]);
+    expect(Object.keys({ ...data, ...binaryData })).toHaveLength(2);
   });
 }
