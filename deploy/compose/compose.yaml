@@ -15,6 +15,8 @@ services:
     read_only: true
     cap_drop: [ALL]
     security_opt: [no-new-privileges:true]
+    mem_limit: 512m
+    pids_limit: 128
     # The bot takes up to 25 seconds to finish its work.
     stop_grace_period: 30s
     restart: unless-stopped

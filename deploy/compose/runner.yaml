@@ -5,8 +5,7 @@ services:
   # Any branch can start a job on this runner, so a job must leave nothing behind for the next one. The container ends
   # after each job and starts again. It can write only to memory, which is empty after each start.
   runner:
-    image: ghcr.io/actions/actions-runner:latest
-    pull_policy: always
+    image: ghcr.io/actions/actions-runner:2.338.2
     command: [bash, /start-runner.sh, /home/runner]
     env_file: ${TALOS_CHATOPS_KEYS:-.}/runner.env
     volumes:
@@ -24,4 +23,7 @@ services:
     cap_add: [KILL, SETGID, SETUID]
     # Without this, a job could use the image's sudo.
     security_opt: [no-new-privileges:true]
+    # The files in /runner and /tmp count as memory.
+    mem_limit: 4g
+    pids_limit: 1024
     restart: unless-stopped

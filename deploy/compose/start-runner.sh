@@ -26,6 +26,35 @@ call() {
   printf 'Authorization: Bearer %s' "$token" | curl -fsS -m 60 -H @- "$@" "$GITHUB_API_URL$path" | jq -er ".$field"
 }
 
+is_active() {
+  grep -qsE '^State:\s+[RSD]' "/proc/$1/status"
+}
+
+# Prints the id of the process in which the runner executes its job, if there is one.
+find_worker() {
+  grep -lsx Runner.Worker /proc/[0-9]*/comm | cut -d/ -f3 | head -n 1
+}
+
+# Ends the container if the runner hangs, so that Docker starts a new one. It runs as root, so no job can stop it.
+# The runner has a day to get a job, and a minute to exit after that job. A job that is running is never ended.
+watch_runner() {
+  set +e
+  local worker='' seconds_left=86400
+  trap 'kill -KILL $$ 2>/dev/null' EXIT
+
+  while ((seconds_left-- > 0)); do
+    sleep 1
+    kill -0 $$ 2>/dev/null || return
+    worker=${worker:-$(find_worker)}
+    if is_active "${worker:-none}"; then
+      seconds_left=60
+    elif ((seconds_left > 60)) && { [[ -n $worker ]] || ! is_active $$; }; then
+      seconds_left=60
+    fi
+  done
+  echo "Restarting, because the runner hangs or has had no job for a day" >&2
+}
+
 # The runner writes next to its programs, so it needs a copy of them. Only the large `externals` is a link.
 as_runner=(setpriv --reuid=runner --regid=runner --clear-groups env -u APP_ID -u PRIVATE_KEY -u GITHUB_API_URL "HOME=$PWD")
 # shellcheck disable=SC2016
@@ -38,6 +67,7 @@ url=$(call "$token" "/repos/$REPOSITORY" html_url)
 registration=$(call "$token" "/repos/$REPOSITORY/actions/runners/registration-token" token -X POST)
 
 # Not a just-in-time config, because that turns off the runner's updates, and GitHub refuses an outdated runner after 30 days.
-ACTIONS_RUNNER_INPUT_TOKEN=$registration "${as_runner[@]}" ./config.sh --unattended --ephemeral --replace \
+ACTIONS_RUNNER_INPUT_TOKEN=$registration timeout 600 "${as_runner[@]}" ./config.sh --unattended --ephemeral --replace \
   --url "$url" --name "talos-$HOSTNAME" --no-default-labels --labels "$LABEL"
+watch_runner &
 exec "${as_runner[@]}" ./run.sh

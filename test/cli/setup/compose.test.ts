@@ -1,6 +1,7 @@
 /** deploy/compose, without Docker. test/journeys/bot-service.test.ts runs the bot's service. */
 import { execFile } from "node:child_process";
-import { chmod, readFile } from "node:fs/promises";
+import { randomUUID } from "node:crypto";
+import { chmod, readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
@@ -9,7 +10,7 @@ import { cloneExample } from "../../support/setup-scene.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 /** Prepares the runner's command, with stand-ins for GitHub's runner and for `setpriv`, which needs root. */
-async function prepareRunner() {
+async function prepareRunner(files: Readonly<Record<string, string>> = {}) {
   const scene = await cloneExample();
   const { words, environment } = await readService("runner", await scene.setup("--compose --runner nas --yes"));
 
@@ -20,13 +21,27 @@ async function prepareRunner() {
     "bin/listener": "1\n",
     "externals/node": "2\n",
     "tools/setpriv": '#!/bin/sh\necho "$1 $2 $3" > user; shift 3; exec "$@"\n',
+    // The script counts its pauses, so this makes time pass faster.
+    "tools/sleep": "#!/bin/sh\necho >> pauses\n",
+    ...files,
   });
-  for (const program of ["run.sh", "config.sh", "tools/setpriv"]) await chmod(join(image, program), 0o755);
+  for (const program of ["run.sh", "config.sh", "tools/setpriv", "tools/sleep"])
+    await chmod(join(image, program), 0o755);
 
   const cwd = await temporaryFolder();
   const env = { ...environment, PATH: `${image}/tools:${process.env["PATH"]}` };
-  const [program = "", ...args] = words.map((word) => (word === "/home/runner" ? image : word));
-  return { ...scene, cwd, env, run: () => promisify(execFile)(program, args, { cwd, env }) };
+  const [program = "", script = "", ...rest] = words.map((word) => (word === "/home/runner" ? image : word));
+
+  // Outside a container, the script would also see the jobs of other runners.
+  const worker = `w${randomUUID().slice(0, 8)}`;
+  const args = ["-c", (await readFile(script, "utf8")).replace("Runner.Worker", worker), script, ...rest];
+  await symlink("/bin/sh", join(cwd, worker));
+  return {
+    ...scene,
+    cwd,
+    env,
+    run: () => promisify(execFile)(program, args, { cwd, env: { ...env, WORKER: `./${worker}` } }),
+  };
 }
 
 describe("compose.yaml", () => {
@@ -36,6 +51,15 @@ describe("compose.yaml", () => {
     expect(service.env_file).toMatch(new RegExp(`/${name}\\.env$`));
     expect(service.volumes).toEqual([expect.stringMatching(/^(\.\.\/\.\.\/dist\/bot|\.\/start-runner\.sh):.*:ro$/)]);
     expect(["ports", "build", "privileged", "network_mode", "pid"].filter((key) => key in service)).toEqual([]);
+    expect(service).toMatchObject({ mem_limit: expect.any(String), pids_limit: expect.any(Number) });
+  });
+
+  test("pins the runner's image, in a file that Renovate reads", async () => {
+    const renovate = JSON.parse(await readFile(".github/renovate.json", "utf8"));
+    const [pattern] = renovate["docker-compose"].managerFilePatterns;
+
+    expect(services["runner"].image).toMatch(/:\d+\.\d+\.\d+(@sha256:\w{64})?$/);
+    expect(pattern).toBe("deploy/compose/runner.yaml");
   });
 });
 
@@ -50,6 +74,25 @@ describe("start-runner.sh", () => {
     expect(await readFile(join(cwd, "user"), "utf8")).toBe("--reuid=runner --regid=runner --clear-groups\n");
     const secrets = [Object(env).PRIVATE_KEY, ...world.state.tokens.keys(), "eyJhbGci", "REGISTER"];
     expect(secrets.filter((secret) => stdout.includes(secret))).toEqual([]);
+  });
+
+  const waitFor = (pauses: number) =>
+    `touch pauses; until [ $(wc -l < pauses) -gt ${pauses} ]; do /bin/sleep 0.1; done`;
+
+  test.each([
+    { what: "was stopped", script: "kill -STOP $$" },
+    { what: "stays after its job", script: `$WORKER -c '${waitFor(20)}'; exec /bin/sleep 600` },
+  ])("ends a runner that $what", async ({ script }) => {
+    const { run } = await prepareRunner({ "run.sh": `#!/bin/sh\n${script}\n` });
+    await expect(run()).rejects.toMatchObject({ signal: "SIGKILL" });
+  });
+
+  test.each([
+    { what: "waits for a job", script: waitFor(150) },
+    { what: "has a long job", script: `$WORKER -c '${waitFor(150)}'` },
+  ])("leaves a runner alone that $what", async ({ script }) => {
+    const { run } = await prepareRunner({ "run.sh": `#!/bin/sh\n${script}\necho done\n` });
+    expect((await run()).stdout).toBe("done\n");
   });
 
   test("starts no runner if the App was uninstalled", async () => {
