@@ -111,7 +111,7 @@ const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
 
 function readSeconds(word: Word): number {
   if (!/^(?:\d{1,6}[smh])+$/.test(word.text)) invalid(word, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
-  const parts = [...word.text.matchAll(/(\d+)([smh])/g)];
+  const parts = [...word.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
   const seconds = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
   if (seconds >= 1 && seconds <= 24 * 3600) return seconds;
   return invalid(word, "The duration must be between 1s and 24h");

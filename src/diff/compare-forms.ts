@@ -171,6 +171,6 @@ function classify(id: DocumentId, { kind, path, desired, live }: Change): Differ
 function isNewVersion({ kind = "" }: DocumentId, path: ConfigPath, desired: string, live: string): boolean {
   if (!/^(Kube(let|APIServer|ControllerManager|Scheduler|Proxy)|UnattendedInstall)Config$/.test(kind)) return false;
 
-  const nameOf = (image: string) => image.replace(/(:[^:/@]+)?(@.*)?$/, "");
+  const nameOf = (image: string) => image.replace(/@.*/s, "").replace(/:[^:/]+$/, "");
   return /^(installer\.)?image$/.test(path.join(".")) && (!desired || !live || nameOf(desired) === nameOf(live));
 }

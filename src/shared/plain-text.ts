@@ -17,7 +17,7 @@ const hidden = /[\p{Cf}\u2028\u2029\u115f\u1160\u3164\uffa0]|(?![\n\t])\p{Cc}/gu
  */
 export function logText(text: string): string {
   return visibleText(text)
-    .replace(/(^|\s):(?=:[^\n]*::)/g, "$1\\u{3a}")
+    .replace(/(^|\s):(?=:[^\n]*?::)/g, "$1\\u{3a}")
     .replace(/##(?=\[)/g, "#\\u{23}");
 }
 

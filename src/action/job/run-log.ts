@@ -60,7 +60,7 @@ export function createRunLog(write: (text: string) => void): RunLog {
 
 /** Wraps a message in `stop-commands` if the runner could read it as a workflow command. */
 function disableCommands(message: string): string {
-  if (!/^\s*::|##\[/m.test(message)) return `${message}\n`;
+  if (!/^[^\S\n\r\u2028\u2029]*::|##\[/m.test(message)) return `${message}\n`;
   const resume = randomUUID();
   return `::stop-commands::${resume}\n${message}\n::${resume}::\n`;
 }

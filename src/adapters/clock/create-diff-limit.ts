@@ -23,6 +23,7 @@ interface LimitOptions {
 
 const basicLimit = { seconds: 20, mebibytes: 512 };
 const limitPerNode = { seconds: 0.25, mebibytes: 1 };
+const cancelSignals = ["SIGINT", "SIGTERM"] as const;
 
 /** Creates the limit for the diffs of this process. They must run one after the other. */
 export function createDiffLimit({ signal, report }: LimitOptions): DiffLimit {
@@ -52,12 +53,11 @@ function sharedNumber(): Int32Array {
 
 /** A busy thread never calls a listener, and no other thread can have one. Without any, the system ends the process. */
 function removeCancelListeners(): () => void {
-  const emitter: NodeJS.EventEmitter = process;
-  const removed = ["SIGINT", "SIGTERM"].map((name) => ({ name, listeners: emitter.rawListeners(name) }));
-  for (const { name } of removed) emitter.removeAllListeners(name);
+  const removed = cancelSignals.map((name) => ({ name, listeners: process.listeners(name) }));
+  for (const { name } of removed) process.removeAllListeners(name);
 
   return () => {
-    for (const { name, listeners } of removed) for (const listener of listeners) emitter.on(name, listener);
+    for (const { name, listeners } of removed) for (const listener of listeners) process.on(name, listener);
   };
 }
 

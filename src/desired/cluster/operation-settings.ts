@@ -53,7 +53,7 @@ export function durationSeconds(text: string): number | undefined {
   if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text)) return undefined;
 
   let seconds = 0;
-  for (const [, amount, unit] of text.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
+  for (const [, amount, unit] of text.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
     seconds += Number(amount) * unitSeconds[unit as keyof typeof unitSeconds]; // The pattern allows only these units.
   }
   return seconds;

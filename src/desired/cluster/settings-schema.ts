@@ -29,7 +29,7 @@ const nodeName = name.check(
   z.refine((text) => !reserved.has(text), "must not be all, controlplane or workers: these words are selectors"),
 );
 
-export const addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)$/;
+export const addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*)$/;
 const addressRule = "must be a host name or an IP address, without a port or prefix length";
 const address = matching(addressPattern, addressRule);
 

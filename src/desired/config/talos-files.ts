@@ -43,7 +43,7 @@ export function isScript(path: string): boolean {
 
 /** Matches a command that builds, applies or upgrades, also as a list of arguments, or the use of Talos' Go library. */
 export const buildsConfigs =
-  /\bgen[ "',]+config|genconfig|gencommand|apply-config|\bupgrade(-k8s| .*--image)|(machineconfig|mc) patch|patch (machineconfig|mc)\b|talos\/pkg\/machinery\/config/;
+  /\bgen[ "',]+config|genconfig|gencommand|apply-config|\bupgrade(-k8s| .{0,1000}--image)|(machineconfig|mc) patch|patch (machineconfig|mc)\b|talos\/pkg\/machinery\/config/;
 
 /** Checks whether a script may decide what is in a machine config. */
 export function mayBuildConfigs(path: string, text: string): boolean {
@@ -79,8 +79,8 @@ export function changesVariable(text: string, other: string, names: readonly str
 }
 
 const toolFile = /^(talconfig|talenv|topf)\b/;
-const secrets = /^trustdinfo:|"trustdinfo":|^contexts:\s*\n(?:.*\n){1,4}?\s+endpoints:/im;
-const schematic = /^customization:\s*(\{\}|\n)|^overlay:\s*\n\s+(image|name):/m;
+const secrets = /^trustdinfo:|"trustdinfo":|^contexts:[^\S\n]*\n(?:\s*\S.*\n){1,4}?\s+endpoints:/im;
+const schematic = /^customization:\s*(\{\}|\n)|^overlay:[^\S\n]*\n\s+(image|name):/m;
 const tupprUpgrade = /^ {0,2}["']?kind["']?: *["']?(Talos|Kubernetes)Upgrade\b/m;
 const controllerPlan = /^apiVersion: *upgrade\.cattle\.io\//m;
 const omniTemplate = /^kind: *Cluster\s*\n(?:.*\n){0,20}?talos:/m;

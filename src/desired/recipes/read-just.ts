@@ -4,7 +4,8 @@ import { exportVariable, followShell, type Shell, subshell, success } from "./fo
 import { type Recipe, typedArguments } from "./recipe.ts";
 import { root, type Texts } from "./trace.ts";
 
-const recipePattern = /^((?:\[.*\]\n)*)@?([\w-]+)((?:"[^"\n]*"|'[^'\n]*'|[^:\n"'])*):(?!=).*\n((?:[ \t].*\n|\n)*)/gm;
+const recipePattern =
+  /^((?:\[.*\]\n){0,20})@?([\w-]+)(?![\w-])((?:"[^"\n]*"|'[^'\n]*'|[^:\n"'])*):(?!=).*\n((?:[ \t].*\n|\n)*)/gm;
 const parameterPattern = /([*+]?)(\$?)([\w-]+)(?: *= *("[^"]*"|'[^']*'|\(.*\)|\S+))?/g;
 
 interface Scope {
@@ -43,7 +44,7 @@ export function readJust(texts: Texts, file: string): readonly Recipe[] {
           for (const [key, value] of scope.values) exportVariable(shell, key, value);
         }
 
-        const body = text.replace(/\{\{(.*?)\}\}/g, (_, expression) => evaluate(expression, scope));
+        const body = text.replace(/\{\{(.{0,500}?)\}\}/g, (_, expression) => evaluate(expression, scope));
         const isScript = /^\s*#!/.test(text) || /\bscript\b/.test(attributes) || /^set default-script/m.test(settings);
         return isScript ? followShell(body, shell, input) : followLines(body, shell, input);
       },

@@ -148,7 +148,7 @@ function fillMise(text: string, trace: Trace): string {
   return text
     .replace(/\{\{ *config_root(?: *\| *canonicalize)? *\}\}/g, root)
     .replace(/\{\{ *(?:arg\(name=["'](\w+)["']\)|usage\.(\w+)) *\}\}/g, "$${usage_$1$2}")
-    .replace(/\{\{.*?\}\}/g, (all) => trace.unknown(all));
+    .replace(/\{\{.{0,500}?\}\}/g, (all) => trace.unknown(all));
 }
 
 function readScript(texts: Texts, file: string): readonly Recipe[] {

@@ -26,7 +26,7 @@ export function readTaskfile(texts: Texts, file: string): readonly Recipe[] {
     const parameters = (text.match(/(?<=\{\{[- ]*\.)\w+/g) ?? []).filter((key) => !valueAt(task, "vars", key, "sh"));
     const follow: Recipe["follow"] = (shell, input, args) => {
       const given =
-        args?.map((arg) => [arg.replace(/=.*/s, ""), arg.replace(/.*?=/, "")] as const) ??
+        args?.map((arg) => [arg.replace(/=.*/s, ""), arg.replace(/^.*?=/m, "")] as const) ??
         typedArguments(parameters, shell.trace);
 
       shell.folder = posix.dirname(main);
@@ -60,7 +60,7 @@ function enter({ file, keys, data }: Level, values: Values, shell: Shell): void 
     }
     if (typeof value !== "string") return shell.trace.unknown(name);
 
-    const isVersionOrId = /^v?\d+\.\d+[\w.-]*$|^[\da-f]{64}$/.test(value);
+    const isVersionOrId = /^v?\d+\.\d[\w.-]*$|^[\da-f]{64}$/.test(value);
     if (isVersionOrId) return shell.trace.lookup(file, [...keys, section, name], value);
     return fill(value, values, shell);
   };
@@ -93,7 +93,7 @@ function fill(text: string, values: Values, shell: Shell): string {
   };
 
   const innermost =
-    /\{\{[- ]*(if|range|with) ([^}]*?)[- ]*\}\}((?:(?!\{\{[- ]*(?:if|range|with) ).)*?)\{\{[- ]*end[- ]*\}\}/s;
+    /\{\{[- ]*(if|range|with) ([^{}]*?)(?<![- ])[- ]*\}\}((?:(?!\{\{[- ]*(?:if|range|with) ).)*?)\{\{[- ]*end[- ]*\}\}/s;
   const decided = text.replace(innermost, (_, keyword, condition: string, body: string) => {
     if (/^(\s|\\|--insecure|--dry-run|-i|--mode[ =]\S+)*$/.test(body)) return "";
     const [, operator, ...operands] = /^(eq|ne) (\S+) (\S+)$/.exec(condition) ?? ["", "ne", condition, '""'];
@@ -107,5 +107,5 @@ function fill(text: string, values: Values, shell: Shell): string {
   });
 
   if (decided !== text) return fill(decided, values, shell);
-  return text.replace(/\{\{[- ]*(.*?)[- ]*\}\}/g, (_, action) => operand(action));
+  return text.replace(/\{\{(.{0,500}?)\}\}/g, (_, action) => operand(action.replace(/^[- ]+|[- ]+$/g, "")));
 }

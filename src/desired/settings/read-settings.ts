@@ -174,7 +174,7 @@ async function completeCluster(
     nodes,
     defaultBranchNodes,
     findsNodes: raw.nodes === undefined,
-    factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
+    factory: (raw.factory ?? "https://factory.talos.dev").replace(/(?<!\/)\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name, raw.checks),
     jobs:

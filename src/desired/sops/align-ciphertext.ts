@@ -20,7 +20,7 @@ export function alignCiphertext(file: string, old: string, now: string): string 
   if (pairs.length < 2 || pairs.some(([from, to]) => from === to)) return undefined;
 
   const replacements = new Map(pairs);
-  return old.replace(/ENC\[[^\]\s]*\]/g, (text) => replacements.get(text) ?? text);
+  return old.replace(/ENC\[[^[\]\s]*\]/g, (text) => replacements.get(text) ?? text);
 }
 
 const lengthOf = (node: ScalarNode) => parseEncrypted(node)?.data.length;

@@ -34,7 +34,7 @@ export function hostOfUrl(url: string): string {
 export function hostOfImage(image: string): string {
   const name = withoutTag(image);
   if (!name.includes("/")) return name.includes("<") ? name : "docker.io/library";
-  return hostOfUrl(/^([^/]*[.:<][^/]*|localhost)\//.test(name) ? name : `docker.io/${name}`);
+  return hostOfUrl(/^([^/.:<]*[.:<][^/]*|localhost)\//.test(name) ? name : `docker.io/${name}`);
 }
 
 function withoutTag(image: string): string {

@@ -170,7 +170,7 @@ function describeContent({ head, base, program }: FileChange, findings: Findings
 
 function withoutComments(version: FileVersion | undefined): string {
   const lines = (version?.text ?? "")
-    .replace(/\{#.*?#\}/gs, "")
+    .replace(/\{#(?:(?!\{#).)*?#\}/gs, "")
     .split("\n")
     .map((line) => line.trim());
   return lines.filter((line) => line !== "" && !/^#(?![%{])/.test(line)).join("\n");

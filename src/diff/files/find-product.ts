@@ -28,7 +28,7 @@ export function findProduct(context: VersionContext): Product | undefined {
   if (otherImage.test(label)) return undefined;
 
   const named = comments.flatMap(
-    (text = "") => /renovate:.*?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
+    (text = "") => /renovate:.{0,300}?\b(?:depName|github-releases)=(\S+)/.exec(text)?.[1] ?? [],
   );
   const around = [...named.map(subjectOf), ...withoutPackages(label, parents).map(subjectOfBlock)];
   const word = subjectOfLine(context) ?? around.find(Boolean) ?? "";
@@ -118,7 +118,7 @@ const filler =
 
 /** Returns the last word that isn't filler: `ccm` for `talos_ccm_version`. */
 function subjectOf(text: string): string | undefined {
-  const withoutVariables = text.replace(/\$\{[^}]*\}|\{\{[^}]*\}\}|\$\([^)]*\)/g, "");
+  const withoutVariables = text.replace(/\$\{[^}]{0,200}\}|\{\{[^}]{0,200}\}\}|\$\([^)]{0,200}\)/g, "");
   const words =
     withoutVariables
       .replace(/([a-z])([A-Z])/g, "$1 $2")

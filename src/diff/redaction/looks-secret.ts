@@ -13,7 +13,7 @@ function isNoise(token: string): boolean {
   if (symbols.length < minRandomLength) return false;
   if (symbols.length >= 32 && /[0-9]/.test(symbols) && /^([0-9a-f]+|[0-9A-F]+)$/.test(symbols)) return true;
   // `nodeCIDRMaskSizeIPv4` and `apidCheckExtKeyUsage` are words.
-  const name = symbols.replace(/[0-9]+$/, "");
+  const name = symbols.replace(/(?<![0-9])[0-9]+$/, "");
   return classChanges(name) / symbols.length >= expectedChanges(token, name);
 }
 

@@ -8,7 +8,7 @@ export function editsGuessedBranch({ head, base }: FileChange, cluster: Cluster)
   const [now, old] = [head, base].map((version) => guessedText(version?.text ?? "", names));
   // Offline, a Go template takes each variable of the shell for set.
   const testsShell = [head, base].some((version) =>
-    /\{\{-? *(if|with|range) [^}]*\b(env|expandenv) /.test(version?.text ?? ""),
+    /\{\{-? *(if|with|range) [^}]{0,500}\b(env|expandenv) /.test(version?.text ?? ""),
   );
   return now !== old || (testsShell && cluster.detected !== undefined);
 }

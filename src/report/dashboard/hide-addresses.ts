@@ -5,8 +5,8 @@ import { redactData, type SafeText } from "../../diff/redaction/redact-data.ts";
 const patterns = [
   /\b\w+:\/\/[^\s/]+/g,
   /(?<![\d.])\d{1,3}(\.\d{1,3}){3}(?!\.?\d)|(?<!\d)\d{1,3}(-\d{1,3}){3}(?!-?\d)/g,
-  /[\da-f]*(:[\da-f]+)*::[\da-f:]*|\b[\da-f]+(:[\da-f]+){5,}/gi,
-  /\b[a-z][\w.-]*:\d{4,5}\b/gi,
+  /[\da-f]{0,4}(:[\da-f]{1,4}){0,7}::[\da-f:]*|\b[\da-f]+(:[\da-f]+){5,}/gi,
+  /\b[a-z][\w.-]{0,252}:\d{4,5}\b/gi,
   /(?<=(?:ENOTFOUND|EAI_AGAIN|lookup) )[\w.-]+/g,
 ];
 

@@ -10,7 +10,7 @@ export function escapeMarkdown(text: string): string {
   let result = "";
   let from = 0;
   for (const match of line.matchAll(address)) {
-    const found = match[0].replace(/[.,;:!?)\]]+$/, "");
+    const found = match[0].replace(/(?<![.,;:!?)\]])[.,;:!?)\]]+$/, "");
     result += escapeProse(line.slice(from, match.index)) + codeSpan(found);
     from = match.index + found.length;
   }

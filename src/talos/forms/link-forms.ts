@@ -45,7 +45,7 @@ function readLinks(source: Source): readonly MapNode[] {
 const nameOf = (document: MapNode) => writtenAt(document, "name");
 
 /** The alias `net%d` names the links `net0`, `net1` and so on. */
-const aliasNamesOf = (link: string) => [link, link.replace(/\d+$/, "%d")];
+const aliasNamesOf = (link: string) => [link, link.replace(/(?<!\d)\d+$/, "%d")];
 
 /** Talos brings up every physical link anyway. */
 function onlyNamesLink(document: MapNode): boolean {

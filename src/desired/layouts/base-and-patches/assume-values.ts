@@ -10,10 +10,10 @@ import type { Definition } from "../../cluster/cluster.ts";
  */
 export function assumeValue(name: string, templates: string, { isPassed }: { readonly isPassed: boolean }) {
   const word = new RegExp(`(?<![\\w-])${escaped(name)}(?![\\w-])`);
-  const tags = (templates.match(/\{\{[^\n]*?\}\}|\{%[^\n]*?%\}/g) ?? []).filter((tag) => word.test(tag));
+  const tags = (templates.match(/\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}/g) ?? []).filter((tag) => word.test(tag));
 
   // A loop over a placeholder would repeat for each of its characters.
-  const loop = new RegExp(`\\bfor .* in ${escaped(name)}\\s*[-+]?%\\}`);
+  const loop = new RegExp(`\\bfor .{0,200} in ${escaped(name)}\\s*[-+]?%\\}`);
   const isOptional = (tag: string) => /^\{%[-+]?\s*(el)?if\b|\|\s*d(efault)?\b| if /.test(tag);
   const isTested = tags.some((tag) => /^\{%[-+]?\s*(el)?if\b/.test(tag));
   if (tags.some((tag) => loop.test(tag))) return undefined;

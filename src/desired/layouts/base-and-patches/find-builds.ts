@@ -49,7 +49,9 @@ function isTalosConfig(text = ""): boolean {
 export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const recipes = readRecipes(texts);
   const candidates = findCandidates(texts);
-  const entries = recipes.filter(({ text }) => /apply-config|(machineconfig|mc) patch|talosctl .*apply /.test(text));
+  const entries = recipes.filter(({ text }) =>
+    /apply-config|(machineconfig|mc) patch|talosctl .{0,1000}apply /.test(text),
+  );
 
   const layouts: ClusterBuild[] = [];
   for (const recipe of entries.toSorted((a, b) => rank(a) - rank(b))) {
@@ -64,7 +66,9 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const placed = layouts.flatMap(({ nodes }) => nodes.map(folderOf));
   const unread =
     entries.map(titleOf)[0] ??
-    [...texts].find(([, text]) => /apply-config|talosctl.*gen.*config|talos_machine_configuration/.test(text))?.[0];
+    [...texts].find(([, text]) =>
+      /apply-config|talosctl.{0,300}gen.{0,20}config|talos_machine_configuration/.test(text),
+    )?.[0];
   const questions = [
     unread
       ? `Cannot follow ${unread}. Check that base, patches and values match it.`

@@ -20,7 +20,7 @@ export const codeOf = (source = "") => source.replace(/^[ \t]*(#|\/\/).*/gm, "")
 
 /** Such a line installs apps after the nodes have their configs. */
 const deploysApps = /\b(helm|helmfile|kubectl|kustomize|flux|argocd) /;
-const variable = /\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|\$\([^)\n]*\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
+const variable = /\$\{[^}\n]{0,200}\}|\{\{[^}\n]{0,200}\}\}|\$\([^)\n]{0,200}\)(?=\/)|\$\(\w+\)|\$\w+|\*+/g;
 const commonName = /^\*\/(values|kustomization|helmrelease|ks|namespace|secrets?|config)\./;
 const configFolder = /talos|patch|node|machine|template|manifest|schematic/i;
 
@@ -35,7 +35,7 @@ export function namedBy(files: readonly string[], texts: Texts): IsInput {
     const path = word.replace(/^\*\//, "");
     return [posix.join(posix.dirname(file), path), posix.join(".", path)];
   });
-  const named = new Set(paths.map((path) => path.replace(/[^/]*\*.*/, "")));
+  const named = new Set(paths.map((path) => path.replace(/(?<![^/])[^/*]*\*.*/, "")));
   const isNamedFolder = (folder: string) => configFolder.test(folder) && (named.has(folder) || named.has(`${folder}/`));
 
   // `sites/$SITE.yaml` is any YAML file in that folder, and `$SITE/hosts.csv` is that file in any folder.

@@ -6,7 +6,7 @@ import { type FindInputs, filesWith, foldersOf, isInProject, namedBy } from "./p
 const code = /(?<!\.pkr|\.pkrvars)\.(tf|tofu|hcl)(\.json)?$/;
 const values = /\.(tfvars(\.json)?|tftpl)$/;
 const usesTalos =
-  /\btalos_(machine|image|cluster|version)|siderolabs\/talos|\bsource *= *".*(talos|hcloud-k8s)|talosctl|talhelper|talconfig/;
+  /\btalos_(machine|image|cluster|version)|siderolabs\/talos|\bsource *= *".{0,300}(talos|hcloud-k8s)|talosctl|talhelper|talconfig/;
 
 /**
  * Terraform, OpenTofu and Terragrunt. The inputs are their files, whatever is next to those, and the files that they name.
