@@ -23,6 +23,7 @@ const settings = {
   config: { base: "{role}.yaml", patches: ["patch.yaml", "{node}.yaml"] },
   nodes: { m1: { role: "controlplane", address: "192.0.2.1" }, w1: { role: "worker", address: "192.0.2.2" } },
   operations: { mayBeOff: ["w1"] },
+  jobs: [{ file: ".github/rotate-secret.yaml", when: "before" }],
 };
 
 export const config = (type: string, more = "") => `version: v1alpha1
@@ -52,11 +53,15 @@ function openStores(head: RepositoryFiles): readonly SecretStore[] {
 
 const signal = new AbortController().signal;
 
-async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes) {
+async function plan(files: RepositoryFiles, request: Partial<PlanRequest>, liveNodes?: LiveNodes, isPublished = false) {
   const text = JSON.stringify({ clusters: { main: settings } });
   const cluster = chooseCluster(await readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }), {}), {});
   const openAccess = liveNodes && (async () => ({ liveNodes, stores: openStores(files), close: () => undefined }));
-  return planChanges({ cluster, files, selectors: ["all"], command: "diff", ...request }, { openAccess }, { signal });
+  return planChanges(
+    { cluster, files, selectors: ["all"], command: "diff", ...request },
+    { openAccess, isPublished },
+    { signal },
+  );
 }
 
 /** Returns nodes that run these files. */
@@ -89,6 +94,7 @@ export async function diff(
   ];
   if (mode === "offline") return (await plan(head, { base })).safe;
 
-  const proposal = mode === "pull request" ? { defaultBranch: base, marksPending: true } : {};
-  return (await plan(head, { ...proposal, isPublished, selectors: [only] }, await running(base, off))).safe;
+  const proposal =
+    mode === "pull request" ? { defaultBranch: base, marksPending: true, changedPaths: Object.keys(inHead) } : {};
+  return (await plan(head, { ...proposal, selectors: [only] }, await running(base, off), isPublished)).safe;
 }
