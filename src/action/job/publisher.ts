@@ -26,6 +26,8 @@ export interface Publisher {
   readonly concluded: Set<number>;
   /** By cluster: the sections of its dashboard that this job has found out. */
   readonly news: Map<string, Sections>;
+  /** The operations that this job passes to the operate phase. */
+  readonly planned: { readonly cluster: string; readonly command: string; readonly environment: string }[];
   /** Anyone can read what the job posts. */
   readonly isPublished: boolean;
   /** The login to mention if no person has asked for the work. */
@@ -98,6 +100,7 @@ export function createPublisher(
     failures,
     concluded: new Set(),
     news: new Map(),
+    planned: [],
     isPublished: options.isPublished,
     caretaker,
     notify,
