@@ -3820,20 +3820,20 @@ function editDistance(from, to, limit2) {
   let beforePrevious = [];
   let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let row = 1; row <= from.length; row++) {
-    const current2 = [row];
+    const current = [row];
     for (let column = 1; column <= to.length; column++) {
       const same = from[row - 1] === to[column - 1];
       const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      current2.push(
+      current.push(
         Math.min(
           at(previous, column) + 1,
-          at(current2, column - 1) + 1,
+          at(current, column - 1) + 1,
           at(previous, column - 1) + (same ? 0 : 1),
           swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY
         )
       );
     }
-    [beforePrevious, previous] = [previous, current2];
+    [beforePrevious, previous] = [previous, current];
   }
   return Math.min(limit2, at(previous, to.length));
 }
@@ -3953,7 +3953,7 @@ function readImage(word3) {
 }
 function readSeconds(word3) {
   if (!/^(?:\d{1,6}[smh])+$/.test(word3.text)) invalid(word3, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
-  const parts = [...word3.text.matchAll(/(\d+)([smh])/g)];
+  const parts = [...word3.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
   const seconds2 = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
   if (seconds2 >= 1 && seconds2 <= 24 * 3600) return seconds2;
   return invalid(word3, "The duration must be between 1s and 24h");
@@ -11250,58 +11250,6 @@ var init_memoize = __esm({
   }
 });
 
-// required:node:async_hooks
-var require_node_async_hooks = __commonJS({
-  "required:node:async_hooks"(exports2, module2) {
-    module2.exports = __require("node:async_hooks");
-  }
-});
-
-// src/shared/diff-budget.ts
-function spendOn(file, work) {
-  const account = current.getStore();
-  if (account === void 0) return work();
-  const before = check(account);
-  try {
-    return work();
-  } finally {
-    account.msByFile.set(file, (account.msByFile.get(file) ?? 0) + account.readUsage().cpuMs - before.cpuMs);
-  }
-}
-function check(account) {
-  const { start, readUsage, nodes: nodes3 } = account;
-  const seconds2 = Math.round(basicBudget.seconds + nodes3 * budgetPerNode.seconds);
-  const mebibytes = basicBudget.mebibytes + nodes3 * budgetPerNode.mebibytes;
-  const usage = readUsage();
-  if (usage.cpuMs - start.cpuMs > seconds2 * 1e3) account.overrun ??= tooLarge(`${seconds2} seconds`, account);
-  if (usage.memoryBytes - start.memoryBytes > mebibytes * 2 ** 20) {
-    account.overrun ??= tooLarge(`${mebibytes} MiB of memory`, account);
-  }
-  if (account.overrun) throw account.overrun;
-  return usage;
-}
-function tooLarge(limit2, { msByFile }) {
-  const slowest = [...msByFile].toSorted(([, a], [, b]) => b - a).map(([path5]) => path5);
-  const [file] = slowest;
-  const cause = file === void 0 ? "" : `. The slowest files to read: ${slowest.slice(0, 2).join(", ")}`;
-  return new UserError(`Cannot finish the diff: it needs more than ${limit2}${cause}`, {
-    code: "diff_too_large",
-    hint: "Make these files smaller, split the pull request, or select fewer nodes.",
-    location: file === void 0 ? void 0 : { file }
-  });
-}
-var import_node_async_hooks, basicBudget, budgetPerNode, current;
-var init_diff_budget = __esm({
-  "src/shared/diff-budget.ts"() {
-    "use strict";
-    import_node_async_hooks = __toESM(require_node_async_hooks(), 1);
-    init_errors();
-    basicBudget = { seconds: 20, mebibytes: 512 };
-    budgetPerNode = { seconds: 0.25, mebibytes: 1 };
-    current = new import_node_async_hooks.AsyncLocalStorage();
-  }
-});
-
 // src/talos/tree/parse-documents.ts
 function createParser({ merge: merge5 }) {
   return memoize((text3) => {
@@ -11458,7 +11406,7 @@ var init_settings_schema = __esm({
     nodeName = name2.check(
       refine((text3) => !reserved.has(text3), "must not be all, controlplane or workers: these words are selectors")
     );
-    addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)$/;
+    addressPattern = /^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*)$/;
     addressRule = "must be a host name or an IP address, without a port or prefix length";
     address2 = matching2(addressPattern, addressRule);
     pathPattern = /^(?!\/)(?!.*(^|\/)\.\.?(\/|$))(?!.*\\)([^{}?]|\{node\}|\{role\})+$/;
@@ -11960,7 +11908,7 @@ async function readNodeList(list5, files, options2) {
 async function readEntries({ layout, file, schema: schema11, toEntries: toEntries2 }, files, options2) {
   const text3 = await files.read(file, options2);
   const source = text3?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
-  const { documents, lineCounter } = spendOn(file, () => parseWithMergeKeys(source));
+  const { documents, lineCounter } = parseWithMergeKeys(source);
   const invalid3 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
     code: "config_invalid",
     hint: `Fix the file. See docs/guides/${layout}.md.`,
@@ -11998,7 +11946,6 @@ var init_read_node_list = __esm({
     "use strict";
     init_browser();
     init_mini();
-    init_diff_budget();
     init_errors();
     init_parse_documents();
     maxNodes2 = 1e3;
@@ -12401,13 +12348,13 @@ function register(registry2) {
     createOptionalMacro({
       functionDesc: "optional.or(optional)",
       evaluate: evaluateOptional,
-      typeCheck(check3, macro, ctx) {
-        const l = ensureOptionalType(check3, macro.receiver, ctx, invalidOrReceiver);
-        const r = ensureOptionalType(check3, macro.arg, ctx, invalidOrArg);
+      typeCheck(check2, macro, ctx) {
+        const l = ensureOptionalType(check2, macro.receiver, ctx, invalidOrReceiver);
+        const r = ensureOptionalType(check2, macro.arg, ctx, invalidOrArg);
         if (!(macro.receiver.maybeAsync || macro.arg.maybeAsync)) macro.ast.setMeta("async", false);
-        const unified = l.unify(check3.registry, r);
+        const unified = l.unify(check2.registry, r);
         if (unified) return unified;
-        throw check3.createError(
+        throw check2.createError(
           "incompatible_argument_type",
           `${macro.functionDesc} argument must be compatible type, got '${l}' and '${r}'`,
           macro.arg
@@ -12431,13 +12378,13 @@ function register(registry2) {
         return ev.run(macro.arg, ctx);
       },
       evaluate: evaluateOptional,
-      typeCheck(check3, macro, ctx) {
-        const l = ensureOptionalType(check3, macro.receiver, ctx, invalidOrValueReceiver).valueType;
-        const r = check3.check(macro.arg, ctx);
+      typeCheck(check2, macro, ctx) {
+        const l = ensureOptionalType(check2, macro.receiver, ctx, invalidOrValueReceiver).valueType;
+        const r = check2.check(macro.arg, ctx);
         if (!(macro.receiver.maybeAsync || macro.arg.maybeAsync)) macro.ast.setMeta("async", false);
-        const unified = l.unify(check3.registry, r);
+        const unified = l.unify(check2.registry, r);
         if (unified) return unified;
-        throw check3.createError(
+        throw check2.createError(
           "incompatible_argument_type",
           `${macro.functionDesc} argument must be compatible type, got '${l}' and '${r}'`,
           macro.arg
@@ -13048,19 +12995,19 @@ function _createPlaceholderType(name3) {
 }
 function splitByComma(str) {
   const parts = [];
-  let current2 = "";
+  let current = "";
   let depth = 0;
   for (const char of str) {
     if (char === "<") depth++;
     else if (char === ">") depth--;
     else if (char === "," && depth === 0) {
-      parts.push(current2.trim());
-      current2 = "";
+      parts.push(current.trim());
+      current = "";
       continue;
     }
-    current2 += char;
+    current += char;
   }
-  if (current2) parts.push(current2.trim());
+  if (current) parts.push(current.trim());
   return parts;
 }
 function createRegistry(opts) {
@@ -14801,9 +14748,9 @@ var init_operators = __esm({
           const arrLen = arr.length;
           if (arrLen === 0) return ast.setMeta("evaluate", emptyList) && chk.getType("list<T>");
           let valueType = chk.check(arr[0], ctx);
-          const check3 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
+          const check2 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
           for (let i = 1; i < arrLen; i++)
-            valueType = check3(chk, ctx, valueType, arr[i], "heterogeneous_list_element");
+            valueType = check2(chk, ctx, valueType, arr[i], "heterogeneous_list_element");
           return chk.registry.getListType(valueType);
         },
         evaluate(ev, ast, ctx) {
@@ -14815,13 +14762,13 @@ var init_operators = __esm({
           const arr = ast.args;
           const arrLen = arr.length;
           if (arrLen === 0) return ast.setMeta("evaluate", emptyMap) && chk.getType("map<K, V>");
-          const check3 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
+          const check2 = chk.opts.homogeneousAggregateLiterals ? checkElementHomogenous : checkElement;
           let keyType = chk.check(arr[0][0], ctx);
           let valueType = chk.check(arr[0][1], ctx);
           for (let i = 1; i < arrLen; i++) {
             const e = arr[i];
-            keyType = check3(chk, ctx, keyType, e[0], "heterogeneous_map_key");
-            valueType = check3(chk, ctx, valueType, e[1], "heterogeneous_map_value");
+            keyType = check2(chk, ctx, keyType, e[0], "heterogeneous_map_key");
+            valueType = check2(chk, ctx, valueType, e[1], "heterogeneous_map_value");
           }
           return chk.registry.getMapType(keyType, valueType);
         },
@@ -18817,15 +18764,15 @@ var require_States = __commonJS({
         });
       }
       next(id5) {
-        var current2, next;
-        current2 = this._jobs[id5];
-        next = current2 + 1;
-        if (current2 != null && next < this.status.length) {
-          this.counts[current2]--;
+        var current, next;
+        current = this._jobs[id5];
+        next = current + 1;
+        if (current != null && next < this.status.length) {
+          this.counts[current]--;
           this.counts[next]++;
           return this._jobs[id5]++;
-        } else if (current2 != null) {
-          this.counts[current2]--;
+        } else if (current != null) {
+          this.counts[current]--;
           return delete this._jobs[id5];
         }
       }
@@ -18836,13 +18783,13 @@ var require_States = __commonJS({
         return this.counts[initial]++;
       }
       remove(id5) {
-        var current2;
-        current2 = this._jobs[id5];
-        if (current2 != null) {
-          this.counts[current2]--;
+        var current;
+        current = this._jobs[id5];
+        if (current != null) {
+          this.counts[current]--;
           delete this._jobs[id5];
         }
-        return current2 != null;
+        return current != null;
       }
       jobStatus(id5) {
         var ref;
@@ -20257,26 +20204,26 @@ var require_redact = __commonJS({
     }
     function parsePath(path5) {
       const parts = [];
-      let current2 = "";
+      let current = "";
       let inBrackets = false;
       let inQuotes = false;
       let quoteChar = "";
       for (let i = 0; i < path5.length; i++) {
         const char = path5[i];
         if (!inBrackets && char === ".") {
-          if (current2) {
-            parts.push(current2);
-            current2 = "";
+          if (current) {
+            parts.push(current);
+            current = "";
           }
         } else if (char === "[") {
-          if (current2) {
-            parts.push(current2);
-            current2 = "";
+          if (current) {
+            parts.push(current);
+            current = "";
           }
           inBrackets = true;
         } else if (char === "]" && inBrackets) {
-          parts.push(current2);
-          current2 = "";
+          parts.push(current);
+          current = "";
           inBrackets = false;
           inQuotes = false;
         } else if ((char === '"' || char === "'") && inBrackets) {
@@ -20287,110 +20234,110 @@ var require_redact = __commonJS({
             inQuotes = false;
             quoteChar = "";
           } else {
-            current2 += char;
+            current += char;
           }
         } else {
-          current2 += char;
+          current += char;
         }
       }
-      if (current2) {
-        parts.push(current2);
+      if (current) {
+        parts.push(current);
       }
       return parts;
     }
     function setValue(obj, parts, value) {
-      let current2 = obj;
+      let current = obj;
       for (let i = 0; i < parts.length - 1; i++) {
         const key = parts[i];
-        if (typeof current2 !== "object" || current2 === null || !(key in current2)) {
+        if (typeof current !== "object" || current === null || !(key in current)) {
           return false;
         }
-        if (typeof current2[key] !== "object" || current2[key] === null) {
+        if (typeof current[key] !== "object" || current[key] === null) {
           return false;
         }
-        current2 = current2[key];
+        current = current[key];
       }
       const lastKey = parts[parts.length - 1];
       if (lastKey === "*") {
-        if (Array.isArray(current2)) {
-          for (let i = 0; i < current2.length; i++) {
-            current2[i] = value;
+        if (Array.isArray(current)) {
+          for (let i = 0; i < current.length; i++) {
+            current[i] = value;
           }
-        } else if (typeof current2 === "object" && current2 !== null) {
-          for (const key in current2) {
-            if (Object.prototype.hasOwnProperty.call(current2, key)) {
-              current2[key] = value;
+        } else if (typeof current === "object" && current !== null) {
+          for (const key in current) {
+            if (Object.prototype.hasOwnProperty.call(current, key)) {
+              current[key] = value;
             }
           }
         }
       } else {
-        if (typeof current2 === "object" && current2 !== null && lastKey in current2 && Object.prototype.hasOwnProperty.call(current2, lastKey)) {
-          current2[lastKey] = value;
+        if (typeof current === "object" && current !== null && lastKey in current && Object.prototype.hasOwnProperty.call(current, lastKey)) {
+          current[lastKey] = value;
         }
       }
       return true;
     }
     function removeKey(obj, parts) {
-      let current2 = obj;
+      let current = obj;
       for (let i = 0; i < parts.length - 1; i++) {
         const key = parts[i];
-        if (typeof current2 !== "object" || current2 === null || !(key in current2)) {
+        if (typeof current !== "object" || current === null || !(key in current)) {
           return false;
         }
-        if (typeof current2[key] !== "object" || current2[key] === null) {
+        if (typeof current[key] !== "object" || current[key] === null) {
           return false;
         }
-        current2 = current2[key];
+        current = current[key];
       }
       const lastKey = parts[parts.length - 1];
       if (lastKey === "*") {
-        if (Array.isArray(current2)) {
-          for (let i = 0; i < current2.length; i++) {
-            current2[i] = void 0;
+        if (Array.isArray(current)) {
+          for (let i = 0; i < current.length; i++) {
+            current[i] = void 0;
           }
-        } else if (typeof current2 === "object" && current2 !== null) {
-          for (const key in current2) {
-            if (Object.prototype.hasOwnProperty.call(current2, key)) {
-              delete current2[key];
+        } else if (typeof current === "object" && current !== null) {
+          for (const key in current) {
+            if (Object.prototype.hasOwnProperty.call(current, key)) {
+              delete current[key];
             }
           }
         }
       } else {
-        if (typeof current2 === "object" && current2 !== null && lastKey in current2 && Object.prototype.hasOwnProperty.call(current2, lastKey)) {
-          delete current2[lastKey];
+        if (typeof current === "object" && current !== null && lastKey in current && Object.prototype.hasOwnProperty.call(current, lastKey)) {
+          delete current[lastKey];
         }
       }
       return true;
     }
     var PATH_NOT_FOUND = /* @__PURE__ */ Symbol("PATH_NOT_FOUND");
     function getValueIfExists(obj, parts) {
-      let current2 = obj;
+      let current = obj;
       for (const part of parts) {
-        if (current2 === null || current2 === void 0) {
+        if (current === null || current === void 0) {
           return PATH_NOT_FOUND;
         }
-        if (typeof current2 !== "object" || current2 === null) {
+        if (typeof current !== "object" || current === null) {
           return PATH_NOT_FOUND;
         }
-        if (!(part in current2)) {
+        if (!(part in current)) {
           return PATH_NOT_FOUND;
         }
-        current2 = current2[part];
+        current = current[part];
       }
-      return current2;
+      return current;
     }
     function getValue(obj, parts) {
-      let current2 = obj;
+      let current = obj;
       for (const part of parts) {
-        if (current2 === null || current2 === void 0) {
+        if (current === null || current === void 0) {
           return void 0;
         }
-        if (typeof current2 !== "object" || current2 === null) {
+        if (typeof current !== "object" || current === null) {
           return void 0;
         }
-        current2 = current2[part];
+        current = current[part];
       }
-      return current2;
+      return current;
     }
     function redactPaths(obj, paths2, censor, remove2 = false) {
       for (const path5 of paths2) {
@@ -20415,40 +20362,40 @@ var require_redact = __commonJS({
       const wildcardIndex = parts.indexOf("*");
       if (wildcardIndex === parts.length - 1) {
         const parentParts = parts.slice(0, -1);
-        let current2 = obj;
+        let current = obj;
         for (const part of parentParts) {
-          if (current2 === null || current2 === void 0) return;
-          if (typeof current2 !== "object" || current2 === null) return;
-          current2 = current2[part];
+          if (current === null || current === void 0) return;
+          if (typeof current !== "object" || current === null) return;
+          current = current[part];
         }
-        if (Array.isArray(current2)) {
+        if (Array.isArray(current)) {
           if (remove2) {
-            for (let i = 0; i < current2.length; i++) {
-              current2[i] = void 0;
+            for (let i = 0; i < current.length; i++) {
+              current[i] = void 0;
             }
           } else {
-            for (let i = 0; i < current2.length; i++) {
+            for (let i = 0; i < current.length; i++) {
               const indexPath = [...parentParts, i.toString()];
-              const actualCensor = typeof censor === "function" ? censor(current2[i], indexPath) : censor;
-              current2[i] = actualCensor;
+              const actualCensor = typeof censor === "function" ? censor(current[i], indexPath) : censor;
+              current[i] = actualCensor;
             }
           }
-        } else if (typeof current2 === "object" && current2 !== null) {
+        } else if (typeof current === "object" && current !== null) {
           if (remove2) {
             const keysToDelete = [];
-            for (const key in current2) {
-              if (Object.prototype.hasOwnProperty.call(current2, key)) {
+            for (const key in current) {
+              if (Object.prototype.hasOwnProperty.call(current, key)) {
                 keysToDelete.push(key);
               }
             }
             for (const key of keysToDelete) {
-              delete current2[key];
+              delete current[key];
             }
           } else {
-            for (const key in current2) {
+            for (const key in current) {
               const keyPath = [...parentParts, key];
-              const actualCensor = typeof censor === "function" ? censor(current2[key], keyPath) : censor;
-              current2[key] = actualCensor;
+              const actualCensor = typeof censor === "function" ? censor(current[key], keyPath) : censor;
+              current[key] = actualCensor;
             }
           }
         }
@@ -20460,24 +20407,24 @@ var require_redact = __commonJS({
       const beforeWildcard = parts.slice(0, wildcardIndex);
       const afterWildcard = parts.slice(wildcardIndex + 1);
       const pathArray = [];
-      function traverse(current2, pathLength) {
+      function traverse(current, pathLength) {
         if (pathLength === beforeWildcard.length) {
-          if (Array.isArray(current2)) {
-            for (let i = 0; i < current2.length; i++) {
+          if (Array.isArray(current)) {
+            for (let i = 0; i < current.length; i++) {
               pathArray[pathLength] = i.toString();
-              traverse(current2[i], pathLength + 1);
+              traverse(current[i], pathLength + 1);
             }
-          } else if (typeof current2 === "object" && current2 !== null) {
-            for (const key in current2) {
+          } else if (typeof current === "object" && current !== null) {
+            for (const key in current) {
               pathArray[pathLength] = key;
-              traverse(current2[key], pathLength + 1);
+              traverse(current[key], pathLength + 1);
             }
           }
         } else if (pathLength < beforeWildcard.length) {
           const nextKey = beforeWildcard[pathLength];
-          if (current2 && typeof current2 === "object" && current2 !== null && nextKey in current2) {
+          if (current && typeof current === "object" && current !== null && nextKey in current) {
             pathArray[pathLength] = nextKey;
-            traverse(current2[nextKey], pathLength + 1);
+            traverse(current[nextKey], pathLength + 1);
           }
         } else {
           if (afterWildcard.includes("*")) {
@@ -20485,13 +20432,13 @@ var require_redact = __commonJS({
               const fullPath = [...pathArray.slice(0, pathLength), ...path5];
               return censor(value, fullPath);
             } : censor;
-            redactWildcardPath(current2, afterWildcard, wrappedCensor, originalPath, remove2);
+            redactWildcardPath(current, afterWildcard, wrappedCensor, originalPath, remove2);
           } else {
             if (remove2) {
-              removeKey(current2, afterWildcard);
+              removeKey(current, afterWildcard);
             } else {
-              const actualCensor = typeof censor === "function" ? censor(getValue(current2, afterWildcard), [...pathArray.slice(0, pathLength), ...afterWildcard]) : censor;
-              setValue(current2, afterWildcard, actualCensor);
+              const actualCensor = typeof censor === "function" ? censor(getValue(current, afterWildcard), [...pathArray.slice(0, pathLength), ...afterWildcard]) : censor;
+              setValue(current, afterWildcard, actualCensor);
             }
           }
         }
@@ -20499,16 +20446,16 @@ var require_redact = __commonJS({
       if (beforeWildcard.length === 0) {
         traverse(obj, 0);
       } else {
-        let current2 = obj;
+        let current = obj;
         for (let i = 0; i < beforeWildcard.length; i++) {
           const part = beforeWildcard[i];
-          if (current2 === null || current2 === void 0) return;
-          if (typeof current2 !== "object" || current2 === null) return;
-          current2 = current2[part];
+          if (current === null || current === void 0) return;
+          if (typeof current !== "object" || current === null) return;
+          current = current[part];
           pathArray[i] = part;
         }
-        if (current2 !== null && current2 !== void 0) {
-          traverse(current2, beforeWildcard.length);
+        if (current !== null && current !== void 0) {
+          traverse(current, beforeWildcard.length);
         }
       }
     }
@@ -20519,13 +20466,13 @@ var require_redact = __commonJS({
       const pathStructure = /* @__PURE__ */ new Map();
       for (const path5 of pathsToClone) {
         const parts = parsePath(path5);
-        let current2 = pathStructure;
+        let current = pathStructure;
         for (let i = 0; i < parts.length; i++) {
           const part = parts[i];
-          if (!current2.has(part)) {
-            current2.set(part, /* @__PURE__ */ new Map());
+          if (!current.has(part)) {
+            current.set(part, /* @__PURE__ */ new Map());
           }
-          current2 = current2.get(part);
+          current = current.get(part);
         }
       }
       return pathStructure;
@@ -21748,13 +21695,13 @@ var require_wait = __commonJS({
     var WAIT_MS = 1e4;
     function wait2(state, index, expected, timeout, done) {
       const max = timeout === Infinity ? Infinity : Date.now() + timeout;
-      const check3 = (previous) => {
-        const current2 = Atomics.load(state, index);
-        if (current2 >= expected) {
+      const check2 = (previous) => {
+        const current = Atomics.load(state, index);
+        if (current >= expected) {
           done(null, "ok");
           return;
         }
-        if (previous !== void 0 && current2 !== previous) {
+        if (previous !== void 0 && current !== previous) {
           done(null, "not-equal");
           return;
         }
@@ -21763,7 +21710,7 @@ var require_wait = __commonJS({
           return;
         }
         const remaining = max === Infinity ? WAIT_MS : Math.min(WAIT_MS, Math.max(1, max - Date.now()));
-        const result = Atomics.waitAsync(state, index, current2, remaining);
+        const result = Atomics.waitAsync(state, index, current, remaining);
         if (result.async) {
           result.value.then((res) => {
             if (res === "ok") {
@@ -21771,19 +21718,19 @@ var require_wait = __commonJS({
               done(null, latest >= expected ? "ok" : "not-equal");
               return;
             }
-            check3(current2);
+            check2(current);
           });
         } else {
           setImmediate(done, null, "not-equal");
         }
       };
-      check3();
+      check2();
     }
     function waitDiff(state, index, expected, timeout, done) {
       const max = timeout === Infinity ? Infinity : Date.now() + timeout;
-      const check3 = () => {
-        const current2 = Atomics.load(state, index);
-        if (current2 !== expected) {
+      const check2 = () => {
+        const current = Atomics.load(state, index);
+        if (current !== expected) {
           done(null, "ok");
           return;
         }
@@ -21799,13 +21746,13 @@ var require_wait = __commonJS({
               done(null, "ok");
               return;
             }
-            check3();
+            check2();
           });
         } else {
-          setImmediate(check3);
+          setImmediate(check2);
         }
       };
-      check3();
+      check2();
     }
     module2.exports = { wait: wait2, waitDiff };
   }
@@ -22276,8 +22223,8 @@ var require_thread_stream = __commonJS({
       }
     }
     function write(stream, maxBytes, cb) {
-      const current2 = Atomics.load(stream[kImpl].state, WRITE_INDEX);
-      let offset = current2;
+      const current = Atomics.load(stream[kImpl].state, WRITE_INDEX);
+      let offset = current;
       let remaining = maxBytes;
       while (remaining > 0 && stream[kImpl].bufLen !== 0) {
         const head = stream[kImpl].bufHead;
@@ -23081,11 +23028,11 @@ var require_levels = __commonJS({
       const logLevelVal = values[logLevel];
       return logLevelVal !== void 0 && this[levelCompSym](logLevelVal, this[levelValSym]);
     }
-    function compareLevel(direction, current2, expected) {
+    function compareLevel(direction, current, expected) {
       if (direction === SORTING_ORDER.DESC) {
-        return current2 <= expected;
+        return current <= expected;
       }
-      return current2 >= expected;
+      return current >= expected;
     }
     function genLevelComparison(levelComparison) {
       if (typeof levelComparison === "string") {
@@ -26594,26 +26541,26 @@ var require_filter_log = __commonJS({
       if (props.length === 0) {
         return false;
       }
-      let current2 = log2;
+      let current = log2;
       for (const prop of props) {
-        if (current2 === null || typeof current2 !== "object" || !Object.prototype.hasOwnProperty.call(current2, prop)) {
+        if (current === null || typeof current !== "object" || !Object.prototype.hasOwnProperty.call(current, prop)) {
           return false;
         }
-        current2 = current2[prop];
+        current = current[prop];
       }
       return true;
     }
     function setLogProperty(log2, property, value) {
       const props = splitPropertyKey(property);
       const last = props.pop();
-      let current2 = log2;
+      let current = log2;
       for (const prop of props) {
-        if (current2[prop] === null || typeof current2[prop] !== "object") {
-          current2[prop] = {};
+        if (current[prop] === null || typeof current[prop] !== "object") {
+          current[prop] = {};
         }
-        current2 = current2[prop];
+        current = current[prop];
       }
-      current2[last] = value;
+      current[last] = value;
     }
     function filterLog({ log: log2, context }) {
       const { ignoreKeys, includeKeys } = context;
@@ -32758,15 +32705,15 @@ var require_light = __commonJS({
           });
         }
         next(id5) {
-          var current2, next;
-          current2 = this._jobs[id5];
-          next = current2 + 1;
-          if (current2 != null && next < this.status.length) {
-            this.counts[current2]--;
+          var current, next;
+          current = this._jobs[id5];
+          next = current + 1;
+          if (current != null && next < this.status.length) {
+            this.counts[current]--;
             this.counts[next]++;
             return this._jobs[id5]++;
-          } else if (current2 != null) {
-            this.counts[current2]--;
+          } else if (current != null) {
+            this.counts[current]--;
             return delete this._jobs[id5];
           }
         }
@@ -32777,13 +32724,13 @@ var require_light = __commonJS({
           return this.counts[initial]++;
         }
         remove(id5) {
-          var current2;
-          current2 = this._jobs[id5];
-          if (current2 != null) {
-            this.counts[current2]--;
+          var current;
+          current = this._jobs[id5];
+          if (current != null) {
+            this.counts[current]--;
             delete this._jobs[id5];
           }
-          return current2 != null;
+          return current != null;
         }
         jobStatus(id5) {
           var ref;
@@ -40452,7 +40399,7 @@ async function readRequest(github, id5, options2) {
   return response && toRequest(response.data);
 }
 async function listRequests(github, commit, options2) {
-  return (await listChecks(github, commit, options2)).flatMap((check3) => toRequest(check3) ?? []);
+  return (await listChecks(github, commit, options2)).flatMap((check2) => toRequest(check2) ?? []);
 }
 async function bindRun(github, { id: id5, status }, runUrl, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -40488,16 +40435,16 @@ async function createApproval(github, { sha: sha3, record: record2 }, options2) 
   return toApproval(data) ?? unexpectedResponse();
 }
 async function listApprovals(github, query, options2) {
-  return (await listChecks(github, query, options2)).flatMap((check3) => toApproval(check3) ?? []).filter(({ record: record2 }) => query.request === void 0 || record2.request === query.request);
+  return (await listChecks(github, query, options2)).flatMap((check2) => toApproval(check2) ?? []).filter(({ record: record2 }) => query.request === void 0 || record2.request === query.request);
 }
 function listChecks(github, commit, options2) {
   const { known: known2 = [] } = commit;
-  const isCurrent = (checks) => known2.every((one) => checks.some((check3) => isAsNew(check3, one)));
+  const isCurrent = (checks) => known2.every((one) => checks.some((check2) => isAsNew(check2, one)));
   return awaitVisible(github, () => readChecks(github, commit, options2), isCurrent, options2);
 }
-function isAsNew(check3, { id: id5, runId = 0, status }) {
-  if (check3.id !== id5) return false;
-  return check3.status === "completed" || status !== "completed" && (runIdOf(check3.details_url) ?? 0) >= runId;
+function isAsNew(check2, { id: id5, runId = 0, status }) {
+  if (check2.id !== id5) return false;
+  return check2.status === "completed" || status !== "completed" && (runIdOf(check2.details_url) ?? 0) >= runId;
 }
 async function readChecks(github, { sha: sha3, appId }, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
@@ -40505,23 +40452,23 @@ async function readChecks(github, { sha: sha3, appId }, options2) {
   const checks = await awaitApi(call, "read the requests and approvals", "checks: read");
   return checks.filter(({ app }) => app?.id === appId).toSorted((a, b) => a.id - b.id);
 }
-function toRequest(check3) {
-  const record2 = parseRecord(check3.output.text);
-  if (record2 === void 0 || check3.app === null) return void 0;
+function toRequest(check2) {
+  const record2 = parseRecord(check2.output.text);
+  if (record2 === void 0 || check2.app === null) return void 0;
   const key = requestKey(record2.origin);
-  if (check3.external_id !== key || check3.head_sha !== record2.headSha) return void 0;
+  if (check2.external_id !== key || check2.head_sha !== record2.headSha) return void 0;
   return {
-    id: check3.id,
-    url: check3.html_url ?? "",
-    appId: check3.app.id,
-    appLogin: check3.app.slug && `${check3.app.slug}[bot]`,
-    sha: check3.head_sha,
+    id: check2.id,
+    url: check2.html_url ?? "",
+    appId: check2.app.id,
+    appLogin: check2.app.slug && `${check2.app.slug}[bot]`,
+    sha: check2.head_sha,
     key,
     record: record2,
-    runId: runIdOf(check3.details_url),
-    status: statusOf(check3.status),
-    conclusion: check3.conclusion ?? void 0,
-    shown: { title: check3.output.title ?? "", summary: check3.output.summary ?? "" }
+    runId: runIdOf(check2.details_url),
+    status: statusOf(check2.status),
+    conclusion: check2.conclusion ?? void 0,
+    shown: { title: check2.output.title ?? "", summary: check2.output.summary ?? "" }
   };
 }
 function runIdOf(url3) {
@@ -40531,12 +40478,12 @@ function runIdOf(url3) {
 function statusOf(status) {
   return status === "completed" || status === "in_progress" ? status : "queued";
 }
-function toApproval(check3) {
-  const record2 = parseApproval(check3.output.text);
-  if (record2 === void 0 || check3.app === null) return void 0;
+function toApproval(check2) {
+  const record2 = parseApproval(check2.output.text);
+  if (record2 === void 0 || check2.app === null) return void 0;
   const key = approvalKey(record2);
-  if (check3.external_id !== key) return void 0;
-  return { id: check3.id, appId: check3.app.id, sha: check3.head_sha, key, record: record2 };
+  if (check2.external_id !== key) return void 0;
+  return { id: check2.id, appId: check2.app.id, sha: check2.head_sha, key, record: record2 };
 }
 function unexpectedResponse() {
   throw new Error("GitHub didn't return the check run that was written");
@@ -40581,11 +40528,11 @@ function fromComment({
     lines: commands.map(({ text: text3 }, index) => ({ line: text3, parsed: parseCommand(text3), origin: originAt(index + 1) })),
     commentId,
     verify(_pull, comments) {
-      const current2 = comments.find(({ id: id5 }) => id5 === commentId);
-      if (current2?.author.id !== requester.id || Date.parse(current2.createdAt) !== Date.parse(requestedAt)) {
+      const current = comments.find(({ id: id5 }) => id5 === commentId);
+      if (current?.author.id !== requester.id || Date.parse(current.createdAt) !== Date.parse(requestedAt)) {
         return "forged";
       }
-      return current2.edited || current2.body !== body ? commentEdited() : void 0;
+      return current.edited || current.body !== body ? commentEdited() : void 0;
     }
   };
 }
@@ -41656,6 +41603,7 @@ var networkFields = {
       adActorSysPrio: pointer(uint16),
       adUserPortKey: pointer(uint16),
       adLACPActive: pointer(oneOf("off", "on")),
+      primary: since("1.15", pointer("string")),
       primaryReselect: pointer(oneOf("always", "better", "failure")),
       resendIGMP: pointer(uint32),
       minLinks: pointer(uint32),
@@ -42603,7 +42551,6 @@ init_memoize();
 
 // src/talos/tree/parse-yaml.ts
 init_browser();
-init_diff_budget();
 init_errors();
 init_parse_documents();
 
@@ -42645,11 +42592,9 @@ var maxNodes = 2e5;
 var maxDepth = 100;
 function parseYaml(text3, options2) {
   refuseLarge(text3, options2);
-  return spendOn(options2.file, () => {
-    const { documents, lineCounter } = parseDocuments(text3);
-    const reader = new Reader(text3, options2, lineCounter);
-    return documents.flatMap((document) => reader.read(document));
-  });
+  const { documents, lineCounter } = parseDocuments(text3);
+  const reader = new Reader(text3, options2, lineCounter);
+  return documents.flatMap((document) => reader.read(document));
 }
 function refuseLarge(text3, options2) {
   const maxBytes = options2.maxBytes ?? 4 * 1024 * 1024;
@@ -42845,83 +42790,6 @@ function withoutSecret(node3) {
   return typeof node3.value === "object" && node3.value !== null ? [node3.value.references] : plainValue2(node3);
 }
 
-// src/diff/delayed-changes.ts
-var ofUserVolumes = (...fields) => ["UserVolumeConfig", "RawVolumeConfig", "SwapVolumeConfig"].flatMap(
-  (kind) => fields.map((field2) => `${kind}.${field2}`)
-);
-var delayRules = [
-  // Read by a task of the boot sequence, or by a service that Talos never restarts.
-  {
-    waitsFor: "reboot",
-    fields: [
-      "machine.type",
-      "machine.files",
-      "machine.disks",
-      "machine.env",
-      "cluster.etcd",
-      "EnvironmentConfig",
-      "SecurityProfileConfig"
-    ]
-  },
-  // Read when a volume is opened and mounted.
-  {
-    waitsFor: "reboot",
-    fields: ["machine.systemDiskEncryption", "machine.features.diskQuotaSupport", "VolumeConfig.encryption"]
-  },
-  { waitsFor: "reboot", fields: ofUserVolumes("encryption"), unlessNew: "document" },
-  // Talos loads a new module, but never unloads one.
-  {
-    waitsFor: "reboot",
-    fields: ["machine.kernel.modules.*.parameters", "KernelModuleConfig.parameters"],
-    unlessNew: "parent"
-  },
-  { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
-  // containerd reads credentials at its start. Since 1.14, Talos restarts it.
-  { waitsFor: "reboot", fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"], until: "1.14" },
-  { waitsFor: "restart", fields: ["TrustedRootsConfig", "VolumeConfig.mount"] },
-  // Talos creates missing objects, but never changes or deletes one. A Kubernetes upgrade covers kube-proxy's image.
-  {
-    waitsFor: "manifests",
-    fields: [
-      "cluster.inlineManifests",
-      "cluster.extraManifests",
-      "cluster.externalCloudProvider.manifests",
-      "KubeInlineManifestConfig",
-      "KubeExternalManifestConfig"
-    ],
-    unlessNew: "value"
-  },
-  {
-    waitsFor: "manifests",
-    fields: [
-      ...["disabled", "mode", "extraArgs"].map((field2) => `cluster.proxy.${field2}`),
-      ...["enabled", "mode", "config", "extraArgs", "resources"].map((field2) => `KubeProxyConfig.${field2}`),
-      "cluster.coreDNS",
-      "cluster.network",
-      "KubeCoreDNSConfig",
-      "KubeFlannelCNIConfig",
-      "KubeNetworkConfig"
-    ]
-  },
-  { waitsFor: "upgrade", fields: ["machine.install.grubUseUKICmdline", "machine.install.legacyBIOSSupport"] },
-  { waitsFor: "schematic", fields: ["machine.install.extraKernelArgs", "machine.install.extensions"] },
-  {
-    waitsFor: "first-install",
-    fields: [
-      "machine.install.disk",
-      "machine.install.diskSelector",
-      "machine.install.wipe",
-      "UnattendedInstallConfig.provisioning"
-    ]
-  },
-  { waitsFor: "new-volume", fields: ["VolumeConfig.provisioning", "VolumeConfig.filesystem"] },
-  {
-    waitsFor: "new-volume",
-    fields: [...ofUserVolumes("provisioning"), "UserVolumeConfig.filesystem"],
-    unlessNew: "document"
-  }
-];
-
 // src/diff/compare-configs.ts
 function normaliseDocument({ id: id5, root }) {
   return normaliseMap(root, findField(id5.kind) ?? freeYaml);
@@ -43000,6 +42868,10 @@ function visitPlaces(node3, place, visit3) {
 }
 function isForSecrets(place) {
   return place.class === "secret" || place.class === "certificate";
+}
+var programPath = /^(\nmachine\n(files|pods)|\ncluster\ninlineManifests|Job|(KubeInlineManifest|KubeStaticPod|EtcFile|CRICustomization|Container)Config|ExtensionServiceConfig\nconfigFiles)(\n|$)/;
+function isInProgram({ path: path5 }) {
+  return programPath.test(path5);
 }
 function placeholderKind(place) {
   return place.class === "certificate" ? "certificate" : "secret";
@@ -43102,6 +42974,10 @@ var ConfigSourceIndex = class {
   hasLine(line, place) {
     return this.trustedLines.has(valueKey(line, place));
   }
+  /** Checks that a trusted revision has this text anywhere, also as a part of a value. */
+  isTrusted(text3) {
+    return [...this.trustedTexts].some((trusted) => trusted.includes(text3));
+  }
   hasReferenceAt({ path: path5 }) {
     return this.referencePlaces.has(path5);
   }
@@ -43151,7 +43027,7 @@ function isNoise(token2) {
   const symbols = token2.replace(/[-_/+=.]/g, "");
   if (symbols.length < minRandomLength) return false;
   if (symbols.length >= 32 && /[0-9]/.test(symbols) && /^([0-9a-f]+|[0-9A-F]+)$/.test(symbols)) return true;
-  const name3 = symbols.replace(/[0-9]+$/, "");
+  const name3 = symbols.replace(/(?<![0-9])[0-9]+$/, "");
   return classChanges(name3) / symbols.length >= expectedChanges(token2, name3);
 }
 function expectedChanges(token2, name3) {
@@ -43240,12 +43116,20 @@ function findShapes(text3, options2) {
 function findWrittenShapes(text3, isPublic) {
   const isHash = ({ start, end: end2 }) => /^[0-9a-f]+$/.test(text3.slice(start, end2));
   const random = findRandom(text3, { context: "setting", isPublic }).filter((shape) => !isHash(shape));
-  const isWholeWord = ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text3.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text3.charAt(end2));
-  const words2 = [...findFormats(text3, formats), ...random, ...findPasswords(text3)].filter(isWholeWord);
+  const words2 = [...findFormats(text3, formats), ...random, ...findPasswords(text3)].filter(isWholeWordOf(text3));
   const opaque = [...words2, ...findFormats(text3, [urlUser])].filter(
     ({ start, end: end2 }) => isOpaqueWord(text3.slice(start, end2))
   );
   return [...findPem(text3, strictPem), ...opaque];
+}
+function findCertainShapes(text3) {
+  const tokens2 = findFormats(text3, [...certainFormats, encodedPem]).map(
+    ({ start, end: end2 }) => shapeAt(start, text3.slice(start, end2))
+  );
+  return [...findPem(text3, strictPem), ...tokens2.filter(isWholeWordOf(text3))];
+}
+function isWholeWordOf(text3) {
+  return ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text3.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text3.charAt(end2));
 }
 var assignment = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=][ \t]*["']?(?=((?<=["']|: )\w[\w ]{0,200}(?=["']|$)|[^\s"'&,]{1,200}))/gm;
 function findPasswords(text3) {
@@ -43264,14 +43148,20 @@ function findPem(text3, pattern) {
   }));
 }
 var encodedCertificate = "LS0tLS1CRUdJTiBDRVJUSUZJQ0FUR";
-var formats = [
+var encodedPem = /\b(LS0tLS1CRUdJTi[A-Za-z0-9+/]{40,}={0,2})/dg;
+var certainFormats = [
   // JWT and JWE. The limit on the header's length prevents quadratic search time.
-  /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
+  /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){1,3}\.[\w-]{20,})/dg,
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
   /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
-  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
-  /\b(tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[0-9A-Z]{16}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg
+  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
+  /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg
+];
+var formats = [
+  ...certainFormats,
+  /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
+  /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg
 ];
 var urlUser = /\b[a-z][a-z0-9+.-]{0,20}:\/\/([^\s/?#@]+)@/dgi;
 var namedFormats = [
@@ -43697,6 +43587,7 @@ function isSwitch({ value }) {
   return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
 }
 function redactWrittenText(text3, place, secrets2) {
+  if (isInProgram(place)) return replaceRanges(text3, findCertainShapes(text3));
   const isWholeSecret = !isReference(text3) && (isForSecrets(place) || isPassword(place.key, text3));
   if (isWholeSecret) return placeholder2(text3, placeholderKind(place));
   const isPublic = place.class === "public" ? () => true : secrets2.isPublic;
@@ -43831,16 +43722,27 @@ function redact(value, text3) {
 var word2 = /\w(?:[\w.-]*\w)?/g;
 var wordWithSecret = /(?<![\w.-])(?:[\w.-]*<secret>)+[\w.-]*/g;
 var minValueLength = 4;
+var shortenedValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
 function withoutConfigValues(log2, configs) {
-  const values = new Set(privateValues(configs).filter(({ length }) => length >= minValueLength));
-  const words2 = new Set([...values].flatMap((value) => value.match(word2) ?? []));
-  for (const name3 of configs.nodeNames ?? []) {
-    values.delete(name3);
-    words2.delete(name3);
-  }
-  const quoted = [...words2].filter((part) => isDistinctive2(part) && log2.includes(part));
-  const isPrivate = (found) => values.has(found) || quoted.some((part) => found.includes(part));
-  return log2.replace(wordWithSecret, "<value>").replace(word2, (found) => isPrivate(found) ? "<value>" : found);
+  const names3 = new Set(configs.nodeNames?.map((name3) => name3.toLowerCase()));
+  const lowered = privateValues(configs).map((value) => value.toLowerCase());
+  const values = new Set(lowered.filter((value) => value.length >= minValueLength && !names3.has(value)));
+  const sentences = [...values].map((value) => value.match(word2) ?? []);
+  const distinctive = [...new Set(sentences.flat())].filter((part) => isDistinctive2(part) && !names3.has(part));
+  const text3 = log2.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
+  const words2 = text3.toLowerCase().match(word2) ?? [];
+  const quoted = distinctive.filter((part) => text3.toLowerCase().includes(part));
+  const pairs2 = new Set(sentences.flatMap(pairsOf));
+  const isPrivate = (found, position2) => values.has(found) || quoted.some((part) => found.includes(part)) || !names3.has(found) && distinctive.some((part) => isCutFrom(part, found)) || pairsOf(words2.slice(Math.max(0, position2 - 1), position2 + 2)).some((pair) => pairs2.has(pair));
+  let position = 0;
+  return text3.replace(word2, (found) => isPrivate(found.toLowerCase(), position++) ? "<value>" : found);
+}
+function pairsOf(words2) {
+  return words2.slice(1).map((second, index) => `${words2[index]} ${second}`);
+}
+function isCutFrom(whole, found) {
+  if (isDistinctive2(found)) return whole.includes(found);
+  return found.length >= 7 && whole.startsWith(found) && /\w/.test(whole.charAt(found.length));
 }
 function privateValues({ live, desired }) {
   const trusted = scalarsIn(desired).filter(({ value, isProposed }) => !(value instanceof Secret) && !isProposed);
@@ -43869,7 +43771,7 @@ function placeOfMap(map3, place) {
     return documentPlace({});
   if (apiVersion === void 0 || kind === void 0) return place;
   const start = documentPlace({ apiVersion, kind });
-  if (start.field !== void 0) return start;
+  if (start.field !== void 0 || kind === "Job") return start;
   return kind === "Secret" ? secretPlace : unknownPlace;
 }
 var aliases = /* @__PURE__ */ new Map([
@@ -44081,13 +43983,13 @@ function redactPlan(plan3, secrets2) {
     files: plan3.files?.map((file) => redactFile(file, secrets2)),
     digest: plan3.digest.value,
     digestParts: plan3.digest.parts,
-    notes: plan3.notes.map((note) => redactNote(note, text3))
+    notes: plan3.notes.map((note) => redactNote(note, secrets2))
   };
 }
 function redactFile(file, secrets2) {
   const { text: text3 } = secrets2;
   const { kind, content, program, lines } = file;
-  const notes = file.notes.map((note) => redactNote(note, text3));
+  const notes = file.notes.map((note) => redactNote(note, secrets2));
   const facts = { path: text3(file.path), oldPath: redactData(file.oldPath, text3), kind, program, lines, notes };
   try {
     return { ...facts, content, documents: redactFileDocuments(file, secrets2) };
@@ -44116,7 +44018,7 @@ function redactNode2(node3, secrets2) {
     name: name3,
     role: node3.node.role,
     address: text3(node3.node.address),
-    notes: node3.notes.map((note) => redactNote(note, text3))
+    notes: node3.notes.map((note) => redactNote(note, secrets2))
   };
   if (node3.kind === "unreachable") {
     return { kind: "unreachable", ...base2, reason: node3.problem.kind, ...redactMessage(node3.problem, text3) };
@@ -44172,13 +44074,19 @@ function redactRebootPaths(paths2, documents, secrets2) {
   const byPath = new Map(shown3);
   return paths2.map((path5) => secrets2.text(byPath.get(path5) ?? path5));
 }
-function redactNote(note, text3) {
+function redactNote(note, secrets2) {
+  const { text: text3 } = secrets2;
   const { code: code2, severity, subject } = note;
+  if (subject?.kind === "live-setting") return { code: code2, severity, message: redactLiveSetting(note, subject, secrets2) };
   return { code: code2, severity, subject: subject && redactSubject(subject, text3), ...redactMessage(note, text3) };
 }
+function redactLiveSetting({ message }, { name: name3 = "" }, secrets2) {
+  const isHidden2 = name3 !== "" && secrets2.hidesUnknown && !secrets2.sources.isTrusted(name3);
+  const shown3 = isHidden2 ? message.replace(/(?<=`\S+ ).*(?=`)/s, "<not in Git>") : message;
+  return showUnknown(secrets2.forLive.replace(shown3, "text"));
+}
 function redactSubject(subject, text3) {
-  if (subject.kind === "version") return { ...subject, to: redactData(subject.to, text3) };
-  return subject;
+  return subject.kind === "version" ? { ...subject, to: redactData(subject.to, text3) } : { kind: subject.kind };
 }
 function redactError(error, text3) {
   return error instanceof UserError ? { kind: "user", code: error.code, ...redactMessage(error, text3) } : { kind: "bug" };
@@ -44582,7 +44490,7 @@ var unitSeconds3 = { ms: 1e-3, s: 1, m: 60, h: 3600 };
 function durationSeconds(text3) {
   if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text3)) return void 0;
   let seconds2 = 0;
-  for (const [, amount, unit] of text3.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
+  for (const [, amount, unit] of text3.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
     seconds2 += Number(amount) * unitSeconds3[unit];
   }
   return seconds2;
@@ -45203,7 +45111,7 @@ async function completeCluster(source, name3, raw, files, options2) {
     nodes: nodes3,
     defaultBranchNodes,
     findsNodes: raw.nodes === void 0,
-    factory: (raw.factory ?? "https://factory.talos.dev").replace(/\/+$/, ""),
+    factory: (raw.factory ?? "https://factory.talos.dev").replace(/(?<!\/)\/+$/, ""),
     secrets: toSecrets(raw.secrets ?? {}),
     checks: await toChecks(source, name3, raw.checks),
     jobs: raw.jobs && await Promise.all(requireValidJobs(source, name3, raw.jobs).map((job2) => readJob(job2, files, options2))),
@@ -45325,20 +45233,20 @@ function toSecrets({ akeyless, ...others }) {
 async function toChecks(source, cluster3, raw = []) {
   if (raw.length === 0) return [];
   const { parseExpression: parseExpression2 } = await Promise.resolve().then(() => (init_check_expression(), check_expression_exports));
-  return raw.map((check3, index) => {
+  return raw.map((check2, index) => {
     const path5 = ["clusters", cluster3, "checks", index];
-    if (check3.name !== void 0 && check3.labelSelector !== void 0) {
+    if (check2.name !== void 0 && check2.labelSelector !== void 0) {
       const message = "can't be used together with name";
       throw settingsError(source, { path: [...path5, "labelSelector"], message, atKey: true });
     }
-    if (check3.guards === "reboots" && check3.onFailure === "revert") {
+    if (check2.guards === "reboots" && check2.onFailure === "revert") {
       throw settingsError(source, {
         path: [...path5, "guards"],
         message: "can't be reboots together with onFailure: revert, because such a check doesn't judge a change",
         hint: "Remove one of the two settings."
       });
     }
-    const parsed = parseExpression2(check3.expr);
+    const parsed = parseExpression2(check2.expr);
     if (parsed.kind === "invalid") {
       const { reason, line, column } = parsed;
       const place = describePosition(line, column);
@@ -45349,7 +45257,7 @@ async function toChecks(source, cluster3, raw = []) {
         hint
       });
     }
-    return check3;
+    return check2;
   });
 }
 function requireValidJobs(source, cluster3, jobs) {
@@ -45773,7 +45681,7 @@ function escapeMarkdown(text3) {
   let result = "";
   let from = 0;
   for (const match of line.matchAll(address3)) {
-    const found = match[0].replace(/[.,;:!?)\]]+$/, "");
+    const found = match[0].replace(/(?<![.,;:!?)\]])[.,;:!?)\]]+$/, "");
     result += escapeProse(line.slice(from, match.index)) + codeSpan(found);
     from = match.index + found.length;
   }
@@ -45911,8 +45819,8 @@ function completeCommand(text3, subject, reader) {
 }
 function repeatCommand(code2, subject, reader) {
   const [add = "", remove2 = ""] = code2.slice("<command>".length).split(" without ").map((flags) => flags.trim());
-  const current2 = subject.command === void 0 ? void 0 : readLine(subject.command);
-  const changed = current2 && changeFlags(current2, { add, remove: remove2 });
+  const current = subject.command === void 0 ? void 0 : readLine(subject.command);
+  const changed = current && changeFlags(current, { add, remove: remove2 });
   const line = changed && completeCommand(formatCommand(changed), subject, withOwnOptions(reader));
   if (line !== void 0) return `\`${line}\``;
   const changes = [add && `with \`${add}\``, remove2 && `without \`${remove2}\``].filter(Boolean);
@@ -45935,8 +45843,8 @@ function takesCluster({ risk }) {
 }
 function clusterToName({ command: command2, cluster: cluster3, ...subject }) {
   if (cluster3 !== void 0) return subject.hasNeighbors ? cluster3 : void 0;
-  const current2 = command2 === void 0 ? void 0 : readLine(command2);
-  return current2 && clusterNamedBy(current2);
+  const current = command2 === void 0 ? void 0 : readLine(command2);
+  return current && clusterNamedBy(current);
 }
 function clusterNamedBy(command2) {
   const qualified = selectorsOf(command2).find((selector2) => selector2.includes("/"));
@@ -46233,9 +46141,9 @@ ${text3}`);
   const missing2 = bodies2.filter((_, index) => !before.some(({ part }) => part === index + 1));
   const created = [];
   for (const body of missing2) created.push(await createOnce(github, comment, body, options2));
-  const current2 = missing2.length === 0 ? before : await listWith(github, comment, created, options2);
-  const kept2 = bodies2.map((_, index) => current2.find(({ part }) => part === index + 1));
-  const surplus2 = current2.filter((posted) => !kept2.includes(posted));
+  const current = missing2.length === 0 ? before : await listWith(github, comment, created, options2);
+  const kept2 = bodies2.map((_, index) => current.find(({ part }) => part === index + 1));
+  const surplus2 = current.filter((posted) => !kept2.includes(posted));
   const stale = kept2.flatMap((posted, index) => {
     const body = bodies2[index];
     return posted && body !== void 0 && !sameText(posted.body, body) ? [{ id: posted.id, body }] : [];
@@ -46264,8 +46172,8 @@ async function createOnce(github, target, body, options2) {
   };
   const call = create(0).catch(async (error) => {
     if (!mayHaveHappened(error)) throw error;
-    const current2 = await listOwnComments(github, target, options2);
-    return current2.find((posted) => sameText(posted.body, body)) ?? create(2);
+    const current = await listOwnComments(github, target, options2);
+    return current.find((posted) => sameText(posted.body, body)) ?? create(2);
   });
   return awaitApi(call, "post the comment", "pull-requests: write");
 }
@@ -46737,8 +46645,8 @@ async function readJobNotes(github, job2, options2) {
 async function readAnnotations(github, { job: job2, title }, options2) {
   const { rest, repo, paginate: paginate2 } = await openApi(github, options2);
   const read = async () => {
-    const { data: check3 } = await rest.checks.get({ ...repo, check_run_id: job2 });
-    if (check3.app?.slug !== actionsApp || check3.output.annotations_count === 0) return [];
+    const { data: check2 } = await rest.checks.get({ ...repo, check_run_id: job2 });
+    if (check2.app?.slug !== actionsApp || check2.output.annotations_count === 0) return [];
     return paginate2(rest.checks.listAnnotations, { ...repo, check_run_id: job2, per_page: 100 });
   };
   const annotations = await awaitApi(read().catch(ignoreStatus(404)), "read the run's notes", "checks: read");
@@ -46780,9 +46688,9 @@ ${collapsed.open}${kept2}${collapsed.close}`;
 }
 function splitStatus(comment) {
   const [top = ""] = comment.replaceAll("\r\n", "\n").split(collapsed.open);
-  const [current2 = "", failures = ""] = top.split(failuresMarker);
-  const [line = "", title = "", state = ""] = heading.exec(current2) ?? [];
-  return { title, state, status: current2.slice(current2.indexOf(line) + line.length).trim(), failures: failures.trim() };
+  const [current = "", failures = ""] = top.split(failuresMarker);
+  const [line = "", title = "", state = ""] = heading.exec(current) ?? [];
+  return { title, state, status: current.slice(current.indexOf(line) + line.length).trim(), failures: failures.trim() };
 }
 var heading = /^## (`.*`): (.*)$/m;
 function planIn(comment) {
@@ -47508,9 +47416,9 @@ var DecodingMode;
   DecodingMode2[DecodingMode2["Strict"] = 1] = "Strict";
   DecodingMode2[DecodingMode2["Attribute"] = 2] = "Attribute";
 })(DecodingMode || (DecodingMode = {}));
-function determineBranch(decodeTree, current2, nodeIndex, char) {
-  const branchCount = (current2 & BinTrieFlags.BRANCH_LENGTH) >> 7;
-  const jumpOffset = current2 & BinTrieFlags.JUMP_TABLE;
+function determineBranch(decodeTree, current, nodeIndex, char) {
+  const branchCount = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
+  const jumpOffset = current & BinTrieFlags.JUMP_TABLE;
   if (jumpOffset) {
     if (branchCount === 0) {
       return char === jumpOffset ? nodeIndex : -1;
@@ -47623,15 +47531,15 @@ function decodeWithTrie(input, isStrict, isAttribute) {
       }
       let bestNodeIndex = 0;
       let bestValueLength = 0;
-      let current2 = nodeIndex < 0 ? 0 : decodeTree[nodeIndex];
+      let current = nodeIndex < 0 ? 0 : decodeTree[nodeIndex];
       let index = entityStart + 1;
       trie: while (index < inputLength) {
         while (
           // Value-less, non-run node with a nonzero jump offset.
-          (current2 & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === 0 && (current2 & BinTrieFlags.JUMP_TABLE) !== 0
+          (current & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === 0 && (current & BinTrieFlags.JUMP_TABLE) !== 0
         ) {
-          const jumpOffset = current2 & BinTrieFlags.JUMP_TABLE;
-          const branchCount = (current2 & BinTrieFlags.BRANCH_LENGTH) >> 7;
+          const jumpOffset = current & BinTrieFlags.JUMP_TABLE;
+          const branchCount = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
           if (branchCount === 0) {
             if (input.charCodeAt(index) !== jumpOffset)
               break trie;
@@ -47645,14 +47553,14 @@ function decodeWithTrie(input, isStrict, isAttribute) {
               break trie;
             nodeIndex = nodeIndex + branchCount + stored & 65535;
           }
-          current2 = decodeTree[nodeIndex];
+          current = decodeTree[nodeIndex];
           index += 1;
           if (index >= inputLength)
             break trie;
         }
-        if ((current2 & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === BinTrieFlags.FLAG13) {
-          const runLength = (current2 & BinTrieFlags.BRANCH_LENGTH) >> 7;
-          if (input.charCodeAt(index) !== (current2 & BinTrieFlags.JUMP_TABLE)) {
+        if ((current & (BinTrieFlags.VALUE_LENGTH | BinTrieFlags.FLAG13)) === BinTrieFlags.FLAG13) {
+          const runLength = (current & BinTrieFlags.BRANCH_LENGTH) >> 7;
+          if (input.charCodeAt(index) !== (current & BinTrieFlags.JUMP_TABLE)) {
             break;
           }
           index += 1;
@@ -47675,18 +47583,18 @@ function decodeWithTrie(input, isStrict, isAttribute) {
             index += 1;
           }
           nodeIndex += 1 + (runLength >> 1);
-          current2 = decodeTree[nodeIndex];
+          current = decodeTree[nodeIndex];
           continue;
         }
-        const valueLength = current2 >>> 14;
+        const valueLength = current >>> 14;
         const char = input.charCodeAt(index);
         if (valueLength !== 0) {
           if (char === CharCodes.SEMI) {
             consumed = index - entityStart + 1;
-            value = valueLength === 1 ? String.fromCharCode(current2 & BinTrieFlags.VALUE_MASK) : readTrieValue(decodeTree, nodeIndex, valueLength);
+            value = valueLength === 1 ? String.fromCharCode(current & BinTrieFlags.VALUE_MASK) : readTrieValue(decodeTree, nodeIndex, valueLength);
             break;
           }
-          if (!isStrict && (current2 & BinTrieFlags.FLAG13) === 0) {
+          if (!isStrict && (current & BinTrieFlags.FLAG13) === 0) {
             consumed = index - entityStart;
             bestNodeIndex = nodeIndex;
             bestValueLength = valueLength;
@@ -47694,16 +47602,16 @@ function decodeWithTrie(input, isStrict, isAttribute) {
           if (valueLength === 1)
             break;
         }
-        const next = determineBranch(decodeTree, current2, nodeIndex + (valueLength || 1), char);
+        const next = determineBranch(decodeTree, current, nodeIndex + (valueLength || 1), char);
         if (next < 0)
           break;
         nodeIndex = next;
-        current2 = decodeTree[nodeIndex];
+        current = decodeTree[nodeIndex];
         index += 1;
       }
       if (value === "") {
-        const finalVL = current2 >>> 14;
-        if (finalVL !== 0 && !isStrict && (current2 & BinTrieFlags.FLAG13) === 0) {
+        const finalVL = current >>> 14;
+        if (finalVL !== 0 && !isStrict && (current & BinTrieFlags.FLAG13) === 0) {
           consumed = index - entityStart;
           bestNodeIndex = nodeIndex;
           bestValueLength = finalVL;
@@ -49643,15 +49551,15 @@ function escapedSplit(str) {
   let ch = str.charCodeAt(pos);
   let isEscaped = false;
   let lastPos = 0;
-  let current2 = "";
+  let current = "";
   while (pos < max) {
     if (ch === 124) {
       if (!isEscaped) {
-        result.push(current2 + str.substring(lastPos, pos));
-        current2 = "";
+        result.push(current + str.substring(lastPos, pos));
+        current = "";
         lastPos = pos + 1;
       } else {
-        current2 += str.substring(lastPos, pos - 1);
+        current += str.substring(lastPos, pos - 1);
         lastPos = pos;
       }
     }
@@ -49659,7 +49567,7 @@ function escapedSplit(str) {
     pos++;
     ch = str.charCodeAt(pos);
   }
-  result.push(current2 + str.substring(lastPos));
+  result.push(current + str.substring(lastPos));
   return result;
 }
 function table(state, startLine, endLine, silent) {
@@ -52163,7 +52071,7 @@ function footnote_plugin(md) {
   }
   function footnote_tail(state) {
     let tokens2;
-    let current2;
+    let current;
     let currentLabel;
     let insideRef = false;
     const refTokens = {};
@@ -52173,17 +52081,17 @@ function footnote_plugin(md) {
     state.tokens = state.tokens.filter(function(tok) {
       if (tok.type === "footnote_reference_open") {
         insideRef = true;
-        current2 = [];
+        current = [];
         currentLabel = tok.meta.label;
         return false;
       }
       if (tok.type === "footnote_reference_close") {
         insideRef = false;
-        refTokens[":" + currentLabel] = current2;
+        refTokens[":" + currentLabel] = current;
         return false;
       }
       if (insideRef) {
-        current2.push(tok);
+        current.push(tok);
       }
       return !insideRef;
     });
@@ -52710,6 +52618,7 @@ var gateTexts = {
   check_matches_nothing: "a health check matches no objects",
   check_not_run: "a check Job hasn't run",
   check_still_false: "a check was false after the last node",
+  job_due: "the Jobs after an operation have yet to run",
   job_invalid: "the manifest of a Job can't be used",
   job_skipped: "the operation doesn't run a Job",
   config_owner: "another tool owns the configs",
@@ -52904,12 +52813,12 @@ var steps = ["requested", "run", "plan", "approval", "operation"];
 var marks2 = { done: "\u2705", now: "\u23F3", later: "\u25AB\uFE0F", not: "\u274C", off: "\u2796" };
 function stepRows(state) {
   const { record: record2, progress } = state;
-  const current2 = steps.indexOf(currentStep(state));
+  const current = steps.indexOf(currentStep(state));
   const shown3 = record2.risk === "read" ? steps.slice(0, 3) : steps;
   return shown3.flatMap((step, index) => {
     const name3 = step === "plan" && record2.risk === "read" ? "answer" : step;
-    if (index < current2) return [[marks2.done, name3, stepTexts[step](state, false)]];
-    if (index === current2) return [[currentMark(state), name3, stepTexts[step](state, true)]];
+    if (index < current) return [[marks2.done, name3, stepTexts[step](state, false)]];
+    if (index === current) return [[currentMark(state), name3, stepTexts[step](state, true)]];
     return progress.kind === "ended" ? [] : [[marks2.later, name3, ""]];
   });
 }
@@ -53443,9 +53352,9 @@ function refOf({ path: path5, branch }) {
   return { workflow: path5.slice(path5.lastIndexOf("/") + 1), branch };
 }
 async function rebind(repo, request3, { url: url3 }, requests) {
-  const current2 = await requests.read(repo, request3.id);
-  if (current2 === void 0 || current2.status === "completed") return false;
-  if (current2.runId === request3.runId) await requests.bind(repo, current2, url3);
+  const current = await requests.read(repo, request3.id);
+  if (current === void 0 || current.status === "completed") return false;
+  if (current.runId === request3.runId) await requests.bind(repo, current, url3);
   return true;
 }
 
@@ -57740,13 +57649,13 @@ function hasSignature(body, signature, secrets2) {
 }
 var maxBodyBytes = 2 ** 20;
 async function withBody(request3, use) {
-  const tooLarge2 = refuse2("too_large", 413, "too_large");
-  if (Number(request3.headers["content-length"] ?? 0) > maxBodyBytes) return tooLarge2;
+  const tooLarge = refuse2("too_large", 413, "too_large");
+  if (Number(request3.headers["content-length"] ?? 0) > maxBodyBytes) return tooLarge;
   const body = new ArrayBuffer(0, { maxByteLength: maxBodyBytes });
   const { promise, resolve: resolve2 } = Promise.withResolvers();
   const add = (chunk) => {
     const start = body.byteLength;
-    if (start + chunk.length > maxBodyBytes) return resolve2(tooLarge2);
+    if (start + chunk.length > maxBodyBytes) return resolve2(tooLarge);
     body.resize(start + chunk.length);
     new Uint8Array(body).set(chunk, start);
   };
