@@ -28,7 +28,7 @@ interface DiffRequest extends Omit<Selection, "clusters"> {
  */
 export async function diffCluster(
   { cluster, files, selectors, target, isDetected, baseClusters, seeksDrift, changedPaths, onStarted }: DiffRequest,
-  { filesAt, settingsPath, signal }: JobRepository,
+  { filesAt, limit, settingsPath, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
 ): Promise<PlanResult> {
@@ -44,7 +44,7 @@ export async function diffCluster(
   const changesSettings = changedPaths.includes(settingsPath);
   const proposedJobs = changesSettings ? await listJobFiles(files, settingsPath, cluster.name, { signal }) : [];
   const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
-  const ports = { isPublished: connector.isPublished, onProgress };
+  const ports = { isPublished: connector.isPublished, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
     const live = {
       ...request,
