@@ -46,6 +46,7 @@ export async function planChanges(
   const files = recordReads(request.files, reads);
   const base = request.base && recordReads(request.base, reads);
   const redactor = createRedactor(ports);
+  if (ports.mayBeRendered) redactor.expectRendered();
   if (cluster.detected && base === undefined) throw new Error("a detected cluster must not reach nodes or secrets");
 
   // A fork gets no live diff.

@@ -47,6 +47,8 @@ export interface PlanPorts {
   readonly factory?: ImageFactory;
   /** Anyone can read the plan, so it hides live text that Git lacks. */
   readonly isPublished?: boolean;
+  /** As `Redactor.expectRendered`. */
+  readonly mayBeRendered?: boolean;
   /** As `SecretScope.onVisible`. */
   readonly onVisible?: (text: string) => void;
   readonly onProgress?: (progress: PlanProgress) => void;

@@ -1,11 +1,14 @@
-import { resolve } from "node:path";
+import { cp } from "node:fs/promises";
+import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { type HttpService, startHttpService } from "../../simulators/services/start-http-service.ts";
 import { escapeMarkdown } from "../../src/report/text/escape-markdown.ts";
 import { atEnd } from "../support/at-end.ts";
 import { node, openPull, type Scene, settings, shows, start } from "../support/drive-action.ts";
+import { editFile } from "../support/example-repository.ts";
 import { jobManifest } from "../support/job-manifest.ts";
+import { temporaryFolder } from "../support/temporary-folder.ts";
 
 describe.concurrent("action settings and inputs", () => {
   it("comments why planning failed, until it succeeds", async () => {
@@ -42,6 +45,20 @@ describe.concurrent("action settings and inputs", () => {
       inputs: { root },
     });
     expect(JSON.parse(remote.outputs["result"] ?? "")).toMatchObject({ plans: [{ revision: foreign.pull?.headSha }] });
+  });
+
+  it("hides what looks like a secret in a manifest of that folder, because an earlier step may have put it there", async () => {
+    const scene = await start();
+    const root = await temporaryFolder({});
+    await cp("examples/talos-v1.11", root, { recursive: true });
+    const manifest = '$&  inlineManifests: [{ name: rendered, contents: "password: plumtree" }]\n';
+    await editFile(join(root, "talos/machineconfig.yaml.j2"), (text) =>
+      text.replace("  clusterName: main\n", manifest),
+    );
+    const issue = openPull(scene);
+    await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }), { inputs: { root } });
+
+    expect(issue.comments[0]?.body).toContain("password: <secret>");
   });
 
   it("plans a pull request that changes the settings with the old ones, and says so", async () => {

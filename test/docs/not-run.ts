@@ -7,7 +7,10 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
   [/^npm run docs$/, "it runs until you stop it; .ci/run builds the same site"],
   [/^npm exec -- node test\/real\//, "it needs the real programs, and opens a shell"],
-  [/^npm exec -- node scripts\/(template|patch)\.ts /, "they name no real file; test/scripts/ runs them"],
+  [
+    /^npm exec -- node scripts\/(template|patch|compare-schema)\.ts /,
+    "they name no real file; test/scripts/ runs them",
+  ],
   [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run (fuzz|explore|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
   [/^LAG_SEEDS=/, "it takes an hour; test/journeys/lagging-github.test.ts runs one seed"],

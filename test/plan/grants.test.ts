@@ -174,6 +174,8 @@ describe.each(modes)("what is plain in Git (%s)", (mode) => {
 
   test.each([
     "name: !token: cluster-admin",
+    "name: admin1.clusteradminrole",
+    "-----BEGIN X----- /usr/sbin/reboot -----END X-----",
     "run x7Kq2mPz9wLr4Tb8Ny3Vc6",
     "role: sk-admin-of-the-whole-cluster",
     "admin",

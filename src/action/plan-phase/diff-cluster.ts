@@ -44,7 +44,8 @@ export async function diffCluster(
   const changesSettings = changedPaths.includes(settingsPath);
   const proposedJobs = changesSettings ? await listJobFiles(files, settingsPath, cluster.name, { signal }) : [];
   const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
-  const ports = { isPublished: connector.isPublished, onProgress, allowNodes: limit.allowNodes };
+  const mayBeRendered = files.revision === "working-tree";
+  const ports = { isPublished: connector.isPublished, mayBeRendered, onProgress, allowNodes: limit.allowNodes };
   if (isLive) {
     const live = {
       ...request,

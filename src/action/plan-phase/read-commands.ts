@@ -44,6 +44,7 @@ export async function describeNode(
   const selection = await selectAuthorized(command, context);
   const { config, image, node, schematic } = await renderSelected(selection, context.repository.signal);
   redactor.addSource(config, "proposed");
+  if (selection.files.revision === "working-tree") redactor.expectRendered();
 
   const name = redactor.text(node.name);
   if (command.name === "render") {

@@ -19,6 +19,8 @@ export interface Redactor {
   addSource(config: MachineConfig, source: ConfigSource): void;
   /** Hides every live value that Git lacks. Call it if a revision that may have references wasn't read. */
   hideUnknown(): void;
+  /** Call this if the files aren't from Git, but from a folder that earlier steps of a workflow have written to. */
+  expectRendered(): void;
   /** Records text that was made without any secret, such as node names. No learned value hides it. */
   addVisible(texts: readonly string[]): void;
   /** Learns the secrets of a live or approved config. Learn all configs before you show anything. */
@@ -67,6 +69,9 @@ export function createRedactor({ isPublished = false, onVisible }: RedactorOptio
     },
     hideUnknown() {
       secrets.hidesUnknown = true;
+    },
+    expectRendered() {
+      secrets.mayBeRendered = true;
     },
     addVisible: (texts) => secrets.addVisible(texts),
     learn: (config) => learnConfig(config, secrets),

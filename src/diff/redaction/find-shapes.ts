@@ -57,7 +57,18 @@ export function findCertainShapes(text: string): readonly Shape[] {
   const tokens = [...findFormats(text, certainFormats), ...encoded].map(({ start, end }) =>
     shapeAt(start, text.slice(start, end)),
   );
-  return [...findPem(text, strictPem), ...tokens.filter(isWholeWordOf(text))];
+  const blocks = findPem(text, strictPem).filter(({ start, end }) => isWholePem(text.slice(start, end)));
+  return [...blocks, ...tokens.filter(isWholeWordOf(text))];
+}
+
+/** Only the last line of a real block is short. */
+function isWholePem(block: string): boolean {
+  const lines = block
+    .replace(/-----[A-Z0-9 ]+-----/g, "")
+    .split(/\s+|\\n/)
+    .filter(Boolean);
+  const full = lines.length === 1 ? lines : lines.slice(0, -1);
+  return block.includes("-----END") && full.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
 }
 
 /** A script can begin like a key. */
@@ -106,13 +117,14 @@ const certainFormats: readonly RegExp[] = [
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){1,3}\.[\w-]{20,})/dg,
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
-  /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
+  /(?<![\w.-])(?=\w{6}\.[a-z]{0,15}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
   /\b((?:gh[pousr]|npm)_[^\W_]{36,}|github_pat_[^\W_]{22}_[^\W_]{59}|dckr_pat_[\w-]{27}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
   /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg,
 ];
 
 const formats: readonly RegExp[] = [
   ...certainFormats,
+  /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
   /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
   /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg,

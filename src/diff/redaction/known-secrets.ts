@@ -29,6 +29,8 @@ export class KnownSecrets implements Scrubber {
   readonly searchedTrees = new SubtreeCache<void>();
   /** Live values that Git lacks are hidden even in ordinary fields. */
   hidesUnknown: boolean;
+  /** A program may have put secrets into the files, so what looks like one is hidden in every place. */
+  mayBeRendered = false;
   private readonly index = new ValueIndex();
   private readonly proposed = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */

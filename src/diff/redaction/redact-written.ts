@@ -25,7 +25,7 @@ export function isSwitch({ value }: ScalarNode): boolean {
 
 /** As `redactWritten`, for a text in which `showPieces` has marked the references. */
 export function redactWrittenText(text: string, place: Place, secrets: KnownSecrets): string {
-  if (isInProgram(place)) return replaceRanges(text, findCertainShapes(text));
+  if (isInProgram(place) && !secrets.mayBeRendered) return replaceRanges(text, findCertainShapes(text));
 
   const isWholeSecret = !isReference(text) && (isForSecrets(place) || isPassword(place.key, text));
   if (isWholeSecret) return placeholder(text, placeholderKind(place));

@@ -60,9 +60,13 @@ async function readJob(call: CallApi, job: JobName, abortable: Abortable): Promi
   return { kind: "pending", reason: whyPending(pod) ?? (await findWarning(call, job, pod, abortable)) };
 }
 
-function listPods(call: CallApi, job: JobName, abortable: Abortable): Promise<readonly V1Pod[]> {
+/** Anyone who creates a pod can give it the label. Kubernetes deletes one that names an owner which it doesn't have. */
+async function listPods(call: CallApi, job: JobName, abortable: Abortable): Promise<readonly V1Pod[]> {
   const request = { path: `${coreIn(job)}/pods`, query: { labelSelector: `${jobLabel}=${job.name}` } };
-  return listAll(call, request, (pod: V1Pod) => pod, abortable);
+  const pods = await listAll(call, request, (pod: V1Pod) => pod, abortable);
+  return pods.filter(({ metadata }) =>
+    metadata?.ownerReferences?.some(({ kind, name }) => kind === "Job" && name === job.name),
+  );
 }
 
 async function findNewestPod(call: CallApi, job: JobName, abortable: Abortable): Promise<V1Pod | undefined> {

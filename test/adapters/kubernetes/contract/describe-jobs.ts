@@ -34,6 +34,18 @@ export function describeJobs(openServer: OpenServer): void {
       await expect.poll(read).toEqual({ kind: "pending", reason: expect.stringMatching(/^FailedCreate: .*forbidden/) });
     });
 
+    test("doesn't take a pod with a Job's label for one of its pods", async () => {
+      const scene = await openScene(openServer);
+      const metadata = { name: "decoy", labels: { "job-name": "hook" } };
+      await scene.apply({
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata,
+        spec: { containers: [{ name: "a", image: "app" }] },
+      });
+      expect(await scene.control.hasJob({ namespace: scene.namespace, name: "hook" }, abortable)).toBe(false);
+    });
+
     test("finds a deleted Job until its pod has stopped", async () => {
       const scene = await openScene(openServer);
       const { job, read } = await startJob(scene);
