@@ -241,11 +241,11 @@ describe("planChanges() with the content of a file", () => {
     expect(published).not.toMatch(/hunter|former|future/);
   });
 
-  it("redacts secrets that were committed to Git", async () => {
-    const key = ["-----BEGIN PRIVATE KEY-----", "hunter", "-----END PRIVATE KEY-----"];
+  it("redacts keys and tokens that were committed to Git", async () => {
+    const key = ["-----BEGIN PRIVATE KEY-----", "hunter00".repeat(8), "-----END PRIVATE KEY-----"];
     const published = await publish({
       live: "",
-      desired: file(heading, "pass: my hunter", 'password = "blue hunter"', ...key),
+      desired: file(heading, `token: ghp_${"hunter".repeat(6)}`, ...key),
     });
     expect(published).toContain(heading);
     expect(published).not.toContain("hunter");

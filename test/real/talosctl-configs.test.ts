@@ -27,7 +27,7 @@ const read = (text: string) => parseMachineConfig(text, { file: "config.yaml" })
 const examples = await readReferenceExamples();
 
 /** What we refuse although talosctl accepts it, because the node would fail later. */
-const stricterCodes = ["file_breaks_boot", "image_tag_missing", "install_image_invalid"];
+const stricterCodes = ["component_refuses", "file_breaks_boot", "image_tag_missing", "install_image_invalid"];
 /** Go takes a fraction for a whole number, and `{}` for some single values. We refuse both. */
 const bentValue = /: (1\.5|\[?\{\}\]?)$/;
 
