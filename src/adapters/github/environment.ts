@@ -54,9 +54,10 @@ export async function readEnvironmentRules(
   if (found.kind !== "found") return found;
 
   const { policy, reviewers, ...rules } = found.value;
-  let branches: EnvironmentRules["branches"] = "all";
+  let branches: EnvironmentRules["branches"] | undefined = "all";
   if (policy?.protected_branches) branches = "protected";
   else if (policy) branches = await readPatterns(github, name, options);
+  if (branches === undefined) return { kind: "forbidden" };
   return { kind: "found", value: { ...rules, reviewers: reviewers.map(reviewerName), branches } };
 }
 
@@ -75,11 +76,12 @@ async function lookUpEnvironment(github: GitHub, name: string, options: GitHubCa
   });
 }
 
-async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions): Promise<readonly string[]> {
+/** Returns undefined if the token can't read them. An empty list would mean that no branch may deploy. */
+async function readPatterns(github: GitHub, name: string, options: GitHubCallOptions) {
   const { rest, repo } = await openApi(github, options);
   const call = rest.repos.listDeploymentBranchPolicies({ ...repo, environment_name: name, per_page: 100 });
   const found = await lookUp(call, `list the branches of the environment ${name}`, (data) => data.branch_policies);
-  if (found.kind !== "found") return [];
+  if (found.kind !== "found") return undefined;
   return found.value.map(({ name = "", type }) => (type === "tag" ? `tag ${name}` : name));
 }
 

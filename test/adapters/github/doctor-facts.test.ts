@@ -94,6 +94,17 @@ describe("readEnvironmentRules()", () => {
     expect(await readEnvironmentRules(github(), "x", calm)).toEqual({ kind });
   });
 
+  test.each([403, 404])("doesn't know the rules if the list of branches answers %i", async (status) => {
+    const path = `${home}/environments/x`;
+    api()
+      .get(path)
+      .reply(200, { deployment_branch_policy: { protected_branches: false, custom_branch_policies: true } })
+      .get(`${path}/deployment-branch-policies`)
+      .query(true)
+      .reply(status, {});
+    expect(await readEnvironmentRules(github(), "x", calm)).toEqual({ kind: "forbidden" });
+  });
+
   test("fails on a rate limit", async () => {
     api().get(`${home}/environments/x`).reply(403, {}, { "x-ratelimit-remaining": "0" });
     await expect(readEnvironmentRules(github(), "x", calm)).rejects.toMatchObject({ code: "github_failed" });
