@@ -15,7 +15,7 @@ import { planRepository } from "./plan-repository.ts";
 import { neededSecrets, planSecrets } from "./plan-secrets.ts";
 import { findSetupLayout, type SetupLayout } from "./plan-settings.ts";
 import { planStart, type StartPlan } from "./plan-start.ts";
-import { readReceipt, withReceipt } from "./receipt.ts";
+import { listCreated, readReceipt, withReceipt } from "./receipt.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { planWorkflows } from "./workflows/plan-workflows.ts";
@@ -52,6 +52,8 @@ export interface Transition {
   readonly desired: Needs;
   /** They name the environments, also if no workflow needs them. */
   readonly settings: Settings;
+  /** The lines of the receipt for what the earlier steps create. */
+  readonly created: readonly string[];
 }
 
 export interface TakeBackPlan extends ProtectionPlan {
@@ -85,7 +87,8 @@ export async function planSetup(call: CommandCall, state: SetupState, planTakeBa
   const known = state.remote && (await readReceipt(call, state.remote));
   const desired = access && { settings, reviews: access.reviews };
   const current = await readNeeds(state, found, desired);
-  const unneeded = await planTakeBack(call, state, known ?? [], { current, desired, settings });
+  const created = listCreated(access?.steps ?? []);
+  const unneeded = await planTakeBack(call, state, known ?? [], { current, desired, settings, created });
 
   const newFiles = layout.newFiles.map((file) => [file.path, file.text] as const);
   const owners = [...(access?.files ?? []), ...unneeded.files];

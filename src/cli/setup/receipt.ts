@@ -22,6 +22,11 @@ export function writeReceipt(call: CommandCall, { github }: RemoteState, lines: 
   return writeVariable(github, { name: receiptVariable, value: lines.join("\n") }, call);
 }
 
+/** Lists what the steps create without your help. */
+export function listCreated(steps: readonly SetupStep[]): readonly string[] {
+  return steps.flatMap(({ creates = [], apply }) => (apply ? creates : []));
+}
+
 /**
  * Puts the receipt's steps around the others: it notes what they create, and forgets what they remove.
  *
@@ -34,7 +39,7 @@ export function withReceipt(
   steps: readonly SetupStep[],
   { known, removed }: { readonly known: readonly string[] | undefined; readonly removed: readonly string[] },
 ): readonly SetupStep[] {
-  const created = steps.flatMap(({ creates = [], apply }) => (apply ? creates : []));
+  const created = listCreated(steps);
   if (remote === undefined) return steps;
   if (known === undefined) {
     const note = "note: The token can't read variables, so uninstall won't know what setup creates now.";

@@ -4,11 +4,13 @@ import { rulesetName } from "../../adapters/github/branch-rules.ts";
 import { readCodeOwners } from "../doctor/code-owners.ts";
 import { needsSecondPerson } from "../doctor/examine-owners.ts";
 import { readWorkflows } from "../doctor/read-workflow.ts";
+import { secretCreation } from "../setup/creation.ts";
 import { environmentsOf } from "../setup/plan-environments.ts";
 import { type ProtectionPlan, restoreOwners } from "../setup/plan-protection.ts";
 import { labelsOf } from "../setup/plan-repository.ts";
+import { listPlaces } from "../setup/plan-secrets.ts";
 import type { Needs, TakeBackPlan, Transition } from "../setup/plan-setup.ts";
-import type { SetupState } from "../setup/setup-state.ts";
+import { hasEnvironments, type SetupState } from "../setup/setup-state.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { findGuardedByRule, planCredentials } from "./plan-credentials.ts";
 import { planLabels, planRuleset } from "./plan-github.ts";
@@ -25,16 +27,19 @@ export async function planTakeBack(
   call: CommandCall,
   state: SetupState,
   receipt: readonly string[],
-  { current, desired, settings }: Transition,
+  transition: Transition,
 ): Promise<TakeBackPlan> {
   const { remote } = state;
-  const unwanted = receipt.filter((line) => !isNeeded(line, desired));
+  const { current, desired, settings } = transition;
+  const moved = await listMovedSecrets(call, state, receipt, transition);
+  const unwanted = receipt.filter((line) => moved.includes(line) || !isNeeded(line, desired));
   const owners = isNeeded(rulesetLine, desired) ? [] : await planOwners(call, state);
   if (remote === undefined || unwanted.length + owners.length === 0)
     return { steps: [], files: [], removed: [], waiting: [] };
 
   const whole = { receipt, activeWorkflows: await readWorkflows(state.files, call), settings };
-  const unused = unwanted.filter((line) => line !== rulesetLine && !isNeeded(line, current));
+  const isUsed = (line: string) => (moved.includes(line) ? readsFromRepository(state, line) : isNeeded(line, current));
+  const unused = unwanted.filter((line) => line !== rulesetLine && !isUsed(line));
   const credentials = await planCredentials(call, whole, remote, unused);
   const labels = await planLabels(call, { ...whole, receipt: unused }, remote);
 
@@ -49,6 +54,33 @@ export async function planTakeBack(
   const going = unwanted.filter((line) => !stillOurs.includes(line));
   const { removed = [], waiting = [] } = Object.groupBy(going, (line) => (waits(line) ? "waiting" : "removed"));
   return { steps, files: losesRule ? owners : [], removed, waiting };
+}
+
+/** Lists the lines of the repository's secrets that every environment will have. They come from a plan without any. */
+async function listMovedSecrets(
+  call: CommandCall,
+  state: SetupState,
+  receipt: readonly string[],
+  { current, desired, created }: Transition,
+): Promise<readonly string[]> {
+  const names = receipt.flatMap((line) => /^secret (\w+)$/.exec(line)?.[1] ?? []);
+  if (names.length === 0 || desired === undefined || !hasEnvironments(state)) return [];
+
+  const clusters = [current, desired].flatMap((needs) => needs?.settings.clusters ?? []);
+  const places = await listPlaces(call, state, { clusters });
+  const isEverywhere = (name: string) =>
+    places.every(
+      ({ environment, existing }) => existing?.includes(name) || created.includes(secretCreation(name, environment)),
+    );
+  return names.filter(isEverywhere).map((name) => secretCreation(name, undefined));
+}
+
+/** A workflow for a plan without environments names none. */
+function readsFromRepository({ workflows }: SetupState, line: string): boolean {
+  return workflows.some(
+    ({ environments, secrets }) =>
+      environments.length === 0 && secrets.some((name) => secretCreation(name, undefined) === line),
+  );
 }
 
 /** Without workflows that reach the nodes, nobody has chosen to trust every writer with a secret that stays. */

@@ -270,6 +270,40 @@ describe("talos-chatops setup", () => {
     },
   );
 
+  test("deletes its secret in the repository once the environments of a better plan have it", async () => {
+    const { setup, merge, world, repository } = await start({}, { isPrivate: true });
+    const secrets = { AKEYLESS_ACCESS_KEY: "key" };
+    world.setRole(repository, "bob", "write");
+    repository.plan = "free";
+    await setup("--reviewers none --yes", secrets);
+    merge();
+
+    repository.plan = "enterprise";
+    expect(await setup("--reviewers bob --yes", secrets)).toContain("After the merge, run setup again");
+    expect(repository.secrets).toEqual(secrets);
+
+    merge();
+    await setup("--reviewers bob --yes");
+    expect(repository.secrets).toEqual({});
+    expect(repository.environments.get("talos-chatops")?.secrets).toEqual(secrets);
+  });
+
+  test("keeps its secret in the repository until the environments have it", async () => {
+    const { setup, merge, repository } = await start({}, { isPrivate: true });
+    const secrets = { AKEYLESS_ACCESS_KEY: "key" };
+    repository.plan = "free";
+    await setup("--reviewers none --yes", secrets);
+    merge();
+    repository.plan = "team";
+    await setup("--reviewers none --yes");
+    merge();
+
+    await setup("--reviewers none --yes");
+    expect(repository.secrets).toEqual(secrets);
+    await setup("--reviewers none --yes", secrets);
+    expect(repository.secrets).toEqual({});
+  });
+
   test("stores no secret in an environment that another branch can use", async () => {
     const { setup, world, repository, writes } = await start();
     world.addEnvironment(repository, "talos-chatops", { branches: "custom", allowedBranches: ["main", "fix/*"] });
