@@ -163,6 +163,8 @@ export interface Detection {
   readonly unset?: readonly string[];
   /** The nodes for which the cluster's `config` gives other layers than the recipe. */
   readonly misbuilt?: readonly string[];
+  /** Detection failed in this revision, so the nodes are those of the other one. */
+  readonly isBorrowed?: boolean;
   /** The recipe's own settings for minijinja, as the text of a `.minijinja.toml`. */
   readonly templateSettings?: string;
   /** Says which nodes have gone to other clusters. */

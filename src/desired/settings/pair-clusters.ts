@@ -159,7 +159,8 @@ async function findOtherSide(cluster: Cluster, own: RepositoryFiles, other: Repo
   const otherPaths = new Set(await other.list("", { signal }));
 
   // One file, such as topf.yaml, describes the whole cluster. Rendering says what is wrong with it.
-  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, cluster] as const;
+  const borrowed = { ...cluster, detected: { doubts: [], ...cluster.detected, isBorrowed: true } };
+  if (layoutOf(config).hasNodeList && otherPaths.has(config.base)) return [cluster, borrowed] as const;
 
   const hasItsFiles = cluster.nodes.some((node) => filesOf(cluster, node).every((path) => otherPaths.has(path)));
   return [hasItsFiles || (await mayBeReplaced(own, other, signal)) ? absent : cluster, absent] as const;

@@ -42,7 +42,7 @@ export async function compareWithBase(
 ): Promise<BaseComparison> {
   const { signal } = head.context;
   const baseCluster = request.baseCluster ?? (await clusterAt(request.cluster, request.base, { signal }));
-  ports.allowNodes?.(baseCluster.nodes.length);
+  ports.allowNodes?.(baseCluster.detected?.isBorrowed ? 0 : baseCluster.nodes.length);
   const base = await openOffline(baseCluster, withCiphertextOf(request.files, request.base), ports, signal);
 
   const headNames = new Set(head.nodes.map(({ name }) => name));
