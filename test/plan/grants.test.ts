@@ -189,6 +189,11 @@ describe.each(modes)("what is plain in Git (%s)", (mode) => {
     expect(await shownIn(at("machine.pods", "[{metadata: {labels: {token=admin: a}}}]"))).toContain("token=admin");
   });
 
+  test.each(["Qm9v", "Qm9v".repeat(5)])("is hidden there if it is a PGP key that ends in %s", async (last) => {
+    const key = `-----BEGIN PGP PRIVATE KEY BLOCK----- ${"lQVY".repeat(16)} ${last} =x7Kq -----END PGP PRIVATE KEY BLOCK-----`;
+    for (const place of places) expect(await shownIn(place(key))).not.toContain("lQVY");
+  });
+
   test("is hidden there if it is a token for certain", async () => {
     for (const place of places) expect(await shownIn(place(`ghp_${"a1".repeat(18)}`))).not.toContain("ghp_");
   });

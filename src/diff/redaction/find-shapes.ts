@@ -61,10 +61,10 @@ export function findCertainShapes(text: string): readonly Shape[] {
   return [...blocks, ...tokens.filter(isWholeWordOf(text))];
 }
 
-/** Only the last line of a real block is short. */
+/** Only the last line of a real block is short. PGP adds a checksum after it. */
 function isWholePem(block: string): boolean {
   const lines = block
-    .replace(/-----[A-Z0-9 ]+-----/g, "")
+    .replace(/-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g, "")
     .split(/\s+|\\n/)
     .filter(Boolean);
   const full = lines.length === 1 ? lines : lines.slice(0, -1);
@@ -94,7 +94,7 @@ function findPasswords(text: string): Shape[] {
 const pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
 /** Ends where the base64 does. */
 const strictPem =
-  /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
+  /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?(?:=[A-Za-z0-9+/]{4}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
 
 function findPem(text: string, pattern: RegExp): Shape[] {
   if (!text.includes("-----BEGIN")) return [];
