@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
+import { commentEvent, pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { comment, openPull, type Scene, start } from "../support/drive-action.ts";
 import { withSpentCpu } from "../support/with-spent-cpu.ts";
 
@@ -32,6 +32,18 @@ describe.concurrent("a diff over its limit", () => {
 
     expect(await scene.run(event, options)).toMatchObject({ exitCode: 1, post: { exitCode: 0 } });
     expect([...scene.repository.checkRuns.values()].filter(({ status }) => status !== "completed")).toEqual([]);
+    expect(issue.comments.at(-1)?.body).toContain("diff_too_large");
+  });
+
+  it("ends `/talos render` of a small file whose aliases make a huge text", async () => {
+    const scene = await start();
+    const copies = Array.from({ length: 900 }, (_, index) => `{ name: m${index}, contents: *text }`);
+    const manifests = `[{ name: first, contents: &text "${"a\\n".repeat(8000)}" }, ${copies.join(", ")}]`;
+    const issue = openPull(scene, { change: (text) => `${text}cluster:\n  inlineManifests: ${manifests}\n` });
+    const said = scene.world.comment(issue, { author: "alice", body: "/talos render talos-m02" });
+    const event = commentEvent({ ...scene.from, sender: scene.world.addUser("alice") }, { issue, comment: said });
+
+    expect(await scene.run(event, { hasPostStep: true })).toMatchObject({ exitCode: 1, post: { exitCode: 0 } });
     expect(issue.comments.at(-1)?.body).toContain("diff_too_large");
   });
 });

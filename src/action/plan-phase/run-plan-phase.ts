@@ -17,6 +17,7 @@ import type { RunLog } from "../job/run-log.ts";
 import { markReported } from "../job/tell.ts";
 import type { CommandResult } from "./command-result.ts";
 import { outcomeOfPlan } from "./command-result.ts";
+import { limitDiff } from "./limit-diff.ts";
 
 /** Answers an event's commands, and sets the outputs that start the operate phase. */
 export async function runPlanPhase(event: CommandEvent, job: Job): Promise<PhaseOutcome> {
@@ -99,8 +100,10 @@ async function reply(results: readonly CommandResult[], context: CommandContext,
   const kinds = new Set(answers.map(({ answer }) => answer.kind));
   const revision = kinds.has("config") || kinds.has("schematic") ? (await context.target()).sha : undefined;
   const { renderAnswers } = await import("../../report/answers/render-answers.ts");
-  const parts = renderAnswers(answers, { ...publisher.links, revision });
+  const render = async () => renderAnswers(answers, { ...publisher.links, revision });
   const place = replyPlace(context, "answer");
+  // These answers show a pull request's files, and a small file with aliases can become a huge text.
+  const parts = await (revision === undefined ? render() : limitDiff(render, { comment: place }, context.repository));
   const isRefused = kinds.has("problem") || kinds.has("error");
   if (publisher.isClean(parts)) {
     if (place === undefined) await writeSummary(parts.join("\n"));
