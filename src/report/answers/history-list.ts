@@ -2,7 +2,7 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
-import { durationText, plural, shortList } from "../../shared/plain-text.ts";
+import { durationText, plural, shorten, shortList } from "../../shared/plain-text.ts";
 import { nodeStates } from "../operation/operation-rows.ts";
 import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
 import { bulletList, linkRevision, paragraph, type ReportContext, safeLink } from "../text/markdown.ts";
@@ -26,6 +26,8 @@ const outcomes: Readonly<Record<PastOperation["state"], Badge>> = {
 
 const none = "No operation is on record.";
 const maxRows = 30;
+/** Others can write the history. One entry must not fill a comment or the dashboard's section. */
+const maxEntryLength = 3000;
 
 /** Lists the newest operations in Markdown. A table would be too wide for a phone. */
 export function composeHistory(report: Report, context: ReportContext): readonly Piece[] {
@@ -36,10 +38,19 @@ export function composeHistory(report: Report, context: ReportContext): readonly
 }
 
 function entryMarkdown(entry: Entry, context: ReportContext): string {
-  const title = `${outcomes[entry.state].icon} ${codeSpan(commandOf(entry))}: **${outcomeOf(entry)}**`;
-  const origin = `${safeLink(`${timeOf(entry)} UTC`, entry.url)} at ${linkRevision(entry.revision, context)}`;
+  const title = `${outcomes[entry.state].icon} ${codeSpan(shorten(commandOf(entry), 300))}: **${outcomeOf(entry)}**`;
+  const time = safeLink(`${timeOf(entry)} UTC`, runOf(entry, context));
+  const origin = `${time} at ${linkRevision(entry.revision, context)}`;
   const details = [...changesOf(entry), entry.reason].flatMap((line) => (line ? [escapeMarkdown(line)] : []));
-  return `${title}\n${bulletList([...details, `${escapeMarkdown(peopleOf(entry))} · ${origin}`])}`;
+
+  const whole = `${title}\n${bulletList([...details, `${escapeMarkdown(peopleOf(entry))} · ${origin}`])}`;
+  if (whole.length <= maxEntryLength) return whole;
+  return `${title}\n${bulletList([`For its details, run \`talos-chatops history\` · ${time}`])}`;
+}
+
+/** Returns the entry's URL only if it is a run of this repository, because we can't tell who wrote it. */
+function runOf({ url }: Entry, { repositoryUrl }: ReportContext): string | undefined {
+  return url?.replace(/\d+$/, "") === `${repositoryUrl}/actions/runs/` ? url : undefined;
 }
 
 /** Lists the newest operations for a terminal, each as a paragraph. The newest is last, next to the prompt. */
