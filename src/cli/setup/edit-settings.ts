@@ -1,5 +1,7 @@
 /** Asks what you want, and writes it into the settings. Comments and other keys stay. */
+
 import { type Document, parseDocument } from "yaml";
+import { rulesetName } from "../../adapters/github/branch-rules.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { hasBackups } from "../doctor/check-settings.ts";
@@ -8,6 +10,7 @@ import { type Approvers, chooseApprovers, chooseBackups, chooseOnMerge, hasRunne
 import { editPermissions } from "./edit-permissions.ts";
 import { type BotPlan, planBot } from "./plan-bot.ts";
 import type { SetupLayout } from "./plan-settings.ts";
+import { readReceipt } from "./receipt.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
 import { prepareSnapshotKey, type SnapshotKey } from "./snapshot-key.ts";
@@ -65,7 +68,11 @@ async function findApprovers({ name, approvals, environment }: Cluster, { call, 
   if (found?.kind === "found" && found.value.reviewers.length > 0) return found.value.reviewers.join();
 
   const isChosen = hasRunner(state) || document.hasIn(["clusters", name, "approvals"]);
-  return isChosen ? you : "none";
+  if (isChosen) return you;
+
+  // Nor do they say `comment`. Without reviewers, only that answer creates both the ruleset and the bot's labels.
+  const receipt = (state.remote && (await readReceipt(call, state.remote))) ?? [];
+  return [`ruleset ${rulesetName}`, "label talos/diff"].every((line) => receipt.includes(line)) ? "comment" : "none";
 }
 
 function editApprovals({ name, approvals, environment }: Cluster, { kind }: Approvers, document: Document): void {

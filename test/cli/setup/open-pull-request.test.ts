@@ -42,6 +42,17 @@ test("a second run before the first merge proposes the same reviewers, code owne
   expect(repository.rulesets).toHaveLength(1);
 });
 
+test("a second run before the first merge keeps the approval by comment, and its ruleset", async () => {
+  const unnamed = files[settings].replace(/^ +environment: talos-main.*\n/m, "");
+  const { repository, setup, merge } = await cloneExample({ [settings]: unnamed });
+  await setup("--reviewers comment --yes");
+  const first = textsOf(repository, openPulls(repository)[0]?.pull?.headRef);
+
+  await setup("--yes", key);
+  expect(repository.rulesets).toHaveLength(1);
+  expect(merge()).toEqual(first);
+});
+
 describe("setup takes back", () => {
   test.each([
     { line: "--reviewers none", left: ["talos-chatops"] },
