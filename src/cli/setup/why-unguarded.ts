@@ -1,6 +1,6 @@
 /** The one rule for where a secret may be. Every command asks it before it stores a secret or removes a protection. */
 import { type EnvironmentRules, readEnvironmentRules } from "../../adapters/github/environment.ts";
-import type { Settings } from "../../desired/cluster/cluster.ts";
+import { defaultSettingsPath, type Settings } from "../../desired/cluster/cluster.ts";
 import { listUnowned, needsSecondPerson, readOwnership, readReviews } from "../doctor/examine-owners.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { RemoteState, SetupState } from "./setup-state.ts";
@@ -62,14 +62,15 @@ export async function readPlace(call: CommandCall, { github }: RemoteState, name
   return { kind: "environment", name, branches: found.kind === "found" ? found.value.branches : "all" };
 }
 
-/** Reads the default branch as it is now. */
+/** Reads the default branch as it is now. Without settings, nobody has chosen to trust the writers. */
 export async function readBranchGuard(
   call: CommandCall,
   { github, branch, rules }: RemoteState,
-  { settings, files }: { readonly settings: Settings } & Pick<SetupState, "files">,
+  { settings: given, files }: { readonly settings: Settings | undefined } & Pick<SetupState, "files">,
 ): Promise<BranchGuard> {
+  const settings = given ?? { path: defaultSettingsPath, clusters: [] };
   const reviews = await readReviews(github, settings, call);
-  const trustsWriters = !needsSecondPerson(settings, reviews);
+  const trustsWriters = given !== undefined && !needsSecondPerson(settings, reviews);
   const ownership = rules.kind === "reviewed" && (await readOwnership(github, { settings, files, reviews }, call));
   return { name: branch.name, trustsWriters, isReviewed: ownership && listUnowned(ownership).length === 0 };
 }

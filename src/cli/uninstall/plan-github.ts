@@ -53,10 +53,9 @@ async function planExposed(
   remote: RemoteState,
   { inUse }: CredentialsRemoval,
 ): Promise<Removal> {
-  const settings = validSettings(state);
-  if (settings === undefined || inUse.length === 0) return {};
+  if (inUse.length === 0) return {};
 
-  const branch = await readBranchGuard(call, remote, { settings, files: state.files });
+  const branch = await readBranchGuard(call, remote, { settings: validSettings(state), files: state.files });
   const steps = inUse
     .flatMap((place) => whyUnguarded(place, branch) ?? [])
     .map(({ reason }) => ({

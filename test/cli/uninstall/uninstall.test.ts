@@ -159,6 +159,17 @@ test("it says that a secret which stays is unguarded, if the code owners were ne
   expect(await uninstall(withoutCluster)).toMatch(/Left for you:.*Delete the secrets that stay/s);
 });
 
+test.each([
+  { isMerged: false, warns: true },
+  { isMerged: true, warns: false },
+])("without valid settings, it still judges a secret that stays (merged: $isMerged)", async ({ isMerged, warns }) => {
+  const { uninstall, addSecret, append } = await install({ isMerged });
+  addSecret("VAULT_TOKEN");
+  append(".github/talos-chatops.yaml", "unknown: 1\n");
+
+  expect((await uninstall(withoutCluster)).includes("Delete the secrets that stay")).toBe(warns);
+});
+
 test("it overwrites what a writer has pushed to its pull request", async () => {
   const { uninstall, world, repository, merge } = await install();
   await uninstall(withoutCluster);
