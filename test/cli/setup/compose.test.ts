@@ -54,6 +54,10 @@ describe("compose.yaml", () => {
     expect(service).toMatchObject({ mem_limit: expect.any(String), pids_limit: expect.any(Number) });
   });
 
+  test("doesn't run the runner's script as process 1, which no process in its container can kill", () => {
+    expect(services["runner"].init).toBe(true);
+  });
+
   test("pins the runner's image, in a file that Renovate reads", async () => {
     const renovate = JSON.parse(await readFile(".github/renovate.json", "utf8"));
     const [pattern] = renovate["docker-compose"].managerFilePatterns;
