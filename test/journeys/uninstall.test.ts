@@ -223,7 +223,7 @@ test("it refuses while the cluster is locked or an operation is unfinished, and 
   kubernetes.apply({ apiVersion: "v1", kind: "Secret", metadata: { name: "mine", namespace: "talos-chatops" } });
   const [, kept] = listsIn(await day.uninstall());
   expect(kept).toContainEqual(expect.stringMatching(/talos-chatops .*main .*Secret mine/));
-  expect(kubernetes.list("jobs")).toEqual([]);
+  expect(kubernetes.list("jobs").map(({ metadata }) => metadata.name)).toEqual(["check"]);
   expect(kubernetes.list("leases", "talos-chatops")).toEqual([]);
   expect(namespaceOf(day)?.metadata.annotations).toBeUndefined();
 });
