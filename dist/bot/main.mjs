@@ -43123,10 +43123,20 @@ function findWrittenShapes(text3, isPublic) {
   return [...findPem(text3, strictPem), ...opaque];
 }
 function findCertainShapes(text3) {
-  const tokens2 = findFormats(text3, [...certainFormats, encodedPem]).map(
+  const encoded = findFormats(text3, [encodedPem]).filter(({ start, end: end2 }) => decodesToPem(text3.slice(start, end2)));
+  const tokens2 = [...findFormats(text3, certainFormats), ...encoded].map(
     ({ start, end: end2 }) => shapeAt(start, text3.slice(start, end2))
   );
-  return [...findPem(text3, strictPem), ...tokens2.filter(isWholeWordOf(text3))];
+  const blocks = findPem(text3, strictPem).filter(({ start, end: end2 }) => isWholePem(text3.slice(start, end2)));
+  return [...blocks, ...tokens2.filter(isWholeWordOf(text3))];
+}
+function isWholePem(block2) {
+  const lines = block2.replace(/-----[A-Z0-9 ]+-----|(?<=\s|\\n)=[A-Za-z0-9+/]{4}(?=\s|\\n)/g, "").split(/\s+|\\n/).filter(Boolean);
+  const full = lines.length === 1 ? lines : lines.slice(0, -1);
+  return block2.includes("-----END") && full.every(({ length }) => length >= 56) && lines.join("").length % 4 === 0;
+}
+function decodesToPem(base64) {
+  return Buffer.from(base64, "base64").toString().replace(strictPem, "").trim() === "";
 }
 function isWholeWordOf(text3) {
   return ({ start, end: end2 }) => /^[\s"'=:,([{]?$/.test(text3.charAt(start - 1)) && /^[\s"'&,)\]}]?$/.test(text3.charAt(end2));
@@ -43138,7 +43148,7 @@ function findPasswords(text3) {
   );
 }
 var pem = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?(?:-----END [A-Z0-9 ]+-----|$)/g;
-var strictPem = /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
+var strictPem = /-----BEGIN ([A-Z0-9 ]+)-----(?:(?:\s|\\n)+[A-Za-z0-9+/=]{16,})*(?:(?:\s|\\n)+(?:[A-Za-z0-9+/=]{1,15}(?:\s|\\n)+)?(?:=[A-Za-z0-9+/]{4}(?:\s|\\n)+)?-----END [A-Z0-9 ]+-----)?/g;
 function findPem(text3, pattern) {
   if (!text3.includes("-----BEGIN")) return [];
   return [...text3.matchAll(pattern)].map((match) => ({
@@ -43154,12 +43164,14 @@ var certainFormats = [
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){1,3}\.[\w-]{20,})/dg,
   /\b(AGE-SECRET-KEY-(?:PQ-)?1[0-9A-Z]{20,})/dgi,
   // Talos machine and trustd tokens, Kubernetes bootstrap tokens
-  /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
-  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
+  /(?<![\w.-])(?=\w{6}\.[a-z]{0,15}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
+  /\b((?:gh[pousr]|npm)_[^\W_]{36,}|github_pat_[^\W_]{22}_[^\W_]{59}|dckr_pat_[\w-]{27}|(?:AKIA|ASIA)[0-9A-Z]{16})/dg,
   /\b(tskey-(?:auth|api|client)-\w{8,}-\w{20,})/dg
 ];
 var formats = [
   ...certainFormats,
+  /(?<![\w.-])(?=[a-z.]{0,22}[0-9])([a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/dg,
+  /\b(gh[pousr]_\w{20,}|github_pat_\w{20,}|dckr_pat_[\w-]{20,}|npm_\w{30,})/dg,
   /\b(eyJ[\w-]{8,1024}(?:\.[\w-]*){2,4})/dg,
   /\b(glpat-[\w-]{20,}|tskey-[\w-]{10,}|xox[abeoprs]-[\w-]{10,}|AIza[\w-]{30,}|hv[sbr]\.[\w-]{20,}|sk-[\w-]{20,})/dg
 ];
@@ -43341,6 +43353,8 @@ var KnownSecrets = class {
   searchedTrees = new SubtreeCache();
   /** Live values that Git lacks are hidden even in ordinary fields. */
   hidesUnknown;
+  /** A program may have put secrets into the files, so what looks like one is hidden in every place. */
+  mayBeRendered = false;
   index = new ValueIndex();
   proposed = new ValueIndex();
   /** Caches the forms that occur in a set of texts from Git. */
@@ -43587,7 +43601,7 @@ function isSwitch({ value }) {
   return !(value instanceof Secret) && (value === "" || value === null || typeof value === "boolean");
 }
 function redactWrittenText(text3, place, secrets2) {
-  if (isInProgram(place)) return replaceRanges(text3, findCertainShapes(text3));
+  if (isInProgram(place) && !secrets2.mayBeRendered) return replaceRanges(text3, findCertainShapes(text3));
   const isWholeSecret = !isReference(text3) && (isForSecrets(place) || isPassword(place.key, text3));
   if (isWholeSecret) return placeholder2(text3, placeholderKind(place));
   const isPublic = place.class === "public" ? () => true : secrets2.isPublic;
@@ -43719,7 +43733,7 @@ function redact(value, text3) {
 }
 
 // src/diff/redaction/redact-log.ts
-var word2 = /\w(?:[\w.-]*\w)?/g;
+var word2 = /[\p{L}\p{M}\w](?:[\p{L}\p{M}\w.-]*[\p{L}\p{M}\w])?/gu;
 var wordWithSecret = /(?<![\w.-])(?:[\w.-]*<secret>)+[\w.-]*/g;
 var minValueLength = 4;
 var shortenedValue = /(?<=`)[^`\n]{1,10}(?=\.\.\.`)/g;
@@ -43727,15 +43741,22 @@ function withoutConfigValues(log2, configs) {
   const names3 = new Set(configs.nodeNames?.map((name3) => name3.toLowerCase()));
   const lowered = privateValues(configs).map((value) => value.toLowerCase());
   const values = new Set(lowered.filter((value) => value.length >= minValueLength && !names3.has(value)));
-  const sentences = [...values].map((value) => value.match(word2) ?? []);
-  const distinctive = [...new Set(sentences.flat())].filter((part) => isDistinctive2(part) && !names3.has(part));
+  const distinctiveIn = (texts3) => [...new Set(texts3.flatMap(wordsOf))].filter((part) => isDistinctive2(part) && !names3.has(part));
+  const phrases = [...values].flatMap(phrasesOf);
+  const [distinctive, inPhrases] = [distinctiveIn([...values]), distinctiveIn(phrases)];
   const text3 = log2.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
-  const words2 = text3.toLowerCase().match(word2) ?? [];
+  const words2 = wordsOf(text3).map((found) => found.toLowerCase());
   const quoted = distinctive.filter((part) => text3.toLowerCase().includes(part));
-  const pairs2 = new Set(sentences.flatMap(pairsOf));
-  const isPrivate = (found, position2) => values.has(found) || quoted.some((part) => found.includes(part)) || !names3.has(found) && distinctive.some((part) => isCutFrom(part, found)) || pairsOf(words2.slice(Math.max(0, position2 - 1), position2 + 2)).some((pair) => pairs2.has(pair));
+  const pairs2 = new Set(phrases.map(wordsOf).flatMap(pairsOf));
+  const isPrivate = (found, position2) => values.has(found) || quoted.some((part) => found.includes(part)) || !names3.has(found) && (isDistinctive2(found) ? distinctive : inPhrases).some((part) => isCutFrom(part, found)) || pairsOf(words2.slice(Math.max(0, position2 - 1), position2 + 2)).some((pair) => pairs2.has(pair));
   let position = 0;
   return text3.replace(word2, (found) => isPrivate(found.toLowerCase(), position++) ? "<value>" : found);
+}
+var wordsOf = (text3) => text3.match(word2) ?? [];
+function phrasesOf(value) {
+  if (!value.trim().includes("\n")) return [value];
+  const assignments = [...value.matchAll(/^([^:=\n\r\u2028\u2029]*)[:=](.*)/gm)];
+  return assignments.flatMap(([, name3 = "", phrase = ""]) => namesSecret(name3.trim()) ? phrase : []);
 }
 function pairsOf(words2) {
   return words2.slice(1).map((second, index) => `${words2[index]} ${second}`);
@@ -43781,6 +43802,9 @@ var aliases = /* @__PURE__ */ new Map([
   ["installDiskSelector", "/machine/install/diskSelector"],
   ["talosImageURL", "/machine/install/image"],
   ["schematicId", "/machine/install/image"],
+  ["machineFiles", "/machine/files"],
+  ["configFiles", "/machine/files"],
+  ["inlineManifests", "/cluster/inlineManifests"],
   ["networkInterfaces", "/machine/network/interfaces"]
 ]);
 function placeInFile(place, step) {
@@ -43858,7 +43882,10 @@ function redactNode(node3, place, secrets2) {
     return { kind: "list", items: node3.items.map((item) => redactNode(item, placeBelow(place, 0), secrets2)) };
   }
   if (node3.kind === "map") {
-    return toMap(node3, (key, value) => [redactKey(key, secrets2), redactNode(value, placeBelow(place, key), secrets2)]);
+    return toMap(node3, (key, value) => [
+      redactKey(key, place, secrets2),
+      redactNode(value, placeBelow(place, key), secrets2)
+    ]);
   }
   const isFromGit = secrets2.sources.kinds.size > 0 || node3.value instanceof Secret;
   return toScalar2(node3, isFromGit ? redactWritten(node3, place, secrets2) : redactUnknown(node3, place, secrets2));
@@ -43872,7 +43899,7 @@ function redactLiveTree(root, document, secrets2) {
       return redactPair(live, desired?.kind === "scalar" ? desired : void 0, place, secrets2);
     return toMap(live, (key, value) => {
       const other = desired?.kind === "map" ? desired.entries.get(key) : void 0;
-      const shown3 = other ? redactKey(key, secrets2) : redactLiveKey(key, secrets2);
+      const shown3 = other ? redactKey(key, place, secrets2) : redactLiveKey(key, secrets2);
       const isKind = path5.length === 0 && key === "kind";
       if (isKind) return [key, redactNode(value, placeBelow(place, key), secrets2)];
       return [other ? shown3 : asOld(shown3), redact2(value, other, placeBelow(place, key), [...path5, key])];
@@ -43911,7 +43938,8 @@ function toMap(map3, redact2) {
   }
   return { kind: "map", entries: entries2 };
 }
-function redactKey(key, secrets2) {
+function redactKey(key, place, secrets2) {
+  if (isInProgram(place)) return replaceRanges(key, [...findCertainShapes(key), ...secrets2.find(key)]);
   return secrets2.replace(key, "setting");
 }
 function redactLiveKey(key, secrets2) {
@@ -43919,25 +43947,28 @@ function redactLiveKey(key, secrets2) {
 }
 
 // src/diff/redaction/redact-file.ts
+var ciphertext = /^ENC\[AES256_GCM,[\w+/=:,]*\]$/;
 function redactFileDocuments(file, secrets2) {
   const root = file.isSecret ? secretPlace : unknownPlace;
   return [...file.documents, ...file.logic ? [file.logic] : []].map((one) => redactDocument(one, root, secrets2));
 }
 function redactDocument(document, root, secrets2) {
-  const show = (node3, place) => /^ENC\[\S+\]$/.test(node3.text) ? placeholder2() : redactWritten(node3, place, secrets2);
+  const show = (node3, place) => ciphertext.test(node3.text) ? placeholder2() : redactWritten(node3, place, secrets2);
   const replaced = new Set(document.changes.flatMap(({ live: live2 }) => live2 ? scalarsOf(live2) : []));
   const label = (node3, shown3) => {
     if (!replaced.has(node3) || shown3 === scalarText2(node3)) return shown3;
     return asOld(shown3) === shown3 ? `<old> ${shown3}` : asOld(shown3);
   };
-  const strayKeys = /* @__PURE__ */ new Set();
-  const showKey = (key) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, secrets2);
+  const entries2 = [document.desired, document.live].flatMap((tree) => tree ? listEntries(tree, root) : []);
+  const strayKeys = new Set(entries2.filter(isStrayText).map(({ key }) => key));
+  const places2 = entries2.map(({ key, parent }) => [key, placeInFile(parent, key)]);
+  const programPlaces = new Map(places2.filter(([, place]) => isInProgram(place)));
+  const showKey = (key) => redactKey(strayKeys.has(key) ? "(key without a value)" : key, programPlaces.get(key) ?? unknownPlace, secrets2);
   const redact2 = (node3, place) => {
     if (node3.kind === "scalar") return toScalar2(node3, label(node3, show(node3, place)));
     if (node3.kind === "list")
       return { kind: "list", items: node3.items.map((item) => redact2(item, placeInFile(place, 0))) };
     const own2 = placeOfMap(node3, place);
-    for (const [key, value] of node3.entries) if (isStrayText(key, value, own2)) strayKeys.add(key);
     return toMap(node3, (key, value) => [showKey(key), redact2(value, placeInFile(own2, key))]);
   };
   const redactRoot = (tree) => tree && redact2(tree, root);
@@ -43953,7 +43984,16 @@ function redactDocument(document, root, secrets2) {
   }));
   return { id: { kind: idPart("kind"), name: idPart("name") }, kind: document.kind, desired, live, changes };
 }
-function isStrayText(key, value, parent) {
+function listEntries(node3, place) {
+  if (node3.kind === "scalar") return [];
+  if (node3.kind === "list") return node3.items.flatMap((item) => listEntries(item, placeInFile(place, 0)));
+  const parent = placeOfMap(node3, place);
+  return [...node3.entries].flatMap(([key, value]) => [
+    { key, value, parent },
+    ...listEntries(value, placeInFile(parent, key))
+  ]);
+}
+function isStrayText({ key, value, parent }) {
   const isOperation = /^remove \//.test(key);
   if (value.kind !== "scalar" || value.value !== null || isOperation) return false;
   const isInKnownPlace = parent.field !== void 0 || isForSecrets(parent);
@@ -44053,23 +44093,24 @@ function redactDocument2(document, secrets2) {
     changes: changes.map(({ kind: kind2, path: path5, origin: origin2, isPending }) => ({
       kind: kind2,
       isPending: isPending || void 0,
-      path: redactPath({ kind: kind2, path: path5 }, secrets2),
+      path: redactPath({ kind: kind2, path: path5 }, document.id, secrets2),
       origin: origin2 && redactLocation(origin2, secrets2.text),
       basis: origin2?.basis
     }))
   };
 }
-function redactPath({ kind, path: path5 }, secrets2) {
+function redactPath({ kind, path: path5 }, id5, secrets2) {
   return path5.map((step, index) => {
     if (typeof step === "number") return step;
     const isLive = kind === "removed" && index === path5.length - 1;
-    return isLive ? redactLiveKey(step, secrets2) : redactKey(step, secrets2);
+    if (isLive) return redactLiveKey(step, secrets2);
+    return redactKey(step, path5.slice(0, index).reduce(placeBelow, documentPlace(id5)), secrets2);
   });
 }
 function redactRebootPaths(paths2, documents, secrets2) {
   const shown3 = documents.flatMap(({ id: id5, changes }) => {
     const format2 = (path5) => formatPath(id5.kind === void 0 ? path5 : [id5.kind, ...path5]);
-    return changes.map((change) => [format2(change.path), format2(redactPath(change, secrets2))]);
+    return changes.map((change) => [format2(change.path), format2(redactPath(change, id5, secrets2))]);
   });
   const byPath = new Map(shown3);
   return paths2.map((path5) => secrets2.text(byPath.get(path5) ?? path5));
@@ -44113,6 +44154,9 @@ function createRedactor({ isPublished = false, onVisible } = {}) {
     },
     hideUnknown() {
       secrets2.hidesUnknown = true;
+    },
+    expectRendered() {
+      secrets2.mayBeRendered = true;
     },
     addVisible: (texts3) => secrets2.addVisible(texts3),
     learn: (config5) => learnConfig(config5, secrets2),

@@ -55,7 +55,7 @@ const wordsOf = (text: string): readonly string[] => text.match(word) ?? [];
 /** Lists what may be a passphrase. A file has the same plain words as an error, so only its named secrets count. */
 function phrasesOf(value: string): readonly string[] {
   if (!value.trim().includes("\n")) return [value];
-  const assignments = [...value.matchAll(/^([^:=\n]*)[:=](.*)/gm)];
+  const assignments = [...value.matchAll(/^([^:=\n\r\u2028\u2029]*)[:=](.*)/gm)];
   return assignments.flatMap(([, name = "", phrase = ""]) => (namesSecret(name.trim()) ? phrase : []));
 }
 
