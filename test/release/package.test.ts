@@ -66,8 +66,9 @@ describe("the npm package", () => {
   });
 
   test("starts the bot with the command that setup prints, and without an argument", async () => {
-    const { setup, root, environment } = await cloneExample();
+    const { setup, merge, root, environment } = await cloneExample();
     await setup("--bot new --yes");
+    merge();
     const variables = { ...environment, PATH: process.env["PATH"] ?? "" };
     const { stdout } = await runScript(`${modules}/.bin/talos-chatops setup --yes`, root, variables);
     const printed = stdout.trim().split("\n").at(-1);
