@@ -15,6 +15,9 @@ import {
   uint32,
 } from "./field.ts";
 
+/** What the probes of the API server ask for. Talos' generator also opens `/healthz`. */
+export const probePaths = ["/livez", "/readyz"];
+
 const certificateAndKey = object({
   cert: shown("certificate", required("pem-certificate")),
   key: shown("secret", required("pem-key")),

@@ -3,6 +3,7 @@
  * Talos 1.14, and the controllers that read them.
  */
 
+import { probePaths } from "../fields/kubernetes-fields.ts";
 import type { MapData } from "../tree/build-map.ts";
 import { type ConfigNode, itemsAt, type MapNode, mapScalars, nodeAt, scalarAt } from "../tree/config-node.ts";
 import { behaviour, enabled, type FormPair, implied, keep, named, type Source, same, single } from "./form.ts";
@@ -23,8 +24,6 @@ import {
 } from "./values.ts";
 
 export const controlPlaneRole = "node-role.kubernetes.io/control-plane";
-/** What the probes of the API server ask for. Talos' generator also opens `/healthz`. */
-export const probePaths = ["/livez", "/readyz"];
 
 const isControlPlaneOnly = true;
 const component = ["image", "extraArgs", "env", "resources"];

@@ -2,7 +2,7 @@
  * Talos 1.14 starts Kubernetes only from settings that are there, in one of their two forms. It accepts a config that
  * lacks some, and says nothing. Source: the control plane and kubelet controllers of Talos 1.14.
  */
-import { probePaths } from "../forms/kubernetes-forms.ts";
+import { probePaths } from "../fields/kubernetes-fields.ts";
 import type { ConfigValue } from "./config-value.ts";
 import { controllerCode } from "./finding.ts";
 import { isControlPlane } from "./root-rules.ts";
