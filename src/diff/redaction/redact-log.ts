@@ -37,7 +37,8 @@ export function withoutConfigValues(log: string, configs: LoggedConfigs): string
 
   const text = log.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
   const words = wordsOf(text).map((found) => found.toLowerCase());
-  const quoted = distinctive.filter((part) => text.toLowerCase().includes(part));
+  const lowerText = text.toLowerCase();
+  const quoted = distinctive.filter((part) => lowerText.includes(part));
   const pairs = new Set(phrases.map(wordsOf).flatMap(pairsOf));
 
   const isPrivate = (found: string, position: number) =>
