@@ -43746,7 +43746,8 @@ function withoutConfigValues(log2, configs) {
   const [distinctive, inPhrases] = [distinctiveIn([...values]), distinctiveIn(phrases)];
   const text3 = log2.replace(wordWithSecret, "<value>").replace(shortenedValue, "<value>");
   const words2 = wordsOf(text3).map((found) => found.toLowerCase());
-  const quoted = distinctive.filter((part) => text3.toLowerCase().includes(part));
+  const lowerText = text3.toLowerCase();
+  const quoted = distinctive.filter((part) => lowerText.includes(part));
   const pairs2 = new Set(phrases.map(wordsOf).flatMap(pairsOf));
   const isPrivate = (found, position2) => values.has(found) || quoted.some((part) => found.includes(part)) || !names3.has(found) && (isDistinctive2(found) ? distinctive : inPhrases).some((part) => isCutFrom(part, found)) || pairsOf(words2.slice(Math.max(0, position2 - 1), position2 + 2)).some((pair) => pairs2.has(pair));
   let position = 0;
