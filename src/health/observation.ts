@@ -190,12 +190,20 @@ export interface KubernetesNode {
   /** The conditions that say that it lacks something, such as `DiskPressure`. Undefined if there are none. */
   readonly pressure?: readonly string[];
   readonly unschedulable: boolean;
+  /** Those that keep pods away, apart from the ones for a cordon or a condition. Undefined if there are none. */
+  readonly taints?: readonly Taint[];
   readonly cordon?: CordonMark;
   readonly kubeletVersion: string;
   /** As the kubelet last reported it, `v1.13.8`. */
   readonly talosVersion?: string;
   /** Changes with each boot. */
   readonly bootId?: string;
+}
+
+export interface Taint {
+  readonly key: string;
+  readonly value?: string;
+  readonly effect: string;
 }
 
 /** Stored as JSON in the annotation `talos-chatops/cordon` of each Node that we cordon. */
@@ -232,6 +240,14 @@ export interface KubernetesPod {
   readonly grace?: { readonly seconds: number; readonly endsAt: number };
   readonly hasEmptyDir?: boolean;
   readonly hostNetwork?: boolean;
+  /** Its IP address. */
+  readonly address?: string;
+  readonly priorityClass?: string;
+  /** It mounts the node's folder for CNI configs. */
+  readonly installsCni?: boolean;
+  readonly tolerations?: readonly (Partial<Taint> & { readonly operator?: string })[];
+  /** Why it doesn't run, if Kubernetes says so. `no-node`: the scheduler has found no node that can take it. */
+  readonly trouble?: "crashes" | "lacks-image" | "no-node";
   /** Its PersistentVolumeClaims, as `namespace/name`. */
   readonly claims?: readonly string[];
   /** By container name. */

@@ -96,7 +96,7 @@ export interface LogSource {
 export interface KubernetesScope {
   /** Only this Node, and no budgets or upgraders. Default: all Nodes. */
   readonly node?: string;
-  /** Only the pods on these Nodes. Default: all pods. */
+  /** Only the pods on these Nodes. The empty name selects those that have no node yet. Default: all pods. */
   readonly podsOn?: readonly string[];
 }
 
@@ -126,9 +126,14 @@ export interface KubernetesProbe {
   leaderLease(component: ElectedComponent, abortable: Abortable): Promise<LeaderLease | undefined>;
   /**
    * Asks the kubelet of a Node through the API server, as `kubectl logs` does. Rejects only if the signal aborts.
+   * @param options.server the control plane node whose API server asks (default: any that answers)
    * @returns undefined if there is no answer
    */
-  askKubelet(nodeName: string, path: "healthz" | "pods", abortable: Abortable): Promise<string | undefined>;
+  askKubelet(
+    nodeName: string,
+    path: "healthz" | "pods",
+    options: Abortable & { readonly server?: Node },
+  ): Promise<string | undefined>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {

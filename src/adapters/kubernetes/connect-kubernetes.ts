@@ -15,11 +15,12 @@ import { createCredentials } from "./connection/credentials.ts";
 import { defaultRequestLimits, type RequestLimits } from "./connection/send-request.ts";
 import { createControl } from "./control/create-control.ts";
 import { createServiceProxy } from "./control/reach-service.ts";
+import { createTestPodControl } from "./control/test-pods.ts";
 import { workingKubeconfig } from "./control/working-kubeconfig.ts";
 import { createLeftovers } from "./leftovers/create-leftovers.ts";
 import { createClusterLock } from "./lock/create-cluster-lock.ts";
 import { createTimers, type Timers } from "./lock/lease-clock.ts";
-import { createServerProbe } from "./reading/ask-one-server.ts";
+import { createCallVia, createServerProbe } from "./reading/ask-one-server.ts";
 import { createProbe } from "./reading/create-probe.ts";
 import { createUpgraderReader } from "./reading/create-upgrader-reader.ts";
 
@@ -54,12 +55,13 @@ export function connectKubernetes(options: KubernetesOptions): KubernetesConnect
   const limits = { ...defaultRequestLimits, ...options.limits };
   const credentials = createCredentials(options.kubeconfig, options.servers, { ...route, connectMs: limits.connectMs });
   const call = createCallApi(credentials, limits);
-  const control = createControl(call, now);
+  const via = createCallVia(call, credentials, limits);
+  const control = { ...createControl(call, now), ...createTestPodControl(via) };
 
   return {
     probe: {
       ...createProbe(
-        call,
+        via,
         createUpgraderReader(call, () => timers.elapsedMs()),
       ),
       ...createServerProbe(credentials, limits),

@@ -225,6 +225,8 @@ export interface OperationSettings extends WorkerLimit {
   readonly installSeconds: number;
   readonly stabilizationSeconds: number;
   readonly autoRevert: boolean;
+  /** Undefined if the test pod is turned off. */
+  readonly testPodImage?: string;
 }
 
 /** Credentials aren't settings. They come from the environment. */

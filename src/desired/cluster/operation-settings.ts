@@ -1,5 +1,5 @@
 import type { BotSettings, NotificationTarget, OperationSettings, PermissionRule } from "./cluster.ts";
-import { defaultSecretOf, type RawCluster, type RawSettings } from "./settings-schema.ts";
+import { defaultSecretOf, defaultTestPodImage, type RawCluster, type RawSettings } from "./settings-schema.ts";
 
 const seconds = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
 
@@ -20,6 +20,7 @@ export function toOperations(raw: RawCluster["operations"]): OperationSettings {
     installSeconds: seconds(raw?.installTimeout, 900),
     stabilizationSeconds: seconds(raw?.stabilization, 30),
     autoRevert: raw?.autoRevert ?? true,
+    testPodImage: (raw?.testPod ?? defaultTestPodImage) || undefined,
     maxUnavailable: raw?.maxUnavailable,
     topologyKey: raw?.topologyKey,
   };

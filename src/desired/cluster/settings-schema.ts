@@ -308,8 +308,12 @@ const labelKey = matching(
 
 const podSelectors = z.array(matching(labelSelector, "must be a label selector such as app=postgres"));
 
+/** Every Talos cluster pulls from this registry already. */
+export const defaultTestPodImage = "registry.k8s.io/e2e-test-images/busybox:1.36.1-1";
+const testPodRule = "must be the name of an image with BusyBox, or false";
+
 const operations = z.strictObject({
-  lockNamespace: optional(name, "Namespace of the lock's Lease (default: talos-chatops)."),
+  lockNamespace: optional(name, "Namespace of the lock's Lease and of the test pods (default: talos-chatops)."),
   drain: optional(
     z.boolean(),
     "Evict the pods before a node goes down. Turn it off for a single node (default: true).",
@@ -346,6 +350,10 @@ const operations = z.strictObject({
     "How long a changed node has to stay healthy before the next node starts (default: 30s).",
   ),
   autoRevert: optional(z.boolean(), "Revert the change on a node if the node fails after the change (default: true)."),
+  testPod: optional(
+    z.union([matching(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), z.literal(false)], testPodRule),
+    `The BusyBox image of the pod that tests a node before and after its change, or false for no such pod (default: ${defaultTestPodImage}).`,
+  ),
   maxUnavailable: optional(
     workerLimit,
     "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1).",

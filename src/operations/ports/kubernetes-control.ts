@@ -2,6 +2,7 @@
 import type { CordonMark, KubernetesPod } from "../../health/observation.ts";
 import type { Abortable, ElectedComponent, ManifestObject, ObjectName, ObjectProbe } from "../../health/probes.ts";
 import type { JobControl } from "./job-control.ts";
+import type { TestPodControl } from "./test-pod-control.ts";
 
 export type Eviction =
   | { readonly kind: "evicted" }
@@ -36,7 +37,7 @@ export interface ManifestControl extends ObjectProbe {
 }
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
-export interface KubernetesControl extends ManifestControl, JobControl {
+export interface KubernetesControl extends ManifestControl, JobControl, TestPodControl {
   /** An admin's kubeconfig. Its server is the cluster's endpoint if that answers, and else a control plane node. */
   kubeconfig(abortable: Abortable): Promise<AdminKubeconfig>;
   /** Cordons the node and adds our mark. An existing cordon without our mark isn't changed. */

@@ -3,6 +3,7 @@ import type { V1Node } from "@kubernetes/client-node";
 import type { CordonMark } from "../../../health/observation.ts";
 import type { Abortable } from "../../../health/probes.ts";
 import type { KubernetesControl } from "../../../operations/ports/kubernetes-control.ts";
+import type { TestPodControl } from "../../../operations/ports/test-pod-control.ts";
 import { attempt, expectPresent, ignoreNotFound, onRefusal, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { listAll, mergePatch, requestJson } from "../connection/rest.ts";
@@ -13,7 +14,10 @@ import { createManifestControl } from "./manifests.ts";
 import { startElection } from "./start-election.ts";
 
 /** Creates the calls that cordon nodes, evict or delete pods, start elections, run Jobs, and write manifests. */
-export function createControl(call: CallApi, now: () => Date): Omit<KubernetesControl, "kubeconfig"> {
+export function createControl(
+  call: CallApi,
+  now: () => Date,
+): Omit<KubernetesControl, "kubeconfig" | keyof TestPodControl> {
   return {
     cordon: (node, mark, abortable) => attempt(`cordon ${node}`, () => cordon(call, node, mark, abortable)),
     uncordon: (node, abortable) => attempt(`uncordon ${node}`, () => uncordon(call, node, abortable)),

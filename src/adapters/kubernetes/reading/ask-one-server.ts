@@ -1,4 +1,6 @@
 /** Asks one API server. No other server stands in for it. */
+
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Abortable, KubernetesProbe, PodName } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { type CallApi, createCallApi } from "../connection/call-api.ts";
@@ -26,6 +28,14 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
     },
     reachesPod: ({ address }, pod, abortable) => reachesPod(open(farFrom(address)), pod, abortable),
   };
+}
+
+/** Returns the way to the API server of this very node. Without a node, any server that answers will do. */
+export type CallVia = (server: Node | undefined) => CallApi;
+
+/** Creates `CallVia`. */
+export function createCallVia(anyServer: CallApi, credentials: Credentials, limits: RequestLimits): CallVia {
+  return (server) => (server ? createCallApi(withNewConnections(credentials, at(server.address)), limits) : anyServer);
 }
 
 type Choice = (servers: readonly Server[]) => readonly Server[];

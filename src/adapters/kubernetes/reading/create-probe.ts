@@ -2,6 +2,7 @@
 
 import type {
   V1Node,
+  V1NodeSpec,
   V1ObjectMeta,
   V1Pod,
   V1PodDisruptionBudget,
@@ -21,7 +22,7 @@ import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { ApiFailure, attempt, expectPresent } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
-import type { ServerProbe } from "./ask-one-server.ts";
+import type { CallVia, ServerProbe } from "./ask-one-server.ts";
 import type { ReadUpgraders } from "./create-upgrader-reader.ts";
 import { readLeaderLease } from "./leader-lease.ts";
 import { readSelector } from "./read-selector.ts";
@@ -30,15 +31,16 @@ import { readSelector } from "./read-selector.ts";
 const kubeletMs = 10_000;
 
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
-export function createProbe(call: CallApi, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, keyof ServerProbe> {
+export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, keyof ServerProbe> {
+  const call = via(undefined);
   return {
     observe: (options) => observe(call, readUpgraders, options),
     leaderLease: (component, abortable) =>
       attempt(`read the Lease of ${component}`, () => readLeaderLease(call, component, abortable)),
-    askKubelet: async (nodeName, path, { signal }) => {
+    askKubelet: async (nodeName, path, { signal, server }) => {
       const request = { path: `/api/v1/nodes/${encodeURIComponent(nodeName)}/proxy/${path}` };
       try {
-        const { status, text } = await call(request, { signal, isFinal: () => true, withinMs: kubeletMs });
+        const { status, text } = await via(server)(request, { signal, isFinal: () => true, withinMs: kubeletMs });
         return status === 200 ? text : undefined;
       } catch (error) {
         if (error instanceof ApiFailure) return undefined;
@@ -140,11 +142,20 @@ function readNode({ metadata = {}, spec, status }: V1Node): KubernetesNode {
     awaitsCni: lacksNetwork || undefined,
     pressure: pressure?.length ? pressure.map(({ type }) => type) : undefined,
     unschedulable: spec?.unschedulable ?? false,
+    taints: readTaints(spec),
     cordon,
     kubeletVersion: status?.nodeInfo?.kubeletVersion ?? "",
     talosVersion: /^Talos \((v[\w.-]+)\)$/.exec(status?.nodeInfo?.osImage ?? "")?.[1],
     bootId: status?.nodeInfo?.bootID,
   };
+}
+
+/** Kubernetes sets taints with this prefix for a cordon or a condition, which have their own fields. */
+const stateTaints = "node.kubernetes.io/";
+
+function readTaints({ taints = [] }: V1NodeSpec = {}): KubernetesNode["taints"] {
+  const strict = taints.filter(({ key, effect }) => effect !== "PreferNoSchedule" && !key.startsWith(stateTaints));
+  return strict.length === 0 ? undefined : strict.map(({ key, value, effect }) => ({ key, value, effect }));
 }
 
 const markSchema = z.object({ operation: z.string(), at: z.string() });
@@ -191,11 +202,32 @@ export function readPod({ metadata = {}, spec, status }: V1Pod): KubernetesPod {
     images: Object.fromEntries(spec?.containers?.map(({ name, image = "" }) => [name, image]) ?? []),
     hasEmptyDir: spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined),
     hostNetwork: spec?.hostNetwork || undefined,
+    address: status?.podIP,
+    priorityClass: spec?.priorityClassName,
+    installsCni: spec?.volumes?.some(({ hostPath }) => hostPath?.path.startsWith("/etc/cni")) || undefined,
+    tolerations: spec?.tolerations,
+    trouble: readTrouble(status),
     claims: spec?.volumes?.flatMap(({ name, ephemeral, persistentVolumeClaim }) => {
       const claim = ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName;
       return claim === undefined ? [] : [`${metadata.namespace}/${claim}`];
     }),
   };
+}
+
+const imageReasons = ["ErrImagePull", "ImagePullBackOff", "InvalidImageName"];
+
+/** Tells why a pod doesn't run, if its status says so. */
+export function readTrouble(status: V1PodStatus = {}): KubernetesPod["trouble"] {
+  const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = status;
+  if (conditions.some(({ type, reason }) => type === "PodScheduled" && reason === "Unschedulable")) return "no-node";
+
+  const states = [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) => state ?? []);
+  if (states.some(({ waiting }) => imageReasons.includes(waiting?.reason ?? ""))) return "lacks-image";
+
+  const hasCrashed = states.some(({ waiting, terminated }) => {
+    return waiting?.reason === "CrashLoopBackOff" || ["Error", "OOMKilled"].includes(terminated?.reason ?? "");
+  });
+  return hasCrashed && status.phase !== "Failed" ? "crashes" : undefined;
 }
 
 /** The kubelet gives these reasons for a container that it finds dead after a power cut. */

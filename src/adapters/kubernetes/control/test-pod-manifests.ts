@@ -1,0 +1,93 @@
+/** What a test pod is made of. It passes the Pod Security level `restricted`. */
+import type { V1Job, V1Pod, V1PodSpec } from "@kubernetes/client-node";
+import { type TestPod, testPodSeconds } from "../../../operations/ports/test-pod-control.ts";
+import { managedBy } from "../../../shared/managed-by.ts";
+
+const labels = { ...managedBy, "app.kubernetes.io/name": "talos-chatops-test" };
+
+/**
+ * Describes the owner of a test pod, which is there to get the pod deleted if this process is killed.
+ *
+ * Of all built-in kinds, only a Job expires. This one needs no completion, so it starts no pod and is finished at once.
+ * It can't create the test pod itself, because its controller would use any API server.
+ * See https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/.
+ */
+export function describeOwner(pod: TestPod): V1Job {
+  return {
+    apiVersion: "batch/v1",
+    kind: "Job",
+    metadata: { name: pod.name, labels },
+    spec: { completions: 0, parallelism: 0, ttlSecondsAfterFinished: testPodSeconds, template: { spec: specOf(pod) } },
+  };
+}
+
+/** Describes a test pod. Its termination message lists the checks that have passed, one on each line. */
+export function describeTestPod(pod: TestPod, ownerUid: string): V1Pod {
+  const owner = { apiVersion: "batch/v1", kind: "Job", name: pod.name, uid: ownerUid };
+  return {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: pod.name, labels, ownerReferences: [owner] },
+    spec: specOf(pod),
+  };
+}
+
+export const testContainer = "test";
+const nobody = 65_534;
+
+function specOf({ name, nodeName, image, checks }: TestPod): V1PodSpec {
+  return {
+    nodeName,
+    tolerations: [{ operator: "Exists" }],
+    restartPolicy: "Never",
+    terminationGracePeriodSeconds: 0,
+    automountServiceAccountToken: false,
+    enableServiceLinks: false,
+    securityContext: {
+      runAsNonRoot: true,
+      runAsUser: nobody,
+      runAsGroup: nobody,
+      seccompProfile: { type: "RuntimeDefault" },
+    },
+    containers: [
+      {
+        name: testContainer,
+        image,
+        // The registry may run on the node that is being tested.
+        imagePullPolicy: "IfNotPresent",
+        command: ["sh", "-c", script, name],
+        args: [...checks],
+        securityContext: {
+          allowPrivilegeEscalation: false,
+          readOnlyRootFilesystem: true,
+          capabilities: { drop: ["ALL"] },
+        },
+      },
+    ],
+  };
+}
+
+/**
+ * Runs each `PodCheck` in its arguments at the same time, with BusyBox. `$0` is the pod's name, which no cache has seen.
+ *
+ * BusyBox's nslookup ignores the search domains for a name with a dot, so the script completes the name itself.
+ * A Service may send a lookup to a DNS pod that has a problem of its own, so one answer in three is enough.
+ */
+const script = `
+api=kubernetes.default.$(grep -o ' svc\\.[^ ]*' /etc/resolv.conf | head -n 1 | tr -d ' ')
+ask() { timeout 2 nslookup -type=a "$@" 2>&1; }
+answers() { said=$(ask "$@") || echo "$said" | grep -q NXDOMAIN; }
+passes() {
+  to=\${1#*/}
+  case $1 in
+    service) (ask "$api" & ask "$api" & ask "$api") | grep -q '^Name:' ;;
+    dns/*) answers "$api" "$to" ;;
+    upstream/*) answers "$0.example.com" "$to" ;;
+    peer/*)
+      case $to in *:*) to="[$to]" ;; esac
+      timeout 2 wget -Y off -O /dev/null "http://$to:9" 2>&1 | grep -q refused ;;
+  esac
+}
+for check; do passes "$check" && echo "$check" >> /dev/termination-log & done
+wait
+`;

@@ -1,0 +1,26 @@
+/** Pods that already run hide much: they have their network, their nameserver and their admission. A new one has to get them. */
+
+import type { Node } from "../../desired/cluster/cluster.ts";
+
+/**
+ * One thing that a test pod tries. All but the first go to a pod's own address, so that no Service chooses the target.
+ *
+ * - `service`: resolve `kubernetes.default` with the nameserver that the kubelet has given the pod.
+ * - `dns/10.244.1.5`: get any answer for that name from this DNS pod.
+ * - `upstream/10.244.1.5`: get an answer from this DNS pod for a new name outside the cluster. "No such name" counts.
+ * - `peer/10.244.2.7`: get any answer from a closed port of this pod. A refusal shows that packets pass both ways.
+ */
+export type PodCheck = "service" | `${"dns" | "upstream" | "peer"}/${string}`;
+
+export interface TestPodRequest {
+  /** Name of the Kubernetes Node. */
+  readonly nodeName: string;
+  /** The control plane node whose API server has to admit the pod. Default: any that answers. */
+  readonly server?: Node;
+  readonly checks: readonly PodCheck[];
+}
+
+/** It has no text from the cluster, because an admission webhook or a registry can say anything. */
+export type TestPodResult =
+  | { readonly kind: "ran"; readonly passed: readonly PodCheck[] }
+  | { readonly kind: "refused" | "lacks-image" | "not-started" };

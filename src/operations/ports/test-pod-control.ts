@@ -1,0 +1,25 @@
+/** The port that runs test pods. */
+import type { TestPodRequest, TestPodResult } from "../../health/abilities/test-pod.ts";
+import type { Abortable } from "../../health/probes.ts";
+
+export interface TestPod extends TestPodRequest {
+  readonly namespace: string;
+  /** Unique. It starts with `testPodPrefix`. */
+  readonly name: string;
+  readonly image: string;
+}
+
+export const testPodPrefix = "talos-chatops-test-";
+
+/** After this time, Kubernetes deletes a test pod by itself. */
+export const testPodSeconds = 60;
+
+/** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */
+export interface TestPodControl {
+  /** Creates the pod on its node, even if that is cordoned. Call `deleteTestPod` afterwards, whatever the result is. */
+  createTestPod(pod: TestPod, abortable: Abortable): Promise<"created" | "refused">;
+  /** @returns undefined as long as the pod may still start or end */
+  readTestPod(pod: TestPod, abortable: Abortable): Promise<TestPodResult | undefined>;
+  /** Succeeds if the pod is already gone. */
+  deleteTestPod(pod: TestPod, abortable: Abortable): Promise<void>;
+}
