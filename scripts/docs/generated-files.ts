@@ -3,6 +3,7 @@ import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { probes } from "../../src/health/abilities/probe-node.ts";
+import { conditionTypes } from "../../src/health/node-conditions.ts";
 import { obstacles } from "../../src/operations/rules/obstacles.ts";
 import { quickSeconds } from "../../src/operations/rules/whose-fault.ts";
 import { findSymptom } from "../../src/report/help-entries.ts";
@@ -18,6 +19,7 @@ import { settingsTables } from "./settings-tables.ts";
 export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/action-reference.md": () => fillTables("docs/reference/action-reference.md", actionTables()),
   "docs/reference/commands.md": commandsPage,
+  "docs/reference/conditions.md": () => fillTables("docs/reference/conditions.md", conditionTables()),
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
   "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", effectTables()),
@@ -74,14 +76,24 @@ function effectTables(): Tables {
   return { effects: [["What is verified", "Fields"], ...rows] };
 }
 
+function conditionTables(): Tables {
+  const impacts = { down: "the node is down", "no-pods": "the node takes no pods", none: "it is only reported" };
+  const rows = Object.entries(conditionTypes).map(([type, { holds, impact }]) => [
+    `\`${type}\``,
+    holds,
+    impacts[impact],
+  ]);
+  return { conditions: [["Condition", "True if", "If it is false"], ...rows] };
+}
+
 function probeTables(): Tables {
-  const rows = [...probes.values()].map(({ seen, isSlow, isOptional, consents = [] }) => [
+  const rows = [...probes.values()].map(({ seen, isSlow, use, consents = [] }) => [
     seen,
     isSlow ? "`restartTimeout`" : `${quickSeconds} s`,
-    isOptional ? "warning" : "error",
+    { always: "error", health: "warning", change: "" }[use],
     consents.map((name) => `\`--allow ${name}\``).join(", "),
   ]);
-  return { probes: [["Probe", "Time to come back", "In `health`", "Not asked for with"], ...rows] };
+  return { probes: [["Probe", "Time without a reboot", "In `health`", "Not asked for with"], ...rows] };
 }
 
 function obstacleTables(): Tables {
@@ -91,7 +103,7 @@ function obstacleTables(): Tables {
     meaning.replace("-", " "),
     code(limit),
     code(consent),
-    refusesStart ? "yes" : "",
+    { true: "yes", command: "only a command", false: "" }[`${refusesStart ?? false}`],
     codes.map(code).join(", "),
   ]);
   return {

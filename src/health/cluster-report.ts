@@ -1,6 +1,7 @@
 /** The result of `status`, `health` and `etcd status`: an observation and its findings. */
 import type { Role } from "../talos/role.ts";
 import type { GateFinding } from "./gate.ts";
+import type { ConditionType } from "./node-conditions.ts";
 import type { LiveState } from "./node-state.ts";
 
 export interface ClusterReport {
@@ -19,27 +20,25 @@ export interface ClusterReport {
   readonly findings: readonly GateFinding[];
 }
 
-/**
- * - `invalid`: the repository doesn't give the node's role and address.
- * - `config-refused`: Talos refuses the config of the kubelet or the control plane, whose old processes still run.
- * - `fails-probe`: it runs, but fails a probe. Only `health` runs those.
- * - `keeps-bad-change`: it works with a change that has failed on another node.
- */
-export type ReportedState =
-  | LiveState
-  | "config-refused"
-  | "fails-probe"
-  | "invalid"
-  | "keeps-bad-change"
-  | "version-skew";
+/** `invalid`: the repository doesn't give the node's role and address. */
+export type ReportedState = LiveState | "invalid";
+
+/** A condition that a node doesn't meet, with the field names of Kubernetes. */
+export interface ConditionReport {
+  readonly type: ConditionType;
+  readonly status: "False" | "Unknown";
+  readonly message: string;
+}
 
 export interface NodeReport {
   readonly name: string;
   readonly state: ReportedState;
   /** All states that apply, starting with `state`. */
   readonly states: readonly ReportedState[];
-  /** Doesn't depend on the version. */
+  /** No condition is false. It doesn't depend on the version. */
   readonly healthy: boolean;
+  /** Missing for an invalid node. */
+  readonly conditions?: readonly ConditionReport[];
   readonly role?: Role;
   readonly address?: string;
   readonly stage?: string;

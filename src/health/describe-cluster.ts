@@ -11,12 +11,11 @@ import {
 } from "./etcd-members.ts";
 import { findEtcdOutage } from "./etcd-outage.ts";
 import type { GateFinding } from "./gate.ts";
-import { errorsOf } from "./gate.ts";
 import type { NodeTarget } from "./intent.ts";
 import { findKubernetesNode } from "./kubernetes-objects.ts";
-import { type LiveState, nodeState, unhealthyServices } from "./node-state.ts";
+import { type Condition, type ConditionType, faultsIn, nodeConditions } from "./node-conditions.ts";
+import { nodeState } from "./node-state.ts";
 import type { ClusterObservation, NodeFacts, ObservedNode } from "./observation.ts";
-import { withMirrorPods } from "./static-pods.ts";
 
 export interface DescribeOptions {
   readonly cluster: string;
@@ -44,9 +43,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
   const nodes = [
     ...observation.nodes
       .filter(({ node }) => isChosen(node.name))
-      .map((observed) => describeNode(observed, observation, members, options.targets?.get(observed.node.name)))
-      .map((node) => withMismatches(withSkew(node, findings), mismatches))
-      .map((node) => withFailedProbe(withBadChange(node, findings), findings)),
+      .map((observed) => describeNode(observed, observation, members, options)),
     ...invalid.filter(({ name }) => isChosen(name)).map(describeInvalid),
   ];
 
@@ -63,95 +60,72 @@ export function describeCluster(observation: ClusterObservation, options: Descri
   };
 }
 
-function withSkew(node: NodeReport, findings: readonly GateFinding[]): NodeReport {
-  const skew = findings.find((finding) => finding.code === "kubernetes_skew" && finding.node === node.name);
-  if (skew === undefined) return node;
-
-  return withState({ ...node, notes: [...node.notes, ...skew.evidence] }, "version-skew");
-}
-
-function withBadChange(node: NodeReport, findings: readonly GateFinding[]): NodeReport {
-  const kept = findings.find((finding) => finding.code === "node_keeps_bad_change" && finding.node === node.name);
-  if (kept === undefined) return node;
-
-  return withState({ ...node, notes: [...node.notes, `${kept.message}. ${kept.hint}`] }, "keeps-bad-change");
-}
-
-function withFailedProbe(node: NodeReport, findings: readonly GateFinding[]): NodeReport {
-  const fails = errorsOf(findings).some((finding) => finding.code === "probe_failed" && finding.node === node.name);
-  return fails ? withState(node, "fails-probe") : node;
-}
-
-/** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */
-function withMismatches(node: NodeReport, reports: readonly MismatchReport[]): NodeReport {
-  const mismatches = reports.find(({ finding }) => finding.node === node.name)?.mismatches ?? [];
-  const [first] = mismatches;
-  if (first === undefined) return node;
-
-  const noted = { ...node, notes: [...node.notes, `its config isn't in effect: ${first.text}. \`health\` says more`] };
-  return breaksBoot(mismatches) ? withState(noted, "config-refused") : noted;
-}
-
-/** Makes a healthy node unhealthy. One that is unhealthy already keeps its state. */
-function withState(node: NodeReport, state: NodeReport["state"]): NodeReport {
-  return node.healthy ? { ...node, healthy: false, state, states: [state, ...node.states] } : node;
-}
-
 function describeInvalid({ name, reason }: { readonly name: string; readonly reason: string }): NodeReport {
   return { name, state: "invalid", states: ["invalid"], healthy: false, notes: [reason] };
 }
-
-const healthyStates: ReadonlySet<LiveState> = new Set([
-  "ready",
-  "running-old",
-  "running-target",
-  "running-target-wrong-schematic",
-]);
 
 function describeNode(
   observed: ObservedNode,
   { kubernetes, nodes }: ClusterObservation,
   members: readonly EtcdMemberView[],
-  target: NodeTarget | undefined,
+  { targets, findings, mismatches = [] }: DescribeOptions,
 ): NodeReport {
   const { node, reading } = observed;
+  const facts = reading.kind === "read" ? reading.facts : undefined;
+  const target = targets?.get(node.name);
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
-  const { primary, all } = nodeState(withMirrorPods(observed, kubernetes), kubernetesNode, target);
-  const etcd = node.role === "controlplane" ? etcdRole(node.name, members, nodes) : undefined;
-  const isEtcdHealthy = etcd === undefined || etcd === "leader" || etcd === "member";
+  const mismatch = mismatches.find(({ finding }) => finding.node === node.name);
 
-  const base = {
+  const conditions = nodeConditions(observed, kubernetes, [...findings, ...asRefusal(mismatch)]);
+  const faults = faultsIn(conditions);
+  const { primary, all } = nodeState(observed, faults, { kubernetesNode, target });
+
+  return {
     name: node.name,
     state: primary,
     states: all,
-    healthy: all.every((state) => healthyStates.has(state)) && isEtcdHealthy,
+    healthy: faults.length === 0,
+    conditions: conditions.map(({ type, isUnknown, text }) => ({
+      type,
+      status: isUnknown ? "Unknown" : "False",
+      message: text,
+    })),
     role: node.role,
     address: node.address,
     desiredVersion: target?.version,
     desiredSchematicId: target?.schematicId,
     kubernetesVersion: kubernetesNode?.kubeletVersion,
-    etcd,
-  };
-  if (reading.kind === "maintenance") return { ...base, notes: ["has no config"] };
-  if (reading.kind === "problem") return { ...base, notes: [reading.problem.message] };
-
-  const { facts } = reading;
-  return {
-    ...base,
-    version: facts.version,
-    stage: facts.stage,
-    schematicId: facts.schematicId,
-    notes: notesOn(facts),
+    etcd: node.role === "controlplane" ? etcdRole(node.name, members, nodes) : undefined,
+    version: facts?.version,
+    stage: facts?.stage,
+    schematicId: facts?.schematicId,
+    notes: [...notesOnFaults(faults), ...(facts ? notesOn(facts, mismatch) : [])],
   };
 }
 
-function notesOn(facts: NodeFacts): readonly string[] {
+/** Only a node that can't boot with its config is unhealthy. A missing link or label leaves it working. */
+function asRefusal(report: MismatchReport | undefined): readonly GateFinding[] {
+  return report && breaksBoot(report.mismatches) ? [{ ...report.finding, severity: "error" }] : [];
+}
+
+/** A column or another note says these already. */
+const shownElsewhere: readonly ConditionType[] = [
+  "ConfigAccepted",
+  "EtcdMemberHealthy",
+  "InstallBooted",
+  "Schedulable",
+];
+
+function notesOnFaults(faults: readonly Condition[]): readonly string[] {
+  return faults.filter(({ type }) => !shownElsewhere.includes(type)).flatMap(({ text, evidence }) => evidence ?? text);
+}
+
+function notesOn(facts: NodeFacts, report: MismatchReport | undefined): readonly string[] {
+  const [mismatch] = report?.mismatches ?? [];
   const notes: string[] = [];
-  if (facts.stage !== "running") notes.push(`stage ${facts.stage}`);
-  for (const { name, reason } of facts.unmetConditions) notes.push(`${name}: ${reason}`);
-  for (const { id, state } of unhealthyServices(facts)) notes.push(`${id} is ${state}`);
   if (facts.stagedConfig) notes.push("another config is staged");
   if (facts.virtualAddresses.length > 0) notes.push(`holds the virtual IP ${facts.virtualAddresses.join(", ")}`);
+  if (mismatch) notes.push(`its config isn't in effect: ${mismatch.text}. \`health\` says more`);
   return notes;
 }
 

@@ -124,7 +124,10 @@ export type GateCode =
   | "version_unchecked"
   | "topology_key_unknown"
   | "workers_unavailable"
-  | "workloads_not_ready";
+  | "node_degraded"
+  | "pod_network_down"
+  | "node_unverified"
+  | "drain_without_target";
 
 export interface GateFinding extends Problem {
   readonly code: GateCode;

@@ -23,6 +23,8 @@ export interface OperationIntent {
   readonly workerLimit?: WorkerLimit;
   /** The nodes of the running batch that aren't back in service yet. */
   readonly underWay?: readonly string[];
+  /** The nodes that had no taint before this operation changed them. */
+  readonly formerHosts?: readonly string[];
   /** The node whose etcd member this operation may have removed already. */
   readonly removedMember?: string;
   /** Target of `upgrade-k8s`, `v1.34.1`. */

@@ -3,6 +3,7 @@
 import { isApiDown } from "./api-outage.ts";
 import { countVotes, etcdMembers } from "./etcd-members.ts";
 import { findKubernetesNode } from "./kubernetes-objects.ts";
+import { whyNoPods } from "./node-conditions.ts";
 import type { ClusterObservation, ObservedNode } from "./observation.ts";
 
 export type Service =
@@ -12,7 +13,7 @@ export type Service =
   /** Kubernetes works, but gives pods to a node whose change has failed. */
   | { readonly kind: "harmed"; readonly node: string }
   /** `isAtQuorum`: an etcd member is down, and the loss of another one would stop etcd. */
-  | { readonly kind: "serves"; readonly ready: number; readonly total: number; readonly isAtQuorum: boolean };
+  | { readonly kind: "serves"; readonly working: number; readonly total: number; readonly isAtQuorum: boolean };
 
 export interface KnownNodes {
   /** The workers that the settings let the cluster do without. */
@@ -21,7 +22,7 @@ export interface KnownNodes {
   readonly harmed?: readonly string[];
 }
 
-/** Judges the cluster by etcd's quorum, the Kubernetes API and its Nodes. Of a worker, it only uses the name. */
+/** Judges the cluster by etcd's quorum, the Kubernetes API and the conditions of its nodes. */
 export function judgeService(
   observation: ClusterObservation,
   { optional = [], harmed = [] }: KnownNodes = {},
@@ -32,19 +33,24 @@ export function judgeService(
   if (voters > 0 && healthy < quorum) return { kind: "no-quorum" };
   if (voters === 0 || observation.kubernetes.kind !== "read") return { kind: "unknown" };
 
-  const nodeOf = (observed: ObservedNode) => findKubernetesNode(observed, observation.kubernetes);
-  const isReady = (observed: ObservedNode) => nodeOf(observed)?.ready === true;
-  const takesPods = (observed: ObservedNode) => isReady(observed) && !nodeOf(observed)?.unschedulable;
+  const faultsOf = (observed: ObservedNode) => whyNoPods(observed, observation.kubernetes);
+  const works = (observed: ObservedNode) => faultsOf(observed).every(({ type }) => type === "Schedulable");
+  const takesPods = (observed: ObservedNode) => faultsOf(observed).length === 0;
+  // The scheduler knows less than we do.
+  const getsPods = (observed: ObservedNode) => {
+    const known = findKubernetesNode(observed, observation.kubernetes);
+    return known?.ready === true && !known.unschedulable;
+  };
 
-  const nodes = observation.nodes.filter((observed) => isReady(observed) || !optional.includes(observed.node.name));
+  const nodes = observation.nodes.filter((observed) => works(observed) || !optional.includes(observed.node.name));
   const workers = nodes.filter(({ node }) => node.role === "worker");
   const hosts = workers.length > 0 ? workers : nodes;
   const usable = hosts.filter(takesPods).length;
   if (usable * 2 < hosts.length) return { kind: "lacks-nodes", usable, total: hosts.length };
 
-  const inUse = nodes.find((observed) => harmed.includes(observed.node.name) && takesPods(observed));
+  const inUse = nodes.find((observed) => harmed.includes(observed.node.name) && getsPods(observed));
   if (inUse !== undefined) return { kind: "harmed", node: inUse.node.name };
 
   const isAtQuorum = healthy < voters && healthy === quorum;
-  return { kind: "serves", ready: nodes.filter(isReady).length, total: nodes.length, isAtQuorum };
+  return { kind: "serves", working: nodes.filter(works).length, total: nodes.length, isAtQuorum };
 }

@@ -42,6 +42,26 @@ function indexOf(nodes: readonly KubernetesNode[]): NodeIndex {
   return index;
 }
 
+const podIndexes = new WeakMap<readonly KubernetesPod[], ReadonlyMap<string, readonly KubernetesPod[]>>();
+
+/** Stands for the Node of the pods that the scheduler hasn't placed. */
+export const noNode = "";
+
+/** Lists the pods on a Node, as far as the reading has them. */
+export function podsOn(nodeName: string, kubernetes: KubernetesReading): readonly KubernetesPod[] {
+  if (kubernetes.kind === "problem") return [];
+
+  const { pods } = kubernetes.facts;
+  const index = podIndexes.get(pods) ?? Map.groupBy(pods, ({ node = noNode }) => node);
+  podIndexes.set(pods, index);
+  return index.get(nodeName) ?? [];
+}
+
+/** Names a pod's owner, or the pod itself if it has none: `media/plex-6d4b7c`. */
+export function workloadOf({ namespace, name, ownerName = name }: KubernetesPod): string {
+  return `${namespace}/${ownerName}`;
+}
+
 /** Checks whether the Node has this address, in any of the spellings of IPv6. */
 export function hasAddress({ addresses }: Pick<KubernetesNode, "addresses">, address: string): boolean {
   return addresses.map(normalizeAddress).includes(normalizeAddress(address));
@@ -102,4 +122,12 @@ export function componentOf({ namespace, name, node, mirror, owner, labels }: Ku
   if (namespace !== "kube-system") return undefined;
   if (owner === "DaemonSet" && labels["k8s-app"] === "kube-proxy") return "kube-proxy";
   return staticPods.find((component) => mirror && name === `${component}-${node}`);
+}
+
+/** The values of the label `k8s-app` that Talos and the CoreDNS chart give to the DNS pods in kube-system. */
+export const dnsApps = ["kube-dns", "coredns"];
+
+/** Checks for a pod of the cluster's DNS server. */
+export function isDnsPod({ namespace, labels }: KubernetesPod): boolean {
+  return namespace === "kube-system" && dnsApps.includes(labels["k8s-app"] ?? "");
 }

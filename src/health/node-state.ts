@@ -1,22 +1,28 @@
-import { pendingInstall } from "../diff/install-record.ts";
 import { runsVersion } from "../diff/runs-version.ts";
 import type { NodeTarget } from "./intent.ts";
-import type { KubernetesNode, NodeFacts, ObservedNode, ServiceFacts } from "./observation.ts";
-import { failedPods } from "./static-pods.ts";
+import type { Condition, ConditionType } from "./node-conditions.ts";
+import type { KubernetesNode, NodeFacts, NodeReading, ObservedNode } from "./observation.ts";
 
 /** Stable: part of the result JSON. */
 export type LiveState =
   | "booting"
+  | "config-refused"
   | "cordoned-by-other"
   | "cordoned-by-us"
+  | "degraded"
+  | "fails-probe"
   | "installed-not-rebooted"
+  | "keeps-bad-change"
   | "maintenance"
+  | "no-pod-network"
   | "not-ready"
   | "ready"
   | "running-old"
   | "running-target"
   | "running-target-wrong-schematic"
-  | "unreachable";
+  | "unreachable"
+  | "unverified"
+  | "version-skew";
 
 interface ObservedState {
   /** The most important state. */
@@ -33,69 +39,58 @@ export function hasRebooted(before: number, now: number): boolean {
   return Math.abs(now - before) > bootTimeTolerance;
 }
 
-/** If one of these fails, the node is unhealthy even while Kubernetes reports it as Ready. */
-export const essentialServices: ReadonlySet<string> = new Set([
-  "apid",
-  "containerd",
-  "cri",
-  "etcd",
-  "kubelet",
-  "machined",
-  "trustd",
-  "udevd",
-]);
-
-/** Lists the node's unhealthy services. Finished and skipped services don't have to run. */
-export function unhealthyServices({ services }: NodeFacts): readonly ServiceFacts[] {
-  return services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
-}
+const statesByType: Readonly<Record<ConditionType, LiveState>> = {
+  Reachable: "unreachable",
+  MachineReady: "not-ready",
+  ServicesHealthy: "not-ready",
+  EtcdMemberHealthy: "not-ready",
+  StaticPodsReady: "not-ready",
+  NodeReady: "not-ready",
+  PodNetworkReady: "no-pod-network",
+  ResourcesAvailable: "degraded",
+  Schedulable: "cordoned-by-other",
+  DaemonSetsReady: "degraded",
+  OtherServicesHealthy: "degraded",
+  InstallBooted: "installed-not-rebooted",
+  ProbesPassed: "fails-probe",
+  ConfigAccepted: "config-refused",
+  VersionsSupported: "version-skew",
+  ChangeVerified: "unverified",
+  ChangeGood: "keeps-bad-change",
+};
 
 /**
- * Names the states that a node is in, the most important first.
+ * Puts a node's faults and its version into the words of `status`, the most important first.
  * @param kubernetesNode undefined if Kubernetes is unreachable or doesn't know the node
  */
 export function nodeState(
   { reading }: ObservedNode,
-  kubernetesNode: KubernetesNode | undefined,
-  target?: NodeTarget,
+  faults: readonly Condition[],
+  { kubernetesNode, target }: { readonly kubernetesNode?: KubernetesNode; readonly target?: NodeTarget },
 ): ObservedState {
-  const cordon = cordonStates(kubernetesNode);
-  if (reading.kind === "maintenance") return stateOf("maintenance", ...cordon);
-  if (reading.kind === "problem") return stateOf(problemState(reading.problem.kind), ...cordon);
+  const phase = phaseOf(reading);
+  const states = faults.map(({ type }) => {
+    if (type !== "Schedulable") return phase ?? statesByType[type];
+    return kubernetesNode?.cordon === undefined ? statesByType[type] : "cordoned-by-us";
+  });
 
-  const { facts } = reading;
-  if (facts.stage === "maintenance") return stateOf("maintenance", ...cordon);
-  if (facts.stage !== "running") return stateOf("booting", ...cordon);
-
-  const reached = target && reachedState(facts, target);
-  const isInstalled = pendingInstall(facts) !== undefined;
-  const runsPods = failedPods(facts).length === 0;
-  const isReady = facts.ready && runsPods && kubernetesNode?.ready !== false;
-  const isDone = isReady && cordon.length === 0 && (reached ?? "running-target") === "running-target";
-
-  const states: LiveState[] = [];
-  if (isInstalled) states.push("installed-not-rebooted");
-  if (!isReady) states.push("not-ready");
-  states.push(...cordon);
-  if (isDone && !isInstalled) states.push("ready");
+  const isRunning = reading.kind === "read" && phase === undefined;
+  const reached = isRunning && target ? reachedState(reading.facts, target) : undefined;
+  if (faults.length === 0 && reached === "running-target") states.push("ready");
   if (reached !== undefined) states.push(reached);
 
-  const [primary = "ready", ...others] = states;
-  return stateOf(primary, ...others);
-}
-
-function stateOf(primary: LiveState, ...others: readonly LiveState[]): ObservedState {
+  const [primary = "ready", ...others] = new Set(states);
   return { primary, all: [primary, ...others] };
 }
 
-function problemState(kind: string): LiveState {
-  if (kind === "maintenance") return "maintenance";
-  return kind === "rebooting" ? "booting" : "unreachable";
-}
+/** A node that boots or has no config fails many conditions, and one word says it all. */
+function phaseOf(reading: NodeReading): LiveState | undefined {
+  if (reading.kind === "maintenance") return "maintenance";
 
-function cordonStates(node: KubernetesNode | undefined): readonly LiveState[] {
-  if (node?.unschedulable !== true) return [];
-  return [node.cordon === undefined ? "cordoned-by-other" : "cordoned-by-us"];
+  const stage = reading.kind === "read" ? reading.facts.stage : reading.problem.kind;
+  if (stage === "maintenance") return "maintenance";
+  if (reading.kind === "problem") return stage === "rebooting" ? "booting" : "unreachable";
+  return stage === "running" ? undefined : "booting";
 }
 
 function reachedState(facts: NodeFacts, target: NodeTarget): LiveState {

@@ -76,7 +76,7 @@ function kubernetesNames(kubernetes: KubernetesReading): readonly (string | unde
 
   const { pods, budgets, nodes } = kubernetes.facts;
   return [
-    ...pods.flatMap(({ namespace, name }) => [namespace, name]),
+    ...pods.flatMap(({ namespace, name, ownerName }) => [namespace, name, ownerName]),
     ...budgets.flatMap(({ namespace, name }) => [namespace, name]),
     ...nodes.flatMap(({ name, cordon }) => [name, cordon?.operation]),
   ];

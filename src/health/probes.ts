@@ -98,6 +98,8 @@ export interface KubernetesScope {
   readonly node?: string;
   /** Only the pods on these Nodes. The empty name selects those that have no node yet. Default: all pods. */
   readonly podsOn?: readonly string[];
+  /** With `podsOn`: also the DNS pods, wherever they are. */
+  readonly withDns?: boolean;
 }
 
 export interface KubernetesProbe {
@@ -112,12 +114,6 @@ export interface KubernetesProbe {
    * @returns undefined if there is no answer
    */
   admits(node: Node, client: ApiClient, abortable: Abortable): Promise<boolean | undefined>;
-  /**
-   * Checks that a pod on the node answers the API server of another node, if there is one. Its program isn't called.
-   * Rejects only if the signal aborts.
-   * @returns undefined if no API server answers
-   */
-  reachesPod(node: Node, pod: PodName, abortable: Abortable): Promise<boolean | undefined>;
   /**
    * Reads the Lease by which the instances of a component elect their leader.
    * @returns undefined if there is none

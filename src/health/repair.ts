@@ -63,6 +63,7 @@ export function excuseDamage(
   const isExcused = ({ code, node = "" }: GateFinding) => {
     if (code === "downtime_not_accepted") return isApiDown(observation);
     if (code === "budget_blocks_drain") return !canDrain(observation, node);
+    if (code === "drain_without_target") return true;
     // The other tool may be waiting for the very node that needs the repair.
     if (code === "upgrader_at_work" || code === "upgrader_unreadable") return true;
     if (etcdOutageCodes.has(code)) return isOnlyEtcdDown(observation);

@@ -1,5 +1,5 @@
 /** The state of a node's static pods: from Talos, or from Kubernetes if Talos can't ask the kubelet. */
-import { componentOf, findKubernetesNode } from "./kubernetes-objects.ts";
+import { componentOf, findKubernetesNode, podsOn } from "./kubernetes-objects.ts";
 import type { KubernetesPod, KubernetesReading, NodeFacts, ObservedNode, StaticPodFacts } from "./observation.ts";
 
 /**
@@ -31,8 +31,7 @@ export function findMirror(
   kubernetes: KubernetesReading,
 ): KubernetesPod | undefined {
   const nodeName = findKubernetesNode(observed, kubernetes)?.name;
-  if (kubernetes.kind === "problem" || nodeName === undefined) return undefined;
-  return kubernetes.facts.pods.find((pod) => pod.node === nodeName && componentOf(pod) === name);
+  return nodeName === undefined ? undefined : podsOn(nodeName, kubernetes).find((pod) => componentOf(pod) === name);
 }
 
 /** Lists the static pods that are known to be absent or not ready. */

@@ -10,8 +10,8 @@ export const notObserved = "This run can't tell whether the cluster serves. If y
 export function describeService(service: Service, { needsPerson }: { readonly needsPerson: boolean }): string {
   if (service.kind !== "serves") return `${describeTrouble(service)}${needsPerson ? " Look at it now." : ""}`;
 
-  const { ready, total, isAtQuorum } = service;
-  const state = `The cluster ${needsPerson ? "still serves" : "serves"}, with ${ready} of ${plural(total, "node")} Ready.`;
+  const { working, total, isAtQuorum } = service;
+  const state = `The cluster ${needsPerson ? "still serves" : "serves"}, with ${working} of ${plural(total, "node")} working.`;
   const urgency = needsPerson ? "This can wait until the morning." : "You don't need to do anything.";
   return `${state} ${urgency}${isAtQuorum ? " Don't reboot another control plane node." : ""}`;
 }

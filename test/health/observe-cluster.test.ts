@@ -25,7 +25,6 @@ function probes(during: () => void = () => undefined) {
     kubernetes: {
       observe: async () => whole.kubernetes,
       resources: async () => [],
-      reachesPod: async () => true,
       askKubelet: async () => "ok",
       isServing: async () => true,
       reachesEndpoint: async () => true,

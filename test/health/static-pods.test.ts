@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { isApiDown } from "../../src/health/api-outage.ts";
 import { describeCluster } from "../../src/health/describe-cluster.ts";
 import { gateNodeHealth } from "../../src/health/gates/gate-node-health.ts";
-import { findSymptoms } from "../../src/health/node-symptoms.ts";
+import { findSymptoms } from "../../src/health/node-conditions.ts";
 import type { ClusterObservation, KubernetesPod, StaticPodFacts } from "../../src/health/observation.ts";
 import { findDamaged } from "../../src/health/repair.ts";
 import { codesOf, type FactChanges, observedCluster, silentKubernetes } from "../support/observed-cluster.ts";

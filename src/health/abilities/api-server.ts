@@ -11,6 +11,7 @@ const clients: Readonly<Record<string, (nodeName: string) => ApiClient>> = {
 export const apiClients: Probe = {
   seen: "Its own API server lets kubelets, controller managers and schedulers read what they need",
   subjects: ({ node }) => (node.role === "controlplane" ? Object.keys(clients) : []),
+  use: "always",
   needsRoute: true,
   describeLoss: (subject) => `its API server refuses ${subject}`,
   test: async ({ node, facts: { kubernetesName }, kubernetes, signal }, subject) => {
@@ -24,11 +25,16 @@ export const apiClients: Probe = {
 export const kubeletRoute: Probe = {
   seen: "The API server reaches the node's kubelet, as `kubectl logs` needs it",
   isSlow: true,
-  isOptional: true,
+  use: "health",
   describeLoss: () => "the API server cannot reach its kubelet",
-  test: async ({ facts: { kubernetesName }, pods, kubernetes, signal }) => {
+  test: async ({ node, facts: { kubernetesName }, pods, kubernetes, server, suspects, signal }) => {
     if (kubernetesName === undefined) return { state: "gone" };
     if (pods === undefined) return { state: "unknown" };
-    return toOutcome((await kubernetes.askKubelet(kubernetesName, "healthz", { signal })) !== undefined);
+
+    // A firewall doesn't keep the node's own API server out, so the changed node is also asked through any other.
+    const servers = server === node && suspects?.includes(kubernetesName) ? [server, undefined] : [server];
+    const ask = (via: typeof server) => kubernetes.askKubelet(kubernetesName, "healthz", { signal, server: via });
+    const answers = await Promise.all(servers.map(ask));
+    return answers.includes(undefined) ? { state: "fails", isByApiServer: true } : { state: "works" };
   },
 };

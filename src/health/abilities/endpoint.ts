@@ -13,7 +13,8 @@ const onControlPlane = ({ node }: AbilitySource) => (node.role === "controlplane
 export const endpoint: Probe = {
   seen: "The cluster's endpoint answers the runner",
   needsOtherHost: true,
-  isOptional: true,
+  isShared: true,
+  use: "health",
   consents: ["control-plane", "identity", "network"],
   subjects: onControlPlane,
   describeLoss: () => "the cluster's endpoint doesn't answer",
@@ -23,6 +24,7 @@ export const endpoint: Probe = {
 /** It works without a virtual IP too, so that a change that adds one is tested. */
 export const virtualIpLink: Probe = {
   seen: "The link of each virtual IP exists and is up, so that the node could hold it",
+  use: "always",
   subjects: onControlPlane,
   describeLoss: () => "it can't hold the virtual IP, because the link that its config names for it is missing or down",
   test: async (source) => {
@@ -36,6 +38,9 @@ export const virtualIpLink: Probe = {
 
 export const virtualIpHolder: Probe = {
   seen: "Each virtual IP has a holder",
+  use: "always",
+  needsOtherHost: true,
+  isShared: true,
   subjects: onControlPlane,
   describeLoss: () => "no node holds the virtual IP",
   test: async (source) => {

@@ -1,7 +1,8 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import { readLiveConfig } from "../effects/network-mismatches.ts";
-import type { KubernetesPod, NodeFacts } from "../observation.ts";
+import { findKubernetesNode, noNode, podsOn } from "../kubernetes-objects.ts";
+import type { KubernetesReading, NodeFacts } from "../observation.ts";
 import type { ClusterProbes } from "../observe-cluster.ts";
 import type { Abortable } from "../probes.ts";
 import type { AbilitySource } from "./ability.ts";
@@ -17,16 +18,23 @@ export interface ProbeAccess extends Abortable {
   readonly nodes: readonly Node[];
 }
 
-type Subject = Pick<AbilitySource, "node" | "facts" | "steadySince"> & Partial<Pick<AbilitySource, "pods">>;
+export type ProbeSubject = Pick<AbilitySource, "node" | "facts" | "steadySince"> &
+  Partial<Pick<AbilitySource, "reading" | "hasRebooted" | "server" | "suspects" | "runTestPod">>;
 
-/** Returns all that a node's probes need. It reads its pods, unless they are given. Rejects only if the signal aborts. */
-export async function openSource(subject: Subject, access: ProbeAccess): Promise<AbilitySource> {
+/** Returns all that a node's probes need. It reads Kubernetes, unless a reading is given. Rejects only if the signal aborts. */
+export async function openSource(subject: ProbeSubject, access: ProbeAccess): Promise<AbilitySource> {
   const { probes, components, liveNodes } = access.ports;
+  const { node, facts } = subject;
   const source = { ...subject, nodes: components, liveNodes, kubernetes: probes.kubernetes, signal: access.signal };
+  const nodeName = facts.kubernetesName ?? node.name;
+  const reading = subject.reading ?? (await readKubernetes(nodeName, access));
   let config: ReturnType<typeof readLiveConfig> | undefined;
+
   return {
     ...source,
-    pods: subject.pods ?? (await readPods(subject.facts, access)),
+    reading,
+    known: findKubernetesNode({ node, reading: { kind: "read", facts } }, reading),
+    pods: reading.kind === "read" ? podsOn(nodeName, reading) : undefined,
     readConfig: () => {
       config ??= readLiveConfig(source);
       return config;
@@ -35,15 +43,10 @@ export async function openSource(subject: Subject, access: ProbeAccess): Promise
   };
 }
 
-async function readPods(
-  { kubernetesName: name }: NodeFacts,
-  { ports, signal }: ProbeAccess,
-): Promise<readonly KubernetesPod[] | undefined> {
-  if (name === undefined) return [];
-  const read = () => ports.probes.kubernetes.observe({ signal, node: name, podsOn: [name] });
+async function readKubernetes(nodeName: string, { ports, signal }: ProbeAccess): Promise<KubernetesReading> {
+  const read = () => ports.probes.kubernetes.observe({ signal, node: nodeName, podsOn: [nodeName, noNode] });
   const first = await read();
-  const reading = first.kind === "read" ? first : await read();
-  return reading.kind === "read" ? reading.facts.pods.filter(({ node }) => node === name) : undefined;
+  return first.kind === "read" ? first : read();
 }
 
 async function readControlPlane({ nodes, ports, signal }: ProbeAccess): Promise<readonly NodeFacts[]> {

@@ -1,39 +1,36 @@
-/** A Node stays Ready while the agent of its pod network or of its storage crashes. */
+/** The pods that worked on a node before its change have to work again. */
 
 import * as z from "zod/mini";
+import { sha256 } from "../../diff/digest-plan.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { causesFirst, describeDaemon, findFailedDaemons, isDaemon } from "../daemon-pods.ts";
+import { noNode, podsOn, workloadOf } from "../kubernetes-objects.ts";
 import type { KubernetesPod } from "../observation.ts";
 import type { AbilitySource, Outcome, Probe } from "./ability.ts";
-import { registries } from "./way-out.ts";
 
 /** Its subject is a DaemonSet with the revision of its pod: `kube-system/cilium@5f7d9c`. */
 export const daemonSets: Probe = {
   seen: "The pod of each DaemonSet is ready, and hasn't just crashed",
+  use: "change",
   isSlow: true,
-  dependsOn: registries,
   subjects: ({ pods = [] }) => pods.filter(isDaemon).map(subjectOf),
-  describeLoss: (subject) => `its pod of the DaemonSet ${nameIn(subject)} is not ready`,
+  describeLoss: (subject) => describeDaemon(nameIn(subject)),
   test: async (source, subject) => {
     if (source.pods === undefined) return { state: "unknown" };
 
     const pods = source.pods.filter((pod) => isDaemon(pod) && workloadOf(pod) === nameIn(subject));
-    if (pods.some((pod) => isSteady(pod, source.steadySince))) return { state: "works" };
+    if (pods.length === 0) return judgeMissing(source, nameIn(subject));
 
-    const [pod] = pods;
-    if (pod === undefined) return judgeMissing(source, nameIn(subject));
-    return { state: "fails", since: pod.readyChangedAt, wasReplaced: subjectOf(pod) !== subject };
+    const [pod] = findFailedDaemons(pods, (one) => isSteady(one, source.steadySince));
+    if (pod === undefined) return { state: "works" };
+
+    const otherCause = subjectOf(pod) === subject ? undefined : "and has just got a new version";
+    return { state: "fails", since: pod.readyChangedAt, pod, otherCause };
   },
 };
 
-/** A pod that is being deleted doesn't count. */
-export const isDaemon = ({ owner, ownerName, deleting }: KubernetesPod) =>
-  owner === "DaemonSet" && ownerName !== undefined && !deleting;
 const subjectOf = (pod: KubernetesPod) => `${workloadOf(pod)}@${pod.labels["controller-revision-hash"] ?? ""}`;
 const nameIn = (subject: string) => subject.replace(/@.*/, "");
-
-/** Names a pod's owner, or the pod itself if it has none: `media/plex-6d4b7c`. */
-export function workloadOf({ namespace, name, ownerName = name }: KubernetesPod): string {
-  return `${namespace}/${ownerName}`;
-}
 
 /** A pod without a readiness probe is ready for a moment after each crash. */
 export function isSteady({ ready, recoveredAt = 0 }: KubernetesPod, steadySince: number): boolean {
@@ -51,4 +48,54 @@ async function judgeMissing({ kubernetes, signal }: AbilitySource, workload: str
 
   const status = statusSchema.safeParse(found).data?.status;
   return { state: status && status.currentNumberScheduled < status.desiredNumberScheduled ? "fails" : "gone" };
+}
+
+const maxNames = 5;
+
+/**
+ * An app has reasons of its own to fail, so a loss never proves harm.
+ *
+ * Without a reboot nothing has disturbed the apps, so they have to stay ready. After a reboot they may be slow, and
+ * only need a node. The subject lists the workloads that were well, as hashes, because the journal has little room.
+ */
+export const apps: Probe = {
+  seen: "The other workloads stay ready. After a reboot, their pods only have to find a node",
+  use: "change",
+  isSlow: true,
+  subjects: (source) => {
+    const unwell = new Set(listApps(source).flatMap((pod) => (isSteady(pod, source.steadySince) ? [] : hashOf(pod))));
+    const well = [...new Set(listApps(source).map(hashOf))].filter((hash) => !unwell.has(hash));
+    return well.length === 0 ? [] : [well.sort().join()];
+  },
+  describeLoss: () => "its workloads are down",
+  test: async (source, subject) => {
+    if (source.pods === undefined) return { state: "unknown" };
+
+    const lost = listApps(source).filter((pod) => subject.includes(hashOf(pod)) && isLost(pod, source));
+    const [pod] = lost.sort(causesFirst);
+    if (pod === undefined) return { state: "works" };
+
+    const names = shortList([...new Set(lost.map(workloadOf))].sort(), maxNames);
+    const lacksNode = lost.every(({ trouble }) => trouble === "no-node");
+    const text = lacksNode ? `no node can take the pods of ${names}` : `its pods of ${names} are no longer ready`;
+    return { state: "fails", pod, text, otherCause: "which may have another cause" };
+  },
+};
+
+const hashOf = (pod: KubernetesPod) => sha256(workloadOf(pod)).slice(0, 6);
+
+/** Lists the pods of apps that are on the node or wait for one. */
+function listApps({ pods = [], reading }: AbilitySource): readonly KubernetesPod[] {
+  return [...pods, ...podsOn(noNode, reading)].filter(isApp);
+}
+
+/** DaemonSets and static pods have their own checks, and a Job ends by itself. */
+export function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean {
+  return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
+}
+
+function isLost(pod: KubernetesPod, { hasRebooted, steadySince, known }: AbilitySource): boolean {
+  if (!hasRebooted) return !isSteady(pod, steadySince);
+  // If its owner keeps the node cordoned, the pods that are tied to the node are meant to wait.
+  return pod.trouble === "no-node" && !known?.unschedulable;
 }

@@ -1,11 +1,12 @@
 /** The probes that every change and `health` use. After a change to the list, run `npm run generate:docs`. */
 
 import { UserError } from "../../shared/errors.ts";
-import type { AbilitySource, Outcome, Probe } from "./ability.ts";
+import type { AbilitySource, Outcome, PodRun, Probe } from "./ability.ts";
 import { apiClients, kubeletRoute } from "./api-server.ts";
 import { endpoint, virtualIpHolder, virtualIpLink } from "./endpoint.ts";
-import { podNetwork } from "./pod-network.ts";
-import { daemonSets } from "./pods.ts";
+import { clusterNames, outsideNames, podNetwork, podStart } from "./new-pod.ts";
+import { findPodTargets } from "./pod-targets.ts";
+import { apps, daemonSets } from "./pods.ts";
 import { names, registries, time } from "./way-out.ts";
 
 /** Causes come before their effects. */
@@ -19,7 +20,11 @@ export const probes: ReadonlyMap<string, Probe> = new Map([
   ["endpoint", endpoint],
   ["kubelet-route", kubeletRoute],
   ["daemon-set", daemonSets],
+  ["pod-start", podStart],
   ["pod-network", podNetwork],
+  ["cluster-names", clusterNames],
+  ["outside-names", outsideNames],
+  ["apps", apps],
 ]);
 
 export interface Ability {
@@ -31,11 +36,10 @@ export interface Ability {
 
 export type TestedAbility = Ability & Outcome;
 
-/** Lists what can be tested on a node now. */
-export function listAbilities(source: AbilitySource): readonly Ability[] {
-  const keys = [...probes].flatMap(([name, { subjects }]) =>
-    (subjects?.(source) ?? [""]).map((one) => `${name}:${one}`),
-  );
+/** Lists what can be tested on a node now, with all probes or with those of one use. */
+export function listAbilities(source: AbilitySource, use?: Probe["use"]): readonly Ability[] {
+  const chosen = [...probes].filter(([, probe]) => use === undefined || probe.use === use);
+  const keys = chosen.flatMap(([name, { subjects }]) => (subjects?.(source) ?? [""]).map((one) => `${name}:${one}`));
   return parseAbilities([...new Set(keys)]);
 }
 
@@ -48,15 +52,41 @@ export function parseAbilities(keys: readonly string[]): readonly Ability[] {
   });
 }
 
-/** Tests the abilities at the same time. One that can't be tested is `unknown`. Rejects only if the signal aborts. */
+/**
+ * Tests the abilities at the same time. One that can't be tested is `unknown`.
+ * @throws UserError `lock_held`
+ */
 export function testAbilities(source: AbilitySource, abilities: readonly Ability[]): Promise<readonly TestedAbility[]> {
+  let podRun: Promise<PodRun> | undefined;
+  const runPodOnce = () => {
+    podRun ??= runPod(source, abilities);
+    return podRun;
+  };
+
   const test = async ({ key, probe, subject }: Ability): Promise<TestedAbility> => {
-    try {
-      return { key, probe, subject, ...(await probe.test(source, subject)) };
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error;
-      return { key, probe, subject, state: error.code === "credential_invalid" ? "gone" : "unknown" };
-    }
+    if (probe.podChecks && source.runTestPod === undefined) return { key, probe, subject, state: "gone" };
+    return { key, probe, subject, ...(await probe.test(source, subject, runPodOnce).catch(toMissingAnswer)) };
   };
   return Promise.all(abilities.map(test));
+}
+
+function toMissingAnswer(error: unknown): Outcome {
+  if (!(error instanceof UserError) || error.code === "lock_held") throw error;
+  return { state: error.code === "credential_invalid" ? "gone" : "unknown" };
+}
+
+async function runPod(source: AbilitySource, abilities: readonly Ability[]): Promise<PodRun> {
+  const { node, facts, server, runTestPod } = source;
+  if (runTestPod === undefined) throw new Error("only an operation can run a test pod");
+
+  const nodeName = facts.kubernetesName ?? node.name;
+  const targets = await findPodTargets(nodeName, source);
+  const checks = abilities.flatMap(({ probe }) => probe.podChecks?.(targets) ?? []);
+  return { targets, result: await runTestPod({ nodeName, server, checks }) };
+}
+
+/** Completes "The node is unhealthy: …" for an ability that fails, or may fail. */
+export function describeLoss({ probe, subject, state, text }: TestedAbility): string {
+  const loss = probe.describeLoss(subject);
+  return text ?? (state === "unknown" ? `no answer rules out that ${loss}` : loss);
 }

@@ -10,7 +10,7 @@ import { listMirrorUrls } from "./mirrors.ts";
 export const names: Probe = {
   seen: "A nameserver answers the node",
   needsOtherHost: true,
-  isOptional: true,
+  use: "health",
   describeLoss: () => "it can't resolve names",
   test: async ({ node, nodes, signal }) => toOutcome(await nodes.reachesNameserver(node, { signal })),
 };
@@ -21,7 +21,7 @@ const maxRegistries = 5;
 export const registries: Probe = {
   seen: `The registries of its pods answer the node, through its mirrors (up to ${maxRegistries})`,
   needsOtherHost: true,
-  isOptional: true,
+  use: "health",
   subjects: listRepositories,
   // The host can be a private domain, which no config has taught the redactor.
   describeLoss: (repository) => `it can't pull images such as ${repository.split("/").at(-1)}`,
@@ -80,7 +80,7 @@ const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), us
 export const time: Probe = {
   seen: "One of its time servers answers the node",
   needsOtherHost: true,
-  isOptional: true,
+  use: "health",
   describeLoss: () => "none of its time servers answers",
   test: async (source) => {
     const { node, nodes, signal } = source;

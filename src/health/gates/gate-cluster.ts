@@ -7,7 +7,7 @@ import { gateBudgets } from "./gate-budgets.ts";
 import { gateEtcdHealth, gateRedundancy } from "./gate-etcd-health.ts";
 import { gateFragmentation } from "./gate-fragmentation.ts";
 import { gateKubernetesApi, gateSkew } from "./gate-kubernetes.ts";
-import { gateNodeHealth, gatePressure, gateUnlistedNodes } from "./gate-node-health.ts";
+import { gateDegraded, gateNodeHealth, gateUnlistedNodes } from "./gate-node-health.ts";
 import { gateUpgraderWork } from "./gate-upgraders.ts";
 
 /** Runs the gates for `health`, when nothing is planned. An error means that the cluster is unhealthy. */
@@ -21,7 +21,7 @@ export function gateCluster(
   return errorsFirst([
     ...gateNodeHealth(presentIn(nodes, names), observation),
     ...absent.map(describeAbsence),
-    ...gatePressure(observation),
+    ...gateDegraded(presentIn(nodes, names), observation),
     ...gateUnlistedNodes(observation),
     ...gateEtcdHealth(nodes),
     ...gateRedundancy(nodes),

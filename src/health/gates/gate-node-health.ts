@@ -1,20 +1,16 @@
+import { shortList } from "../../shared/plain-text.ts";
+import { adviseOnPod } from "../daemon-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
-import { essentialServices, unhealthyServices } from "../node-state.ts";
-import { apiServerClosed, staticPodSymptoms } from "../node-symptoms.ts";
-import type { ClusterObservation, KubernetesNode, NodeFacts, ObservedNode } from "../observation.ts";
+import { type Condition, type ConditionType, faultsIn, findSymptoms, nodeConditions } from "../node-conditions.ts";
+import type { ClusterObservation, KubernetesNode, ObservedNode } from "../observation.ts";
 import { describeOtherAddress } from "../other-address.ts";
-import { unknownPods, withMirrorPods } from "../static-pods.ts";
+import { findUnlistedNodes } from "../pod-hosts.ts";
+import { unknownPods } from "../static-pods.ts";
 
-/** Reports which of these nodes are unreachable, not ready or cordoned, or have unhealthy services. */
+/** Reports which of these nodes are down or cordoned. The gates for etcd report its members, because they count votes. */
 export function gateNodeHealth(nodes: readonly ObservedNode[], cluster: ClusterObservation): readonly GateFinding[] {
   return nodes.flatMap((observed) => findProblems(observed, cluster.kubernetes));
-}
-
-/** Lists the Kubernetes nodes that aren't in the settings. */
-export function findUnlistedNodes({ nodes, kubernetes }: ClusterObservation): readonly KubernetesNode[] {
-  const listed = new Set(nodes.map((observed) => findKubernetesNode(observed, kubernetes)?.name));
-  return kubernetes.kind === "read" ? kubernetes.facts.nodes.filter(({ name }) => !listed.has(name)) : [];
 }
 
 /** Warns of Kubernetes nodes that are neither Ready nor in the settings. */
@@ -27,22 +23,42 @@ export function gateUnlistedNodes(observation: ClusterObservation): readonly Gat
   return [{ code: "node_not_ready", severity: "warning", message, evidence }];
 }
 
-/** Warns of nodes that are short of something. They stay Ready, but evict pods and accept no new ones. */
-export function gatePressure({ nodes, kubernetes }: ClusterObservation): readonly GateFinding[] {
-  return nodes.flatMap((observed): readonly GateFinding[] => {
-    const { name } = observed.node;
-    const pressure = findKubernetesNode(observed, kubernetes)?.pressure;
-    if (pressure === undefined) return [];
+const lesserFaults: Partial<Record<ConditionType, Pick<GateFinding, "code" | "severity"> & { lead: string }>> = {
+  PodNetworkReady: { code: "pod_network_down", severity: "error", lead: "New pods can't work on" },
+  ResourcesAvailable: { code: "node_pressure", severity: "warning", lead: "The kubelet may evict pods on" },
+  DaemonSetsReady: { code: "node_degraded", severity: "warning", lead: "A DaemonSet fails on" },
+  OtherServicesHealthy: { code: "services_unhealthy", severity: "warning", lead: "A service fails on" },
+};
 
-    const message = `${name} reports ${pressure.join(" and ")}, so it may evict pods`;
-    const hint = "See what it lacks with `kubectl describe node`.";
-    return [{ code: "node_pressure", severity: "warning", message, evidence: [], hint, node: name }];
+/** Reports the faults with which a node stays up. Such a fault is often on many nodes, so each type gets one finding. */
+export function gateDegraded(
+  nodes: readonly ObservedNode[],
+  { kubernetes }: ClusterObservation,
+): readonly GateFinding[] {
+  const all = nodes.flatMap((observed) =>
+    nodeConditions(observed, kubernetes).map((fault) => ({ ...fault, node: observed.node.name })),
+  );
+
+  return Object.entries(lesserFaults).flatMap(([type, { code, severity, lead }]) => {
+    const faults = all.filter((fault) => fault.type === type);
+    const [first] = faults;
+    if (first === undefined) return [];
+
+    const names = [...new Set(faults.map(({ node }) => node))];
+    const message = `${lead} ${shortList(names, 4)}`;
+    const evidence = faults.flatMap((fault) => toEvidence(fault.node, [fault]));
+    const hint = first.pod && adviseOnPod(first.pod);
+    return [{ code, severity, message, evidence, hint, node: names.length === 1 ? first.node : undefined }];
   });
+}
+
+function toEvidence(name: string, faults: readonly Condition[]): readonly string[] {
+  return faults.flatMap(({ text, evidence }) => evidence ?? text).map((line) => `${name}: ${line}`);
 }
 
 function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["kubernetes"]): readonly GateFinding[] {
   const kubernetesNode = findKubernetesNode(observed, kubernetes);
-  const { node, reading } = withMirrorPods(observed, kubernetes);
+  const { node, reading } = observed;
   if (reading.kind === "problem") {
     const moved = describeOtherAddress(observed, kubernetesNode);
     const evidence = [reading.problem.message, ...(moved ? [moved.message] : [])];
@@ -55,9 +71,10 @@ function findProblems(observed: ObservedNode, kubernetes: ClusterObservation["ku
   }
   if (reading.kind === "maintenance") return [gateMaintenance(observed, kubernetesNode)];
 
+  const faults = faultsIn(findSymptoms(observed, kubernetes));
   return [
-    ...gateReadiness(node.name, reading.facts, kubernetesNode, kubernetes.kind === "read"),
-    ...gateServices(node.name, reading.facts),
+    ...gateReadiness(node.name, faults),
+    ...gateServices(node.name, faults),
     ...gatePodStatus(observed, kubernetesNode),
     ...gateCordon(node.name, kubernetesNode),
   ];
@@ -75,40 +92,20 @@ function gateMaintenance({ node }: ObservedNode, kubernetesNode: KubernetesNode 
   return { code: "node_unreachable", severity: isNew ? "warning" : "error", message, evidence, node: node.name };
 }
 
-function gateReadiness(
-  name: string,
-  facts: NodeFacts,
-  kubernetesNode: KubernetesNode | undefined,
-  kubernetesRead: boolean,
-): readonly GateFinding[] {
-  const reasons: string[] = [];
-  if (facts.stage !== "running") {
-    reasons.push(`stage ${facts.stage}`);
-  } else if (!facts.ready) {
-    const unmet = facts.unmetConditions.map((condition) => `${condition.name}: ${condition.reason}`);
-    reasons.push("Talos is not ready", ...unmet);
-  }
-  if (facts.ready) reasons.push(...staticPodSymptoms(facts).map(({ text }) => text));
-
-  if (!kubernetesRead && facts.reachesApi === false) reasons.push(apiServerClosed.text);
-  if (kubernetesNode?.ready === false) reasons.push(`Kubernetes node ${kubernetesNode.name} is not Ready`);
-  const isUnregistered = kubernetesRead && kubernetesNode === undefined && facts.kubernetesName !== undefined;
-  if (isUnregistered) reasons.push(`Kubernetes has no node ${facts.kubernetesName}`);
+function gateReadiness(name: string, faults: readonly Condition[]): readonly GateFinding[] {
+  const reasons = faults.filter(({ type }) => type !== "ServicesHealthy" && type !== "EtcdMemberHealthy");
   if (reasons.length === 0) return [];
 
   const message = `${name} is not ready`;
-  const evidence = reasons.map((reason) => `${name}: ${reason}`);
-  return [{ code: "node_not_ready", severity: "error", message, evidence, node: name }];
+  return [{ code: "node_not_ready", severity: "error", message, evidence: toEvidence(name, reasons), node: name }];
 }
 
-function gateServices(name: string, facts: NodeFacts): readonly GateFinding[] {
-  const unhealthy = unhealthyServices(facts);
-  if (unhealthy.length === 0) return [];
+function gateServices(name: string, faults: readonly Condition[]): readonly GateFinding[] {
+  const services = faults.filter(({ type }) => type === "ServicesHealthy");
+  if (services.length === 0) return [];
 
-  const severity = unhealthy.some(({ id }) => essentialServices.has(id)) ? "error" : "warning";
-  const message = `${name} has unhealthy services: ${unhealthy.map(({ id }) => id).join(", ")}`;
-  const evidence = unhealthy.map(({ id, state }) => `${name}: ${id} is ${state}`);
-  return [{ code: "services_unhealthy", severity, message, evidence, node: name }];
+  const message = `${name} has unhealthy services: ${services.map((service) => service.name).join(", ")}`;
+  return [{ code: "services_unhealthy", severity: "error", message, evidence: toEvidence(name, services), node: name }];
 }
 
 /** Warns that Talos gets no pod status from a kubelet that runs. A kubelet that is down has its own finding. */

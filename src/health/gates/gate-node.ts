@@ -10,6 +10,7 @@ import type { ClusterObservation, MachineStage, ObservedNode } from "../observat
 import { factsIn } from "../observe-cluster.ts";
 import { gateBootEntries } from "./gate-boot-entries.ts";
 import { gateDrain } from "./gate-drain.ts";
+import { gateDrainTarget } from "./gate-drain-target.ts";
 import { gateEtcdHealth } from "./gate-etcd-health.ts";
 import { gateEtcdLoss } from "./gate-etcd-loss.ts";
 import { gateIdentity, gateNodeRole } from "./gate-identity.ts";
@@ -70,6 +71,7 @@ function gateDisruption(
     ...gateWorkerLimit(gateNodeHealth(presentIn(others, intent.absent), observation), observation, planned, intent),
     ...gateUnlistedNodes(observation),
     ...gateKubernetesApi(observation, intent.consents.withoutLock ? "warning" : "error"),
+    ...(planned.drains ? gateDrainTarget(observation, observed, intent) : []),
     ...(planned.drains ? gateDrain(observation, observed, planned, intent.consents.drain) : []),
   ];
 }

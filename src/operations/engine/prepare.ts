@@ -54,7 +54,7 @@ export async function prepare(
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.attendance);
   // Only a rollout can wait for what isn't ready at its start.
   const hasStarted = spec.previous !== undefined;
-  const findings = hasStarted || plan.passes ? errorsFirst(judgePlan(hinted, { hasStarted })) : hinted;
+  const findings = hasStarted || plan.passes ? errorsFirst(judgePlan(hinted, { ...ports, hasStarted })) : hinted;
   const prepared = { ...gated.prepared, findings, hasNeighbors: hasNeighbors(spec.cluster) || undefined };
   return { ...gated, prepared: { ...prepared, findings: redactFindings(prepared) } };
 }
@@ -89,7 +89,7 @@ async function readInputs(
   const present = chosen.filter(isNode).filter(({ name }) => !absent.includes(name));
 
   const place = findRunnerNode(runner, observation);
-  const repairable = findRepairable(spec, traits, observation);
+  const repairable = findRepairable(spec, { traits, observation, bound, unfinished, isUnattended: ports.isUnattended });
   const ordered = orderNodes(present, observation, place, repairable);
   const shown = bindAbsent(limitDiffs(definition, bound), absences);
   return { traits, revision, nodes, ordered, absences, repairable, bound: shown, observation, place, lock, attendance };

@@ -52,7 +52,8 @@ function joinConfigs(configs: readonly NodeConfigs[]) {
 }
 
 /** These findings quote the cluster, and of the pull request only the name of their node. */
-const aboutLiveNames = /^(budget_|drain_|etcd_foreign_member|node_(identity|not_ready)|upgrader_)/;
+const aboutLiveNames =
+  /^(budget_|drain_|etcd_foreign_member|node_(degraded|identity|not_ready)|pod_network_|upgrader_)/;
 
 /** Redacts the names and values from the cluster in a plan's findings. */
 export function redactFindings({ findings, observation, redactor }: OperationPlan): readonly GateFinding[] {
@@ -130,6 +131,7 @@ function liveNames(observation: ClusterObservation): readonly string[] {
     ...[...machines, ...members].map(({ hostname }) => hostname),
     ...machines.flatMap(({ kubernetesName }) => kubernetesName ?? []),
     ...[...pods, ...budgets].flatMap(({ namespace, name }) => [namespace, name]),
+    ...pods.flatMap(({ ownerName }) => ownerName ?? []),
     ...pods.flatMap(({ claims = [] }) => claims),
     ...upgradersIn(observation).flatMap(({ namespace = [], name, work = [] }) => [namespace, name, work].flat()),
     // A hint selects a blocked pod by its labels.

@@ -1,6 +1,6 @@
 /** Says where each node starts: that is all that tells a first run from `continue` and a takeover. */
 
-import { findSymptoms } from "../../health/node-symptoms.ts";
+import { findSymptoms } from "../../health/node-conditions.ts";
 import { baselineOf, isSameHash, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import { findAccepted } from "./planning/plan-repair.ts";

@@ -7,7 +7,7 @@
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
-import { findSymptoms } from "../../health/node-symptoms.ts";
+import { findSymptoms, nodeConditions } from "../../health/node-conditions.ts";
 import type { ClusterObservation, KubernetesNode, KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { type ClusterProbes, observeCluster } from "../../health/observe-cluster.ts";
 import type { Timing } from "./poll.ts";
@@ -17,7 +17,8 @@ export interface Observer {
   /**
    * Reads the control plane, the given nodes, and each worker that may differ from its last reading.
    *
-   * It has all Nodes and budgets. Only the pods of the control plane and of the given nodes are sure to be there.
+   * It has all Nodes and budgets. In a cluster too large to read every node, it has only the pods of the control plane,
+   * of the given nodes, and of those that were last seen without their pod network.
    */
   around(nodes: readonly Node[]): Promise<ClusterObservation>;
   /** Reads every node and every pod. A new series of changes starts after it. */
@@ -44,6 +45,8 @@ interface LastReading {
   /** Set while it is off: it doesn't answer, and Kubernetes doesn't show it as Ready. */
   readonly offSince: number | undefined;
   readonly isSuspect: boolean;
+  /** Only its pods show when that has ended. */
+  readonly lacksPodNetwork: boolean;
 }
 
 /** Creates the observer of one operation. Its first observation reads everything. */
@@ -118,12 +121,14 @@ class Readings implements Observer {
     const chosen = new Set(this.#nodes.filter((node) => isCentral(node) || due.has(node.name)));
     this.#outdated.clear();
 
-    const podsOn = this.#nodes.filter(isCentral).map((node) => kubernetesNameOf(this.#lastOf(node)));
+    const needsPods = (node: Node) => isCentral(node) || this.#lastOf(node).lacksPodNetwork;
+    const names = this.#nodes.filter(needsPods).map((node) => kubernetesNameOf(this.#lastOf(node)));
+    const podsOn = chosen.size === this.#nodes.length ? undefined : names;
     const first = await observeCluster([...chosen], this.#probes, { signal, podsOn });
     // A node may have registered, or got another name, since its last reading.
     const lacksPods = first.nodes.some((observed) => {
       const known = findKubernetesNode(observed, first.kubernetes);
-      return isCentral(observed.node) && known !== undefined && !podsOn.includes(known.name);
+      return isCentral(observed.node) && known !== undefined && podsOn?.includes(known.name) === false;
     });
     const kubernetes = lacksPods ? await this.#probes.kubernetes.observe({ signal }) : first.kubernetes;
 
@@ -161,7 +166,8 @@ class Readings implements Observer {
       // A node with our own cordon is under way, and its own steps watch it.
       const isCordonedByOther = known?.unschedulable === true && known.cordon === undefined;
       const isSuspect = isCordonedByOther || findSymptoms(observed, kubernetes).length > 0;
-      this.#last.set(name, { observed, known, turn, at, offSince, isSuspect });
+      const lacksPodNetwork = nodeConditions(observed, kubernetes).some(({ type }) => type === "PodNetworkReady");
+      this.#last.set(name, { observed, known, turn, at, offSince, isSuspect, lacksPodNetwork });
     }
   }
 

@@ -292,6 +292,7 @@ function forNextRound({
   sent,
   fields,
   changedEarlier,
+  wasUntainted,
 }: NodeRecord): NodeRecord {
   return {
     name,
@@ -302,6 +303,7 @@ function forNextRound({
     verified,
     verifiedBoot,
     restarted,
+    wasUntainted,
   };
 }
 

@@ -6,6 +6,7 @@ import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { DrainPolicy } from "../../health/intent.ts";
 import { hasRebooted } from "../../health/node-state.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import type { ClusterProbes } from "../../health/observe-cluster.ts";
 import type { Abortable, ComponentProbe } from "../../health/probes.ts";
@@ -82,6 +83,10 @@ export interface NodeContext extends NodeView, Timing {
   noteTry(revertsAt: number | undefined): void;
   /** Waits until the node has stabilized. It runs once: when the work calls it, or else after the work. */
   verify(options?: Verification): Promise<void>;
+  /** Lists why a node that is up again can't have its pods back yet. It may start test pods. */
+  whyCordoned?(facts: NodeFacts): Promise<readonly Symptom[]>;
+  /** Anyone can read the reports. */
+  readonly isPublished?: boolean;
   /** Checks whether `verify` was called. */
   isVerifying(): boolean;
   readonly drain?: DrainPolicy;

@@ -25,6 +25,8 @@ export interface ProgressRecorder {
   node(name: string, state: NodeState, reason?: Reason): void;
   /** Adds a warning to the report. It replaces an earlier one with the same code and node. */
   warn(finding: GateFinding): void;
+  /** Adds a sentence to the report, unless the report has it already. */
+  note(text: string): void;
   /** Shows a step until its `end` is called. */
   open(node: string | undefined, name: StepName): OpenStep;
   /** Updates the time left. Call the result when the work on the node has ended. */
@@ -116,6 +118,10 @@ export function recordProgress(
     warn: (finding) => {
       const others = progress.findings.filter(({ code, node }) => code !== finding.code || node !== finding.node);
       change({ ...progress, findings: [...others, finding] });
+    },
+    note: (text) => {
+      const { notes = [] } = progress;
+      if (!notes.includes(text)) change({ ...progress, notes: [...notes, text] });
     },
     end: (state, reason) => change(withReason({ ...progress, state, endedAt: clock.now() }, reason)),
   };

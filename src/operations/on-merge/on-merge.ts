@@ -54,6 +54,7 @@ export async function findApprovedSync(context: OnMergeContext): Promise<Approve
 /** Creates the ports that store a sync's approval, keep an aborted one from starting, and pause it when the default branch moves. */
 export function syncPorts({ origin, validAt, hold }: ApprovedSync, { history }: Branch): Partial<OperatePorts> {
   const ports: Partial<OperatePorts> = {
+    isUnattended: true,
     approvalFor: ({ configs }) => withDesired(origin, configs),
     onEarlierAbort(abortedAt) {
       if (isAborted(origin.at, { abortedAt })) throw new UserError("It was aborted", { code: "cancelled" });

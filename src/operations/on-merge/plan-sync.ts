@@ -16,7 +16,7 @@ export async function planSync(
   const files = history.filesAt(sha);
   const command = recordedCommand({ command: commandText });
   const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
-  const plan = await prepareOperation(spec, ports, { signal });
+  const plan = await prepareOperation(spec, { ...ports, isUnattended: true }, { signal });
   return { ...plan, findings: errorsFirst(plan.findings.map(asUnattended)) };
 }
 

@@ -1,7 +1,8 @@
 /** A change can fail late, so the nodes that were verified count again at each decision. */
 
+import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
-import { findSymptoms, isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
+import { isMissingAnswer, type Symptom } from "../../health/node-symptoms.ts";
 import { openChangeOf, shortBootId } from "../state/operation-record.ts";
 import { type Board, idleMembers, type Member } from "./board.ts";
 import type { Decision, Wait } from "./rollout.ts";

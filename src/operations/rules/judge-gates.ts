@@ -23,15 +23,18 @@ export interface GateInputs {
   readonly settings: OperationSettings;
   /** The nodes that are changing. Their own steps watch them. */
   readonly underWay: readonly string[];
+  /** What the journal has on all nodes. */
+  readonly journal: readonly NodeRecord[];
   /** What the journal has on the node. */
   readonly entries: readonly (NodeRecord | undefined)[];
 }
 
 /** Judges the work on one node, before it starts and again right before the node goes down. */
-export function judgeGates(node: Node, { cluster, intent, settings, underWay, entries }: GateInputs): Verdict {
+export function judgeGates(node: Node, { cluster, intent, settings, underWay, journal, entries }: GateInputs): Verdict {
   const removedMember = entries.some((entry) => hasStarted(entry, "leave-etcd")) ? node.name : undefined;
-  const findings = runGates(cluster, node, { ...intent, workerLimit: settings, underWay, removedMember });
-  return judgeErrors(errorsOf(findings));
+  const formerHosts = journal.filter(({ wasUntainted }) => wasUntainted).map(({ name }) => name);
+  const current = { ...intent, workerLimit: settings, underWay, removedMember, formerHosts };
+  return judgeErrors(errorsOf(runGates(cluster, node, current)));
 }
 
 /** Waits if every error is an obstacle. Any other error won't go away by itself. */
@@ -66,8 +69,7 @@ function runGates(observation: ClusterObservation, node: Node, intent: Operation
 
   if (intent.repairs === undefined || errorsOf(findings).length > 0) return findings;
 
-  const others = observation.nodes.filter(
-    ({ node: { name } }) => name !== node.name && !intent.underWay?.includes(name),
-  );
-  return [...gateSpread({ ...observation, nodes: others }, intent), ...gateLastMembers(observation, node, intent)];
+  // Until its work has started, the node's own damage counts too: a frozen kubelet can't be drained.
+  const idle = observation.nodes.filter(({ node: { name } }) => !intent.underWay?.includes(name));
+  return [...gateSpread({ ...observation, nodes: idle }, intent), ...gateLastMembers(observation, node, intent)];
 }

@@ -26,8 +26,11 @@ export interface Obstacle {
   readonly consent?: ConsentName;
   /** The findings and errors that report it. Other obstacles come from a node's symptoms. */
   readonly codes?: readonly (GateCode | ErrorCode)[];
-  /** It may need a person, so a new operation is refused. An operation that has started waits. */
-  readonly refusesStart?: boolean;
+  /**
+   * It may need a person, so a new operation is refused. An operation that has started waits.
+   * With `command`, an unattended sync waits too, because the problem may be over before anyone could read of it.
+   */
+  readonly refusesStart?: boolean | "command";
 }
 
 const limits = { rebootTimeout: "rebootSeconds", restartTimeout: "restartSeconds" } as const;
@@ -74,7 +77,7 @@ const table = {
     consent: "failing-checks",
   },
   broken_elsewhere: {
-    seen: "A changed node fails a probe that other nodes fail too, or another node breaks while a config is in try mode",
+    seen: "A changed node fails a probe for what may be another cause, such as one that other nodes fail too, or another node breaks while a config is in try mode",
     meaning: "not-yet",
     limit: "restartTimeout",
   },
@@ -92,6 +95,12 @@ const table = {
     seen: "A pod or a volume can't leave the node",
     meaning: "not-yet",
     codes: ["drain_blocked"],
+  },
+  no_other_host: {
+    seen: "The nodes that should take the pods of a drain are unhealthy or cordoned",
+    meaning: "not-yet",
+    limit: "rebootTimeout",
+    codes: ["drain_without_target"],
   },
   budget_exhausted: {
     seen: "A disruption budget blocks the drain of the only node, or a pod has several budgets",
@@ -117,14 +126,14 @@ const table = {
     meaning: "not-yet",
     limit: "rebootTimeout",
     codes: ["etcd_no_leader", "etcd_not_bootstrapped", "etcd_quorum", "etcd_quorum_lost"],
-    refusesStart: true,
+    refusesStart: "command",
   },
   others_down: {
     seen: "Another node is unhealthy, and the next change needs it",
     meaning: "not-yet",
     limit: "rebootTimeout",
     codes: ["node_not_ready", "services_unhealthy", "workers_unavailable"],
-    refusesStart: true,
+    refusesStart: "command",
   },
   damaged: {
     seen: "A node is unhealthy in a way that this operation hasn't caused, and a config could pass that on",
@@ -132,7 +141,7 @@ const table = {
     limit: "rebootTimeout",
     consent: "unhealthy-nodes",
     codes: ["node_damaged"],
-    refusesStart: true,
+    refusesStart: "command",
   },
   check_unreadable: {
     seen: "A check can't be evaluated, or its Job has no result yet",
@@ -190,11 +199,12 @@ export function limitOf(name: ObstacleName, settings: OperationSettings): number
 /** Turns each error of a plan that the operation would wait for into a warning. The errors that are left refuse it. */
 export function judgePlan(
   findings: readonly GateFinding[],
-  { hasStarted }: { readonly hasStarted: boolean },
+  { hasStarted, isUnattended }: { readonly hasStarted: boolean; readonly isUnattended?: boolean },
 ): readonly GateFinding[] {
+  const refuses = ({ refusesStart }: Obstacle) => (refusesStart === "command" ? !isUnattended : refusesStart);
   const isWaitedFor = (finding: GateFinding) => {
     const name = obstacleOf(finding);
-    return finding.severity === "error" && name !== undefined && (hasStarted || !obstacles[name].refusesStart);
+    return finding.severity === "error" && name !== undefined && (hasStarted || !refuses(obstacles[name]));
   };
   return findings.map((finding) => (isWaitedFor(finding) ? asWait(finding) : finding));
 }

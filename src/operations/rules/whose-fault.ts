@@ -1,11 +1,16 @@
 /** One rule for every probe: compare the changed node with itself before, and with the other nodes now. */
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
-import type { Ability, TestedAbility } from "../../health/abilities/probe-node.ts";
+import type { Probe } from "../../health/abilities/ability.ts";
+import { clusterNames, outsideNames, podNetwork, podStart } from "../../health/abilities/new-pod.ts";
+import { daemonSets } from "../../health/abilities/pods.ts";
+import { type Ability, describeLoss, type TestedAbility } from "../../health/abilities/probe-node.ts";
+import { names, registries } from "../../health/abilities/way-out.ts";
+import { causesFirst, isNetworkAgent } from "../../health/daemon-pods.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { NodeRecord } from "../state/operation-record.ts";
+import { type NodeRecord, openChangeOf } from "../state/operation-record.ts";
 import { acceptsAll, limitOf } from "./obstacles.ts";
 
 /** Checks whether a node has to keep an ability that it had. What was broken before isn't asked about. */
@@ -13,23 +18,49 @@ export function hasToKeep({ probe }: Ability, { allow = [] }: Pick<Consents, "al
   return !acceptsAll(["ability_lost"], { allow }) && !probe.consents?.some((name) => allow.includes(name));
 }
 
+/** While a probe fails, it explains these others. */
+const effectsByCause = new Map<Probe, readonly Probe[]>([
+  [names, [outsideNames]],
+  [registries, [daemonSets]],
+  [podStart, [podNetwork, clusterNames, outsideNames]],
+  [podNetwork, [clusterNames, outsideNames]],
+]);
+
+function explains(cause: TestedAbility, effect: TestedAbility): boolean {
+  if (cause.probe === daemonSets && cause.pod !== undefined && isNetworkAgent(cause.pod)) {
+    return effect.probe.podChecks !== undefined || (effect.pod !== undefined && !effect.pod.hostNetwork);
+  }
+
+  const isAsSure = cause.state === "fails" || effect.state === "unknown";
+  return isAsSure && effectsByCause.get(cause.probe)?.includes(effect.probe) === true;
+}
+
 /** Leaves out the losses that another one explains, so that the blame follows the cause. */
 export function withoutEffects(lost: readonly TestedAbility[]): readonly TestedAbility[] {
-  const failing = new Set(lost.flatMap(({ probe, state }) => (state === "fails" ? [probe] : [])));
-  return lost.filter(({ probe: { dependsOn } }) => dependsOn === undefined || !failing.has(dependsOn));
+  return lost.filter((effect) => !lost.some((cause) => explains(cause, effect)));
+}
+
+/** Checks whether the same test on other nodes could tell whose fault a loss is. */
+export function needsWitness({ state, otherCause, probe }: TestedAbility): boolean {
+  return state === "fails" && otherCause === undefined && !probe.isShared;
 }
 
 const maxWitnesses = 2;
 
-/** Chooses the nodes to compare with: those without the change as long as there are any, and the same role first. */
+/**
+ * Chooses the nodes to compare with: those without the change, and the same role first.
+ *
+ * For the last node there are none. Then it takes nodes that have passed these probes with the change, and never one
+ * that is still changing.
+ */
 export function chooseWitnesses(
   changed: Node,
   nodes: readonly Node[],
   entries: readonly NodeRecord[],
 ): readonly Node[] {
-  const others = nodes.filter(({ name }) => name !== changed.name);
-  const withChange = new Set(entries.flatMap(({ name, step }) => (step === undefined ? [] : [name])));
-  const unchanged = others.filter(({ name }) => !withChange.has(name));
+  const entryOf = new Map(entries.map((entry) => [entry.name, entry]));
+  const others = nodes.filter(({ name }) => name !== changed.name && openChangeOf(entryOf.get(name)) === undefined);
+  const unchanged = others.filter(({ name }) => entryOf.get(name)?.step === undefined);
 
   const distance = ({ role }: Node) => Number(role !== changed.role);
   return (unchanged.length > 0 ? unchanged : others)
@@ -41,44 +72,72 @@ export function chooseWitnesses(
 export interface Loss extends Symptom {
   /** How long that may take without progress. */
   readonly seconds: number;
+  /** The setting that gives this time. */
+  readonly limit?: "rebootTimeout" | "restartTimeout";
+  readonly probe?: Probe;
 }
 
 export interface Comparison {
-  /** The same ability on other nodes that are healthy. */
+  /** The same abilities on the witnesses. */
   readonly elsewhere: readonly TestedAbility[];
   /** When the change began, in Unix milliseconds. */
   readonly changedAt: number;
+  readonly hasRebooted: boolean;
   readonly settings: OperationSettings;
+}
+
+/** Says whose fault each loss of a changed node is. It returns the causes, the likeliest first, each with its victims. */
+export function judgeLosses(lost: readonly TestedAbility[], comparison: Comparison): readonly Loss[] {
+  const failing = lost.filter(({ state }) => state === "fails");
+  const byProbe = [...Map.groupBy(withoutEffects(lost), ({ probe }) => probe).values()];
+  const causes = byProbe.flatMap((alike) => alike.sort(byPods));
+
+  const losses = causes.map((cause) => ({
+    ...judgeLoss(cause, comparison),
+    victims: failing.filter((effect) => explains(cause, effect)).map(describeLoss),
+  }));
+  return losses.sort((one, other) => Number(one.kind !== "ability") - Number(other.kind !== "ability"));
+}
+
+function byPods({ pod }: TestedAbility, other: TestedAbility): number {
+  return pod && other.pod ? causesFirst(pod, other.pod) : Number(!pod) - Number(!other.pod);
+}
+
+function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {
+  const { probe, pod, state } = lost;
+  const otherCause = state === "fails" ? (lost.otherCause ?? findOtherCause(lost, comparison)) : undefined;
+  const kind = state === "fails" && otherCause === undefined ? "ability" : "elsewhere";
+  const text = otherCause === undefined ? describeLoss(lost) : `${describeLoss(lost)}, ${otherCause}`;
+  return { kind, text, probe, pod, ...chooseLimit(kind, probe, comparison) };
+}
+
+function findOtherCause({ key, probe, isByApiServer }: TestedAbility, { elsewhere, changedAt }: Comparison) {
+  const same = elsewhere.filter((other) => other.key === key);
+  const isNewlyBroken = ({ state, since = changedAt }: TestedAbility) => state === "fails" && since >= changedAt;
+  if (same.some(isNewlyBroken)) return "and other nodes have the same problem";
+
+  const isAlone = (probe.needsOtherHost || isByApiServer) && !same.some(({ state }) => state === "works");
+  return isAlone ? "and no other node shows that the cause is on this node" : undefined;
 }
 
 /** What needs no start of a program is back within seconds, or not at all. */
 export const quickSeconds = 30;
 
-/** Says whose fault it is that a changed node has lost an ability. */
-export function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {
-  const { probe, subject, state } = lost;
-  const { settings } = comparison;
-  const text = probe.describeLoss(subject);
-  const undecided = (reason: string): Loss => ({
-    kind: "elsewhere",
-    text: reason,
-    seconds: limitOf("broken_elsewhere", settings),
-  });
-
-  if (state === "unknown") return undecided(`there is no answer that rules out that ${text}`);
-  const otherCause = findOtherCause(lost, comparison);
-  if (otherCause !== undefined) return undecided(`${text}, ${otherCause}`);
-  return { kind: "ability", text, seconds: probe.isSlow ? settings.restartSeconds : quickSeconds };
-}
-
-function findOtherCause({ probe, wasReplaced }: TestedAbility, { elsewhere, changedAt }: Comparison) {
-  if (wasReplaced) return "and has just got a new version";
-
-  const isNewlyBroken = ({ state, since = changedAt }: TestedAbility) => state === "fails" && since >= changedAt;
-  if (elsewhere.some(isNewlyBroken)) return "and other nodes have the same problem";
-
-  const isAlone = probe.needsOtherHost && !elsewhere.some(({ state }) => state === "works");
-  return isAlone ? "and no other node shows that the cause is on this node" : undefined;
+/**
+ * Chooses how long a loss is waited for.
+ *
+ * The witnesses haven't rebooted, so they can't show what any reboot does. For example, a storage agent that crashes
+ * five times after each boot sits out 310 seconds of the kubelet's back-off, with the old Talos as with the new one.
+ */
+function chooseLimit(
+  kind: Loss["kind"],
+  probe: Probe,
+  { hasRebooted, settings }: Comparison,
+): Pick<Loss, "seconds" | "limit"> {
+  const { rebootSeconds, restartSeconds } = settings;
+  if (hasRebooted) return { seconds: rebootSeconds, limit: "rebootTimeout" };
+  if (kind === "elsewhere") return { seconds: limitOf("broken_elsewhere", settings) };
+  return probe.isSlow ? { seconds: restartSeconds, limit: "restartTimeout" } : { seconds: quickSeconds };
 }
 
 /**

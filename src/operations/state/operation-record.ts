@@ -104,6 +104,8 @@ export interface NodeRecord {
   readonly verifiedBoot?: string;
   /** It has rebooted by itself since it was first verified. */
   readonly restarted?: boolean;
+  /** It had no taint before one of its changes, so pods could go there. */
+  readonly wasUntainted?: boolean;
   /** A try has come off it without showing whose fault the problem was. */
   readonly wasInDoubt?: boolean;
 }

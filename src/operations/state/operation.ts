@@ -118,13 +118,15 @@ export interface OperationProgress {
   /** In execution order. */
   readonly nodes: readonly NodeProgress[];
   readonly findings: readonly GateFinding[];
+  /** Sentences for the report that need nobody to act, such as what couldn't be checked. */
+  readonly notes?: readonly string[];
   readonly reason?: Reason;
   readonly timeLeft?: TimeLeft;
 }
 
 /** Checks whether a finding is a warning about what the operation has left behind. The others come from its plan. */
 export function isLateWarning({ code }: { readonly code: string }): boolean {
-  return ["check_still_false", "workloads_not_ready"].includes(code);
+  return code === "check_still_false";
 }
 
 /** An estimate. It stops counting down while a batch takes longer than expected. */

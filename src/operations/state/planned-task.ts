@@ -23,3 +23,12 @@ export interface PlannedTask {
 
 /** `started`: an interrupted operation has changed the node. Finishing that work needs no gate. */
 export type TaskStatus = "started" | "done" | "pending";
+
+/**
+ * Checks whether the work has a result that can be verified now.
+ *
+ * A staged change isn't active yet, and a node that stays off can't be healthy.
+ */
+export function takesEffect({ intent, revertible }: PlannedTask): boolean {
+  return revertible === true || (intent.disrupts && !intent.staysAway);
+}

@@ -2,15 +2,14 @@
 
 import { describePending, pendingInstall } from "../../diff/install-record.ts";
 import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
-import { findSymptoms } from "../../health/node-symptoms.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
-import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { describeDrained } from "../execution/drain-pods.ts";
 import { type NodeContext, unplanned } from "../execution/node-task.ts";
 import { poll, retryKubernetes, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { drainNode } from "./drain-node.ts";
+import { whyOutOfService } from "./wait-for-node.ts";
 import { readVolumes, waitForVolumes } from "./wait-for-volumes.ts";
 
 /** Kubernetes needs a moment to notice that a rolled back node is up. */
@@ -126,20 +125,16 @@ async function recoverNode(context: NodeContext): Promise<void> {
 
   try {
     const seconds = Math.min(recoverySeconds, context.limits.rebootSeconds);
-    const problem = await waitWhile(() => whyOutOfService(context), context, seconds);
+    const problem = await waitWhile(() => findProblem(context), context, seconds);
     if (problem === undefined) await uncordonCurrentNode(context);
   } catch {
     // This must not hide the first error. The outcome names each cordon that is left.
   }
 }
 
-async function whyOutOfService({ node, ports, signal }: NodeContext): Promise<string | undefined> {
-  const reading = await ports.probes.nodes.observe(node, { signal });
-  if (reading.kind !== "read") return "does not answer";
-
-  const kubernetes = await observeInKubernetes({ node, reading }, ports.probes, { signal });
-  if (kubernetes.kind !== "read") return "can't be checked without the Kubernetes API";
-  return findSymptoms({ node, reading }, kubernetes).length === 0 ? undefined : "is not ready";
+async function findProblem(context: NodeContext): Promise<string | undefined> {
+  const [symptom] = await whyOutOfService(context, await context.ports.probes.nodes.observe(context.node, context));
+  return symptom?.text;
 }
 
 /** A transfer usually takes less than a second. */

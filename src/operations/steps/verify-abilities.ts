@@ -1,52 +1,109 @@
 /** A healthy node may no longer do what it did. So the probes that it has passed before its change run again. */
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { openSource } from "../../health/abilities/open-source.ts";
+import { openSource, type ProbeSubject } from "../../health/abilities/open-source.ts";
 import { type Ability, parseAbilities, type TestedAbility, testAbilities } from "../../health/abilities/probe-node.ts";
-import { findSymptoms } from "../../health/node-symptoms.ts";
+import { findSymptoms } from "../../health/node-conditions.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { Execution } from "../execution/execution.ts";
-import { chooseWitnesses, hasToKeep, judgeLoss, type Loss, withoutEffects } from "../rules/whose-fault.ts";
-import type { Baseline } from "../state/operation-record.ts";
+import {
+  chooseWitnesses,
+  hasToKeep,
+  judgeLosses,
+  type Loss,
+  needsWitness,
+  withoutEffects,
+} from "../rules/whose-fault.ts";
+import { type Baseline, hasRebootedFor, openChangeOf } from "../state/operation-record.ts";
+import { openTestPods } from "./run-test-pod.ts";
 
-/** Lists what the node has yet to get back. Rejects only if the signal aborts. */
+/** Lists what the node has yet to get back, causes first. @throws UserError `lock_held` */
 export type FindLosses = (facts: NodeFacts) => Promise<readonly Loss[]>;
 
-/** Returns a function for each look at the node. It doesn't test an ability again that has come back. */
-export function watchAbilities(node: Node, before: Baseline | undefined, execution: Execution): FindLosses {
+/**
+ * Returns a function for each look at the node. It doesn't test an ability again that has come back.
+ *
+ * @param isWanted default: all abilities
+ */
+export function watchAbilities(
+  node: Node,
+  before: Baseline | undefined,
+  execution: Execution,
+  isWanted = (_: Ability) => true,
+): FindLosses {
+  const { journal, intent, cluster, clock } = execution;
   const { keys = [], at: changedAt = 0 } = before?.abilities ?? {};
-  const settings = execution.cluster.operations;
-  let missing = parseAbilities(keys).filter((ability) => hasToKeep(ability, execution.intent.consents));
+  const server = before?.servedApi ? node : undefined;
   const mayBeSilent = ({ probe }: Ability) => probe.needsRoute && !before?.servedApi;
   const isLost = (one: TestedAbility) => one.state === "fails" || (one.state === "unknown" && !mayBeSilent(one));
+  let missing = parseAbilities(keys).filter((ability) => isWanted(ability) && hasToKeep(ability, intent.consents));
+
+  return withGrowingPauses(clock, async (facts) => {
+    if (missing.length === 0) return [];
+
+    const hasRebooted = hasRebootedFor(journal.entry(node.name));
+    const lost = (await testOn({ node, facts, server, hasRebooted }, missing, execution)).filter(isLost);
+    missing = lost;
+
+    const elsewhere = await testOnWitnesses(node, facts, withoutEffects(lost).filter(needsWitness), execution);
+    return judgeLosses(lost, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
+  });
+}
+
+const maxPauseMs = 30_000;
+
+/** Repeats the last answer during a pause. A look can start three pods, and a loss may last a quarter of an hour. */
+function withGrowingPauses(clock: Execution["clock"], find: FindLosses): FindLosses {
+  let losses: readonly Loss[] = [];
+  let firstAt: number | undefined;
+  let nextAt = Number.NEGATIVE_INFINITY;
 
   return async (facts) => {
-    if (missing.length === 0) return [];
-    const tested = (await testOn(node, facts, missing, execution)).filter(isLost);
-    missing = tested;
+    if (clock.now() < nextAt) return losses;
 
-    const lost = withoutEffects(tested);
-    const onWitnesses = lost.length === 0 ? [] : await testOnWitnesses(node, lost, execution);
-    return lost.map((ability) => {
-      const elsewhere = onWitnesses.filter(({ key }) => key === ability.key);
-      return judgeLoss(ability, { elsewhere, changedAt, settings });
-    });
+    losses = await find(facts);
+    firstAt ??= clock.now();
+    nextAt = clock.now() + Math.min(maxPauseMs, (clock.now() - firstAt) / 10);
+    return losses;
   };
 }
 
-async function testOn(node: Node, facts: NodeFacts, abilities: readonly Ability[], execution: Execution) {
-  const steadySince = execution.clock.now() - execution.cluster.operations.stabilizationSeconds * 1000;
-  return testAbilities(await openSource({ node, facts, steadySince }, execution), abilities);
+async function testOn(subject: Omit<ProbeSubject, "steadySince">, abilities: readonly Ability[], execution: Execution) {
+  const { clock, cluster, journal } = execution;
+  const steadySince = clock.now() - cluster.operations.stabilizationSeconds * 1000;
+  const unverified = journal.nodes().flatMap((entry) => openChangeOf(entry)?.before?.kubernetesName ?? []);
+  const suspects = [...unverified, ...(subject.suspects ?? [])];
+  const source = await openSource(
+    { ...subject, steadySince, suspects, runTestPod: openTestPods(execution) },
+    execution,
+  );
+  return testAbilities(source, abilities);
 }
 
-/** A node that is down or unhealthy has its own reasons to fail a probe, so it shows nothing. */
-async function testOnWitnesses(changed: Node, abilities: readonly Ability[], execution: Execution) {
+/** Tests other nodes, through neither the API server nor the pods of the changed one. */
+async function testOnWitnesses(changed: Node, facts: NodeFacts, abilities: readonly Ability[], execution: Execution) {
   const { nodes, intent, journal, ports, signal } = execution;
-  const test = async (node: Node) => {
-    const reading = await ports.probes.nodes.observe(node, { signal });
-    const isHealthy = reading.kind === "read" && findSymptoms({ node, reading }, undefined).length === 0;
-    return isHealthy ? testOn(node, reading.facts, abilities, execution) : [];
-  };
+  if (abilities.length === 0) return [];
 
   const present = nodes.filter(({ name }) => !intent.absent?.includes(name));
-  return (await Promise.all(chooseWitnesses(changed, present, journal.nodes()).map(test))).flat();
+  const server = await findOtherServer(changed, execution);
+  const test = async (node: Node) => {
+    const reading = await ports.probes.nodes.observe(node, { signal });
+    // A node that is down has its own reasons to fail a probe, so it shows nothing.
+    if (reading.kind !== "read" || findSymptoms({ node, reading }, undefined).length > 0) return [];
+
+    const suspects = [facts.kubernetesName ?? changed.name];
+    return testOn({ node, facts: reading.facts, server, suspects }, abilities, execution);
+  };
+
+  const tested = (await Promise.all(chooseWitnesses(changed, present, journal.nodes()).map(test))).flat();
+  const mayHaveAskedChanged = server === undefined && changed.role === "controlplane";
+  return tested.filter(({ isByApiServer }) => !(isByApiServer && mayHaveAskedChanged));
+}
+
+/** Undefined if there is no other API server, or the runner has no route to one. */
+async function findOtherServer(changed: Node, { nodes, journal, ports, signal }: Execution): Promise<Node | undefined> {
+  const controlPlane = nodes.filter(({ role }) => role === "controlplane");
+  const candidates = chooseWitnesses(changed, controlPlane, journal.nodes());
+  const answers = await Promise.all(candidates.map((node) => ports.probes.kubernetes.isServing(node, { signal })));
+  return candidates[answers.indexOf(true)];
 }

@@ -2,11 +2,14 @@
 
 import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { lacksApiServer } from "../../health/api-outage.ts";
+import { adviseOnPod, isNetworkAgent } from "../../health/daemon-pods.ts";
+import { podTitle } from "../../health/drained-pods.ts";
 import { matchesName } from "../../health/gates/gate-identity.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { findSymptoms } from "../../health/node-conditions.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import {
-  findSymptoms,
+  isLoss,
   isMismatch,
   isMissingAnswer,
   kubernetesSilent,
@@ -15,8 +18,10 @@ import {
 } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading, ObservedNode } from "../../health/observation.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
+import type { LogSource } from "../../health/probes.ts";
 import { unknownPods, withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
@@ -30,7 +35,7 @@ export type NodeWatch = Pick<
   BasicNodeContext,
   "node" | "ports" | "limits" | "kubernetesName" | "before" | "clock" | "signal"
 > &
-  Partial<Pick<BasicNodeContext, "holdLock">>;
+  Partial<Pick<BasicNodeContext, "holdLock" | "isPublished">>;
 
 /** How often Talos asks the kubelet about the static pods. */
 const podStatusSeconds = 15;
@@ -138,7 +143,26 @@ export const effectHint =
 export function unhealthy(node: Node, symptoms: readonly Symptom[], limit?: UnhealthyNodeError["limit"]) {
   const [first] = symptoms;
   const { lead, hint } = introduce(node.name, first);
-  return new UnhealthyNodeError(`${lead}: ${first?.text}`, { code: "node_timeout", hint, node, symptoms, limit });
+  const message = `${lead}: ${first?.text}${describeFurtherLosses(symptoms)}`;
+  return new UnhealthyNodeError(message, {
+    code: "node_timeout",
+    hint: withPodAdvice(first, hint),
+    node,
+    symptoms,
+    limit,
+  });
+}
+
+const maxLosses = 6;
+
+function describeFurtherLosses(symptoms: readonly Symptom[]): string {
+  const [, ...further] = symptoms.filter(isLoss).flatMap(({ text, victims = [] }) => [text, ...victims]);
+  return further.length === 0 ? "" : `. Also, ${shortList([...new Set(further)], maxLosses)}`;
+}
+
+/** Starts a hint with the command for the log of the symptom's pod, if it has one. */
+export function withPodAdvice(symptom: Symptom | undefined, hint: string): string {
+  return symptom?.pod ? `${adviseOnPod(symptom.pod)} ${hint}` : hint;
 }
 
 function introduce(name: string, symptom: Symptom | undefined) {
@@ -222,7 +246,7 @@ function watchLosses(
     const [shown] = now >= stableAt ? [...overdue, ...losses] : overdue;
     if (shown !== undefined) detail(shown.text);
     if (overdue.length === 0) return losses;
-    throw unhealthy(node, overdue, overdue[0]?.seconds === limits.restartSeconds ? "restartTimeout" : undefined);
+    throw unhealthy(node, overdue, overdue[0]?.limit);
   };
 }
 
@@ -343,22 +367,14 @@ const maxDetails = 5;
 
 /** Quotes what the node says about its symptoms, or the last log lines of what failed. Undefined if there are none, or the node doesn't give them. */
 export async function readFailureLog(context: NodeWatch, symptoms: readonly Symptom[]): Promise<string | undefined> {
-  const { node, kubernetesName = node.name, ports, signal } = context;
+  const { node, ports, signal } = context;
   const details = symptoms.flatMap(({ text, detail }) => (detail === undefined ? [] : [`${text}: ${detail}`]));
   if (details.length > 0) {
     const lines = await ports.redactLog(node, details.slice(0, maxDetails).join("\n").split("\n"), { signal });
     return [`Reported by ${node.name}:`, ...lines].join("\n");
   }
 
-  const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
-  if (failed === undefined) return undefined;
-
-  const name = failed.name ?? "kubelet";
-  // If a pod has no container, the kubelet knows why.
-  const podSources = [{ name, pod: `kube-system/${name}-${kubernetesName}` }, { name: "kubelet" }];
-  const sources = failed.kind === "static-pod" ? podSources : [{ name }];
-
-  for (const source of sources) {
+  for (const source of listLogSources(context, symptoms)) {
     try {
       const lines = await ports.redactLog(node, await ports.components.logTail(node, source, { signal }), { signal });
       if (lines.length > 0) return [`Last log lines of ${source.name} on ${node.name}:`, ...lines].join("\n");
@@ -367,4 +383,23 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
     }
   }
   return undefined;
+}
+
+function listLogSources(
+  { node, kubernetesName = node.name, isPublished }: NodeWatch,
+  symptoms: readonly Symptom[],
+): readonly LogSource[] {
+  // A rollback replaces the pod and its log. But the log may hold secrets that no config has taught the redactor.
+  const pod = symptoms[0]?.pod;
+  if (pod !== undefined && isNetworkAgent(pod) && isPublished === false) {
+    return Object.keys(pod.images).map((name) => ({ name, pod: podTitle(pod) }));
+  }
+
+  const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
+  if (failed === undefined) return [];
+
+  const name = failed.name ?? "kubelet";
+  // If a pod has no container, the kubelet knows why.
+  const podSources = [{ name, pod: `kube-system/${name}-${kubernetesName}` }, { name: "kubelet" }];
+  return failed.kind === "static-pod" ? podSources : [{ name }];
 }

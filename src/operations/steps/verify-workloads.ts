@@ -1,7 +1,7 @@
-/** An app has many reasons of its own not to be ready. So it gets some time, and is then named, but stops nothing. */
+/** An app may need minutes to start after a drain. So it gets some time, and is then named, but stops nothing. */
 
-import { isSteady, workloadOf } from "../../health/abilities/pods.ts";
-import type { GateFinding } from "../../health/gate.ts";
+import { isApp, isSteady } from "../../health/abilities/pods.ts";
+import { workloadOf } from "../../health/kubernetes-objects.ts";
 import { kubernetesSilent } from "../../health/node-symptoms.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
 import { shortList } from "../../shared/plain-text.ts";
@@ -13,7 +13,7 @@ import { waitWhile } from "../execution/poll.ts";
 const maxNodes = 32;
 const maxNames = 10;
 
-/** Waits for the workloads that were ready on the node, up to twice the stabilization time. Then it warns of them. */
+/** Waits for the workloads that were ready on the node, up to twice the stabilization time. The report names the rest. */
 export async function awaitWorkloads(context: NodeContext, execution: Execution): Promise<void> {
   const { node, observation, kubernetesName, before, limits } = context;
   const changedAt = before?.abilities?.at;
@@ -44,30 +44,14 @@ export async function awaitWorkloads(context: NodeContext, execution: Execution)
     detail(left === undefined ? "its workloads are ready" : `not seen ready: ${left}`);
     return left;
   });
-  if (names !== undefined) execution.progress.warn(describeUnready(node.name, names));
+  if (names !== undefined) execution.progress.note(`Not seen ready again after the reboot of ${node.name}: ${names}.`);
 }
 
 /** Kubernetes rounds its times down to seconds. */
 const clockSlackMs = 1000;
 
-/** DaemonSets and static pods have their own checks, and a Job ends by itself. */
-function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): boolean {
-  return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
-}
-
 async function readPods(nodeName: string, { nodes, ports, signal }: Execution) {
   const podsOn = nodes.length > maxNodes ? [nodeName] : undefined;
   const reading = await ports.probes.kubernetes.observe({ signal, node: nodeName, podsOn });
   return reading.kind === "read" ? reading.facts.pods : undefined;
-}
-
-function describeUnready(node: string, names: string): GateFinding {
-  return {
-    severity: "warning",
-    code: "workloads_not_ready",
-    node,
-    message: `Some workloads were ready on ${node} before its change, but weren't seen ready after it`,
-    evidence: [names],
-    hint: "They may still be starting. Check them with `kubectl get pods -A`.",
-  };
 }

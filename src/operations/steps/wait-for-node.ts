@@ -3,7 +3,7 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import { findKubernetesNode, hasAddress } from "../../health/kubernetes-objects.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
-import { isMissingAnswer, type Symptom, stateOf } from "../../health/node-symptoms.ts";
+import { isLoss, isMissingAnswer, type Symptom, stateOf } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, NodeFacts, NodeReading } from "../../health/observation.ts";
 import { describeOtherAddress } from "../../health/other-address.ts";
 import { type Problem, UserError } from "../../shared/errors.ts";
@@ -13,7 +13,7 @@ import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import { readSymptoms, unhealthyHint, watchForFinal } from "./verify-node.ts";
+import { readSymptoms, unhealthy, unhealthyHint, watchForFinal } from "./verify-node.ts";
 
 export interface BackOptions {
   /** Unix seconds. If set, the node must have rebooted since. */
@@ -25,7 +25,7 @@ export interface BackOptions {
 }
 
 /**
- * Waits until the node is up and has no symptoms, and returns its facts.
+ * Waits until the node is up, has no symptoms and can take pods, and returns its facts.
  *
  * @throws UserError `node_rolled_back` if the node doesn't run the target, `node_timeout` also if it can't come back by itself
  */
@@ -50,6 +50,7 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
 
   const back = await poll(attempt, context, seconds);
   if (back !== undefined) return back;
+  if (isLoss(symptoms[0])) throw unhealthy(node, symptoms, "rebootTimeout");
 
   throw new UnhealthyNodeError(
     `${node.name} is not back after ${durationText(seconds * 1000)} without progress: ${symptoms[0]?.text}`,
@@ -109,7 +110,14 @@ async function whyNotBack(
   if (isOldBoot) return [{ kind: "silent", text: "it is shutting down" }];
 
   if (facts.stage === "running" && facts.ready) checkTarget(context.node, facts, options);
-  return readSymptoms(context, reading);
+  return whyOutOfService(context, reading);
+}
+
+/** Lists why the node can't be uncordoned: it is down, or a new pod wouldn't work there. */
+export async function whyOutOfService(context: BasicNodeContext, reading: NodeReading): Promise<readonly Symptom[]> {
+  const symptoms = await readSymptoms(context, reading);
+  if (symptoms.length > 0 || reading.kind !== "read") return symptoms;
+  return context.whyCordoned?.(reading.facts) ?? [];
 }
 
 /**

@@ -2,7 +2,8 @@
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { componentOf, findKubernetesNode } from "../../health/kubernetes-objects.ts";
-import { findSymptoms, type Symptom } from "../../health/node-symptoms.ts";
+import { findSymptoms } from "../../health/node-conditions.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, imagePlace, versionOf } from "../../talos/images/kubernetes-images.ts";

@@ -27,6 +27,7 @@ import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listCarriers } from "../../operations/state/bad-changes.ts";
+import { hasRebootedFor, hasStarted, type NodeRecord, openChangeOf } from "../../operations/state/operation-record.ts";
 import { UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
@@ -93,7 +94,12 @@ export async function inspectCluster(
     const mismatches = await describeMismatches(shown, effectNames, { ...access, kubernetes, redactor, signal });
 
     const ports = { probes: access, components: access.nodes, liveNodes: access.liveNodes };
-    const losses = runsChecks ? await describeLosses(shown, observation.kubernetes, { ports, nodes, signal }) : [];
+    const losses = await describeLosses(shown, observation.kubernetes, {
+      ports,
+      nodes,
+      signal,
+      withOptional: runsChecks,
+    });
 
     const lock = stored && describeLock(stored, cluster, now);
     const kept = await findBadChanges(stored, nodes, access, signal);
@@ -101,6 +107,7 @@ export async function inspectCluster(
     const unrun = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...kept,
+      ...findUnverified(stored),
       ...findDueJobs(stored),
       ...losses,
       ...checked,
@@ -159,6 +166,22 @@ function describeLock(state: LockReading, cluster: Cluster, now: number): LockRe
   const holder = { by: state.holder.name, since: state.since };
   if (state.kind === "person") return { kind: "person", ...holder, reason: state.reason };
   return { kind: "operation", ...holder, expired: state.expired, command };
+}
+
+/** A read-only command starts no test pod, so only the journal shows a node that looks well and has failed one. */
+function findUnverified(stored: LockReading | undefined): readonly GateFinding[] {
+  if (stored?.kind !== "free" || stored.record === undefined || stored.record.givenUpBy !== undefined) return [];
+
+  const { nodes, command } = stored.record;
+  const hasChange = (entry: NodeRecord) =>
+    hasRebootedFor(entry) || hasStarted(entry, "apply", "kubelet", "static-pods");
+  const hint = "Run `continue` to check the node again.";
+  return nodes
+    .filter((entry) => openChangeOf(entry)?.before !== undefined && hasChange(entry))
+    .map(({ name }) => {
+      const message = `${name} hasn't passed its verification since "${command}" changed it`;
+      return { code: "node_unverified", severity: "error", message, evidence: [], hint, node: name };
+    });
 }
 
 /** Until they have run, the cluster stays as the Jobs before have left it, for example with Ceph's `noout`. */

@@ -49,11 +49,12 @@ export function beforeChanges(plan: OperationPlan, cluster: Cluster): Required<O
   return { service: judgeCluster(plan.observation, cluster, []), changes: listChanges(plan) };
 }
 
-/** Kubernetes reports on the workers, so a fleet isn't read again. */
-async function observeAgain(earlier: ClusterObservation, { access, signal }: AftermathContext) {
-  const controlPlanes = earlier.nodes.flatMap(({ node }) => (node.role === "controlplane" ? [node] : []));
-  const latest = await observeCluster(controlPlanes, access, { signal, podsOn: [] });
-  return { ...latest, nodes: [...latest.nodes, ...earlier.nodes.filter(({ node }) => node.role === "worker")] };
+function observeAgain({ nodes }: ClusterObservation, { access, signal }: AftermathContext) {
+  return observeCluster(
+    nodes.map(({ node }) => node),
+    access,
+    { signal },
+  );
 }
 
 async function readWait({ progress }: OperationResult, { access, cluster, clock, signal }: AftermathContext) {

@@ -45,9 +45,13 @@ export interface OperationResultJson extends OperationExtras {
   readonly objects?: readonly Safe<ObjectChange>[];
   /** The Jobs from the settings that the operation runs. */
   readonly kubernetesJobs?: readonly Safe<PlannedJob>[];
+  /** Set if the operation may start test pods. */
+  readonly testPod?: OperationPlanView["testPod"];
   /** Steps that run once for the whole cluster. */
   readonly steps: readonly StepJson[];
   readonly findings: readonly Safe<GateFinding>[];
+  /** What wasn't checked, and which apps were slow. */
+  readonly notes?: readonly string[];
   readonly digest: string;
   readonly plan: PlanJson;
 }
@@ -106,7 +110,7 @@ export function operationJson(
   operation: OperationPlanView,
   extras: OperationExtras,
 ): OperationResultJson {
-  const { id, state, startedAt, endedAt, reason, nodes, steps, findings } = progress;
+  const { id, state, startedAt, endedAt, reason, nodes, steps, findings, notes } = progress;
   const planned = new Map(operation.nodes.map((node) => [node.name, node]));
   return {
     ...baseOf(operation),
@@ -130,6 +134,7 @@ export function operationJson(
     }),
     steps: steps.map(stepJson),
     findings,
+    notes,
     ...extras,
   };
 }
@@ -142,6 +147,7 @@ function baseOf({
   stages,
   objects,
   kubernetesJobs,
+  testPod,
   batches,
   estimate,
 }: OperationPlanView) {
@@ -155,6 +161,7 @@ function baseOf({
     digest,
     objects,
     kubernetesJobs,
+    testPod,
     stages,
     batches,
     estimate,

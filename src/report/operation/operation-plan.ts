@@ -30,6 +30,7 @@ export interface OperationPlanView {
   readonly stages?: readonly Safe<PlannedStage>[];
   readonly objects?: readonly Safe<ObjectChange>[];
   readonly kubernetesJobs?: readonly Safe<PlannedJob>[];
+  readonly testPod?: Safe<UnredactedPlan["testPod"]>;
   readonly batches?: Safe<PlannedBatches>;
   readonly estimate?: TimeEstimate;
   /** Set if it is expected to need several jobs. */
@@ -89,6 +90,7 @@ interface UnredactedPlan {
   readonly stages?: readonly PlannedStage[];
   readonly objects?: readonly ObjectChange[];
   readonly kubernetesJobs?: readonly PlannedJob[];
+  readonly testPod?: { readonly namespace: string; readonly image: string };
   readonly batches?: PlannedBatches;
   readonly estimate?: TimeEstimate;
   readonly runCount?: number;
@@ -133,6 +135,7 @@ export function describePreparation(
     stages: redactor.data(stages),
     objects: redactor.data(objects),
     kubernetesJobs: redactor.data(rest.kubernetesJobs),
+    testPod: redactor.data(rest.testPod),
     batches: redactor.data(rest.batches),
     estimate: rest.estimate,
     runCount: rest.runCount,
@@ -160,14 +163,18 @@ function describeResumed({ id, requester, nodes }: OperationRecord): string {
 }
 
 function describeSafeguard(
-  plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "verification">,
+  plan: Pick<UnredactedPlan, "canaries" | "pullsFirst" | "silences" | "testPod" | "verification">,
   nodes: readonly PlannedNode[],
 ) {
   // The order of pulls and canaries matters only if several nodes change.
   const isRollout = nodes.filter(({ unchanged }) => !unchanged).length !== 1;
   const order = isRollout ? [plan.pullsFirst && "Images are pulled on all nodes first.", describeCanaries(plan)] : [];
   const revert = describeRevert(plan, isRollout ? "a node" : "the node");
-  return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
+  return [...order, describeTestPod(plan), revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
+}
+
+function describeTestPod({ testPod }: Pick<UnredactedPlan, "testPod">): string | undefined {
+  return testPod && `Short-lived test pods run in the namespace ${testPod.namespace}, before and after each change.`;
 }
 
 function describeSilences({ silences }: Pick<UnredactedPlan, "silences">): string | undefined {

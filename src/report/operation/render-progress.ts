@@ -72,6 +72,7 @@ export function renderProgress(whole: Progress, context: ProgressContext): strin
     ...composeOthers(progress),
     ...composeFindings(progress.findings),
     ...composeEnd(progress, context),
+    ...(progress.notes ?? []).map((note) => paragraph(hintText(note), "a note")),
   ];
   const footer = footerLine([`Operation ${codeSpan(progress.id)}`], context);
   const fullText = link("the run's log", context.runUrl);

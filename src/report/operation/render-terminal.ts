@@ -105,6 +105,7 @@ export function renderTerminalResult(
     reason === undefined ? "" : reasonText(reason, options),
     ...terminalFindings(shown, options),
     ...nodes.map((node) => (node.reason?.hint === reason?.hint ? "" : nodeHint(node, options))),
+    (progress.notes ?? []).map((note) => wrapText(logLine(note), options.width)).join("\n"),
     lines.map(logText).join("\n"),
     resumeText(progress, reason?.hint, reader),
     ...(reason === undefined || state === "cancelled" ? [] : helpLine(reason.code)),

@@ -1,6 +1,6 @@
 /** The steps of the model's actions. Each write is two steps, so that a kill can come between the journal and the node. */
 import assert from "node:assert/strict";
-import { findSymptoms } from "../../../src/health/node-symptoms.ts";
+import { findSymptoms } from "../../../src/health/node-conditions.ts";
 import { viewOf } from "../../../src/operations/execution/node-task.ts";
 import { judgeGates } from "../../../src/operations/rules/judge-gates.ts";
 import type { Action, Failure } from "../../../src/operations/rules/rollout.ts";

@@ -1,14 +1,23 @@
 /** What the nodes of a world do for the cluster. A node that lacks one of these looks healthy all the same. */
 import type { KubernetesPod } from "../../../src/health/observation.ts";
 import type { ElectedComponent, LeaderLease, TalosResource } from "../../../src/health/probes.ts";
-import { isRunning, type World, type WorldNode } from "./world.ts";
+import { isRunning, pod, type World, type WorldNode } from "./world.ts";
 
-/** `agent` and `app` are its pods. A node that lacks a component crashes it as soon as that leads. */
+/**
+ * `agent`, `app` and `cni` are its pods. A node that lacks a component crashes it as soon as that leads.
+ * Only a new pod shows that it lacks `admission`, `cluster-dns`, `forwarding`, `image`, `new-pods` or `pod-network`.
+ */
 export type Skill =
+  | "admission"
   | "agent"
   | "api-clients"
   | "app"
+  | "cluster-dns"
+  | "cni"
+  | "forwarding"
+  | "image"
   | "names"
+  | "new-pods"
   | "pod-network"
   | "registry"
   | "time"
@@ -32,6 +41,11 @@ export class NodeWork {
   lacks: (one: WorldNode, skill: Skill) => boolean = () => false;
   /** The version of the DaemonSet `agent` that a node's pod has. */
   agentRevision: (one: WorldNode) => string = () => "1";
+  /** Default: a control plane of one node takes no pods beside its workers. Larger ones do, as in most home clusters. */
+  isTainted = ({ node }: WorldNode): boolean =>
+    node.role === "controlplane" && this.#world.members.size === 1 && this.#world.nodes.length > 1;
+  /** The pods that no node can take. */
+  waitingPods: () => readonly KubernetesPod[] = () => [];
   readonly #world: World;
   readonly #terms = new Map<ElectedComponent, Term>();
   /** By pod: when it was first seen not ready. */
@@ -42,9 +56,25 @@ export class NodeWork {
     this.#world = world;
   }
 
+  /** Gives each node the pod `cni`, without which no new pod starts there. */
+  addNetworkAgent(): void {
+    const agent = { namespace: "kube-system", hostNetwork: true, installsCni: true };
+    for (const one of this.#world.nodes)
+      one.pods = [...one.pods, { ...pod(one.node.name, "cni", "DaemonSet"), ...agent }];
+  }
+
+  /** Ties each node's app to that node, so that it waits once it is evicted, for as long as the node doesn't take it. */
+  pinApps(isClosed = (one: WorldNode) => one.cordon !== undefined || this.isTainted(one)): void {
+    const waiting = { node: undefined, phase: "Pending", ready: false, trouble: "no-node" } as const;
+    this.waitingPods = () =>
+      this.#world.nodes
+        .filter((one) => isClosed(one) && one.pods.every(({ ownerName }) => ownerName !== "app"))
+        .map(({ node }) => ({ ...pod(node.name, "app"), ...waiting }));
+  }
+
   podsOn(one: WorldNode): readonly KubernetesPod[] {
     return one.pods.map((pod) => {
-      if (pod.ownerName !== "agent" && pod.ownerName !== "app") return pod;
+      if (pod.ownerName !== "agent" && pod.ownerName !== "app" && pod.ownerName !== "cni") return pod;
       const revision = pod.ownerName === "agent" ? { "controller-revision-hash": this.agentRevision(one) } : undefined;
       const current = { ...pod, labels: { ...pod.labels, ...revision } };
 

@@ -29,6 +29,7 @@ import type { JobControl } from "../../../src/operations/ports/job-control.ts";
 import type { KubernetesControl } from "../../../src/operations/ports/kubernetes-control.ts";
 import type { NodeControl } from "../../../src/operations/ports/node-control.ts";
 import type { SnapshotStore } from "../../../src/operations/ports/snapshot-store.ts";
+import type { TestPodControl } from "../../../src/operations/ports/test-pod-control.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { parseImageReference } from "../../../src/talos/images/image-reference.ts";
 import { tryParseSchematic } from "../../../src/talos/schematic/parse-schematic.ts";
@@ -155,7 +156,6 @@ export function openPorts(world: World, process: Process): WorldPorts {
       isServing: ({ name }) => read(() => world.hasApi && servesApi(world.at(name))),
       reachesEndpoint: () => read(() => world.hasApi),
       admits: can("api-clients"),
-      reachesPod: can("pod-network"),
       leaderLease: (component) =>
         read(() => {
           if (world.hasApi) return world.work.leaseOf(component);
@@ -167,7 +167,11 @@ export function openPorts(world: World, process: Process): WorldPorts {
     },
     liveNodes: { read: (node) => read(() => readLive(world, node, process)) },
     control: nodeControl(world, process, { changing, underLock }),
-    kubernetesControl: { ...kubernetesControl(world, changing, read), ...jobControl(world, underLock, read) },
+    kubernetesControl: {
+      ...kubernetesControl(world, changing, read),
+      ...jobControl(world, underLock, read),
+      ...world.testPods.open(process, read),
+    },
     lock: lockOf(world, process, read, write),
     snapshots: {
       discard: async ({ name }) => void world.snapshotFiles.delete(`${name}.db`),
@@ -294,7 +298,7 @@ function listensForApi({ node, broken }: WorldNode): boolean {
 }
 
 /** Answers with no more than the scope asks for. */
-function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope): KubernetesReading {
+function observeKubernetes(world: World, { node: only, podsOn, withDns }: KubernetesScope): KubernetesReading {
   const nameOf = ({ hostname, node }: WorldNode) => hostname ?? node.name;
   if (!world.hasApi) return { kind: "problem", problem: { kind: "unreachable", message: "no API server answers" } };
   return {
@@ -314,6 +318,9 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
               components.get("kubelet")?.ready !== false &&
               !broken.has("node") &&
               !broken.has("kubelet"),
+            taints: world.work.isTainted(world.at(node.name))
+              ? [{ key: "dedicated", effect: "NoSchedule" }]
+              : undefined,
             unschedulable: cordon !== undefined,
             ...(cordon !== undefined && cordon !== "other" && { cordon }),
             kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",
@@ -321,9 +328,13 @@ function observeKubernetes(world: World, { node: only, podsOn }: KubernetesScope
             bootId: String(bootTime),
           }),
         ),
-      pods: world.nodes
-        .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
-        .flatMap((one) => [...world.work.podsOn(one), ...componentPods(one, world.proxy.imageOn(one))]),
+      pods: [
+        ...world.nodes
+          .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
+          .flatMap((one) => [...world.work.podsOn(one), ...componentPods(one, world.proxy.imageOn(one))]),
+        ...((podsOn?.includes("") ?? true) ? world.work.waitingPods() : []),
+        ...(withDns ? world.testPods.dnsPods() : []),
+      ],
       budgets: only === undefined ? world.currentBudgets : [],
       upgraders: only === undefined ? world.upgraders : undefined,
     },
@@ -552,7 +563,11 @@ function objectProbe(world: World, read: Read): ObjectProbe {
   return { readObject, previewObject: ask };
 }
 
-function kubernetesControl(world: World, write: Write, read: Read): Omit<KubernetesControl, keyof JobControl> {
+function kubernetesControl(
+  world: World,
+  write: Write,
+  read: Read,
+): Omit<KubernetesControl, keyof JobControl | keyof TestPodControl> {
   const ask = <T>(change: () => T): T => {
     if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
     return change();

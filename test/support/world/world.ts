@@ -26,6 +26,7 @@ import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import type { Role } from "../../../src/talos/role.ts";
 import { NodeWork } from "./node-work.ts";
 import { ProxyPods } from "./proxy-pods.ts";
+import { TestPods } from "./test-pods.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 export interface JobScript {
@@ -223,6 +224,7 @@ export class World {
   /** The kube-proxy pods, which follow their DaemonSet. */
   readonly proxy: ProxyPods;
   readonly work = new NodeWork(this);
+  readonly testPods = new TestPods(this);
   /** What the settings allow. A scene sets it. */
   limit = { workers: 1, hasZones: false };
   /** The most workers that operations had down at once. */
@@ -710,7 +712,8 @@ export function takeFault(one: WorldNode, ...kinds: readonly Fault[]): Fault | u
   return fault;
 }
 
-function pod(node: string, name: string, owner = "ReplicaSet"): KubernetesPod {
+/** Describes a ready pod. Its address ends with the name of its node. */
+export function pod(node: string, name: string, owner = "ReplicaSet"): KubernetesPod {
   return {
     namespace: "default",
     name: `${name}-${node}`,
@@ -721,6 +724,7 @@ function pod(node: string, name: string, owner = "ReplicaSet"): KubernetesPod {
     labels: {},
     owner,
     ownerName: name,
+    address: `${name}@${node}`,
     mirror: false,
     deleting: false,
     images: { [name]: `registry.example.com/${name}:1` },

@@ -83,6 +83,7 @@ export const recordSchema = z.looseObject({
       changedEarlier: z.optional(z.boolean()),
       verifiedBoot: z.optional(z.string()),
       restarted: z.optional(z.boolean()),
+      wasUntainted: z.optional(z.boolean()),
       wasInDoubt: z.optional(z.boolean()),
       verified: z.optional(z.boolean()),
       sent: z.optional(z.array(z.string())),

@@ -1,7 +1,7 @@
 /** Asks one API server. No other server stands in for it. */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import type { Abortable, KubernetesProbe, PodName } from "../../../health/probes.ts";
+import type { Abortable, KubernetesProbe } from "../../../health/probes.ts";
 import { ApiFailure } from "../connection/api-failure.ts";
 import { type CallApi, createCallApi } from "../connection/call-api.ts";
 import { type Credentials, type Server, serverUrl } from "../connection/credentials.ts";
@@ -10,13 +10,12 @@ import type { ApiRequest, ApiResponse, RequestLimits } from "../connection/send-
 /** Unlike `/version`, this needs a valid certificate and etcd. */
 export const probeRequest = { path: "/api/v1/nodes", query: { limit: "1" } };
 
-export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" | "admits" | "reachesPod">;
+export type ServerProbe = Pick<KubernetesProbe, "isServing" | "reachesEndpoint" | "admits">;
 
 /** Creates the checks of a node's own API server, and of the cluster's endpoint. */
 export function createServerProbe(credentials: Credentials, limits: RequestLimits): ServerProbe {
-  const open = (choose: Choice) => createCallApi(withNewConnections(credentials, choose), limits);
   const ask = (choose: Choice, request: ApiRequest, abortable: Abortable) =>
-    orSilence(open(choose)(request, abortable));
+    orSilence(createCallApi(withNewConnections(credentials, choose), limits)(request, abortable));
 
   return {
     isServing: async ({ address }, abortable) => (await ask(at(address), probeRequest, abortable))?.status === 200,
@@ -26,7 +25,6 @@ export function createServerProbe(credentials: Credentials, limits: RequestLimit
       const response = await ask(at(address), { path, query: { limit: "1" }, headers }, abortable);
       return response && isAdmitted(response);
     },
-    reachesPod: ({ address }, pod, abortable) => reachesPod(open(farFrom(address)), pod, abortable),
   };
 }
 
@@ -45,31 +43,6 @@ const endpoint: Choice = (servers) => servers.slice(0, 1);
 function at(address: string): Choice {
   const { hostname } = new URL(serverUrl(address));
   return (servers) => servers.filter(({ url }) => url.hostname === hostname);
-}
-
-/** Puts the node's own server last, and before it the endpoint, which may lead to that one. */
-function farFrom(address: string): Choice {
-  return (servers) => {
-    const own = at(address)(servers);
-    return [...[...servers.slice(1), ...endpoint(servers)].filter((server) => !own.includes(server)), ...own];
-  };
-}
-
-/** Nothing listens at the discard port. So the refusal comes from the kernel, which shows that packets pass both ways. */
-const closedPort = 9;
-const podMs = 3_000;
-
-async function reachesPod(call: CallApi, { namespace, name }: PodName, { signal }: Abortable) {
-  // The next call goes to the server that has answered this one. So its silence is that of the pod.
-  if ((await orSilence(call(probeRequest, { signal })))?.status !== 200) return undefined;
-
-  const path = `/api/v1/namespaces/${namespace}/pods/${name}:${closedPort}/proxy/`;
-  const response = await orSilence(call({ path }, { signal, isFinal: () => true, withinMs: podMs }));
-  if (response === undefined) return false;
-  if (response.text.includes("error trying to reach service"))
-    return !/no route|unreachable|timeout/.test(response.text);
-  // The API server may refuse the request. Any other answer is from a proxy in the pod, such as that of a service mesh.
-  return /"kind":\s*"Status"/.test(response.text) ? undefined : true;
 }
 
 function isAdmitted({ status, text }: ApiResponse): boolean | undefined {

@@ -10,6 +10,7 @@ import type {
   VersionInfo,
 } from "@kubernetes/client-node";
 import * as z from "zod/mini";
+import { dnsApps, noNode } from "../../../health/kubernetes-objects.ts";
 import type {
   CordonMark,
   DisruptionBudget,
@@ -74,7 +75,7 @@ function unknownKind(kind: string, apiVersion: string): UserError {
 async function observe(
   call: CallApi,
   readUpgraders: ReadUpgraders,
-  { signal, node, podsOn }: Abortable & KubernetesScope,
+  { signal, node, ...scope }: Abortable & KubernetesScope,
 ): Promise<KubernetesReading> {
   // If one request fails, cancel the others.
   const stop = new AbortController();
@@ -84,7 +85,7 @@ async function observe(
     const [{ gitVersion }, nodes, pods, budgets, upgraders] = await Promise.all([
       requestJson<VersionInfo>(call, { path: "/version" }, options),
       listNodes(call, node, options),
-      listPods(call, podsOn, options),
+      listPods(call, scope, options),
       node === undefined ? listBudgets(call, options) : [],
       node === undefined ? readUpgraders(options) : undefined,
     ]);
@@ -105,13 +106,20 @@ function listNodes(call: CallApi, name: string | undefined, abortable: Abortable
 /** A field selector takes one Node. For more than these, one list of all pods is cheaper than a request for each. */
 const maxPodLists = 32;
 
-async function listPods(call: CallApi, nodes: readonly string[] | undefined, abortable: Abortable) {
+const dnsPods = {
+  path: "/api/v1/namespaces/kube-system/pods",
+  query: { labelSelector: `k8s-app in (${dnsApps.join()})` },
+};
+
+async function listPods(call: CallApi, { podsOn: nodes, withDns }: KubernetesScope, abortable: Abortable) {
   const path = "/api/v1/pods";
   if (nodes === undefined || nodes.length > maxPodLists) return listAll(call, { path }, readPod, abortable);
 
   const listOn = (node: string) =>
     listAll(call, { path, query: { fieldSelector: `spec.nodeName=${node}` } }, readPod, abortable);
-  return (await Promise.all([...new Set(nodes)].map(listOn))).flat();
+  const dns = withDns ? await listAll(call, dnsPods, readPod, abortable) : [];
+  const elsewhere = dns.filter(({ node = noNode }) => !nodes.includes(node));
+  return [...elsewhere, ...(await Promise.all([...new Set(nodes)].map(listOn))).flat()];
 }
 
 async function listBudgets(call: CallApi, abortable: Abortable) {

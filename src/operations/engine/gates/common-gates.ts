@@ -4,10 +4,14 @@ import { checkJobsOf } from "../../../desired/cluster/cluster.ts";
 import { describeAbsence } from "../../../health/absent-workers.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { gateAccess, gateRole } from "../../../health/gates/gate-access.ts";
+import { canRunnerMove } from "../../../health/pod-hosts.ts";
 import { noteConfigOwner } from "../../../plan/note-config-owner.ts";
 import { noteOtherBase } from "../../../plan/note-other-base.ts";
 import type { Revision } from "../../../plan/open-revision.ts";
 import type { Product } from "../../../shared/errors.ts";
+import { baselineOf } from "../../state/operation-record.ts";
+import { takesEffect } from "../../state/planned-task.ts";
+import { chooseTestPod } from "../../steps/run-test-pod.ts";
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import type { Attendance } from "../planning/plan-absent.ts";
@@ -20,6 +24,7 @@ import { gateDangers } from "./gate-dangers.ts";
 import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
 import { gateFirewall } from "./gate-firewall.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
+import { gateKnownFaults } from "./gate-known-faults.ts";
 import { gateLock, type LockReading } from "./gate-lock.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
@@ -47,7 +52,11 @@ export async function withCommonGates(
   prepared.redactor.addVisible(noteOtherBase(spec.otherBase).map(({ message }) => message));
   const own = gateDamage(plan, prepared.findings);
 
-  const settings = { verification: spec.cluster.operations, silences: listSilences(plan, spec) };
+  const settings = {
+    verification: spec.cluster.operations,
+    silences: listSilences(plan, spec),
+    testPod: listTestPod(plan, spec, found),
+  };
   const verified = { ...plan, prepared: { ...prepared, ...settings } };
   return replaceFindings(verified, [
     ...gateOtherTools(plan),
@@ -55,6 +64,7 @@ export async function withCommonGates(
     ...gateUnidentified(revision.nodes),
     ...gateRole(observation.access, prepared.command.name, intent.traits),
     ...own,
+    ...(await gateKnownFaults(plan, own, inputs, ports)),
     ...inputs.absences.map(describeAbsence),
     ...gateLock(plan, inputs.lock),
     ...gateBadChanges(plan, inputs.lock),
@@ -65,7 +75,7 @@ export async function withCommonGates(
     ...gateUnverified(plan),
     ...gateElections(plan, spec.cluster.operations, spec.previous ?? found),
     ...gateSnapshot(snapshotProblem),
-    ...gateOnlyNode(plan),
+    ...gateOnlyNode(plan, ports),
     ...(spec.previous === undefined ? gateJournalSize(plan) : []),
     ...gateNewerTalos(plan),
     ...(await gateConfigOwner(plan, revision)),
@@ -75,14 +85,18 @@ export async function withCommonGates(
 }
 
 /**
- * Warns if the runner is on the cluster's only node, and that node goes down.
+ * Warns if the runner is on the only node that takes pods, and that node goes down.
  *
  * The operation would be handed over, but no other node could run it.
  */
-function gateOnlyNode({ nodes, runnerNode, intent }: ExecutablePlan): readonly GateFinding[] {
-  if (runnerNode === undefined || nodes.length > 1 || !intent.nodes.some(({ disrupts }) => disrupts)) return [];
+function gateOnlyNode(
+  { runnerNode, intent, prepared }: ExecutablePlan,
+  { runner }: PreparePorts,
+): readonly GateFinding[] {
+  const goesDown = intent.nodes.some(({ node, disrupts }) => disrupts && node.name === runnerNode);
+  if (runnerNode === undefined || !goesDown || canRunnerMove(runnerNode, prepared.observation, runner?.pod)) return [];
 
-  const message = `The runner is on ${runnerNode}, the only node, so the operation stops before that node goes down`;
+  const message = `The runner is on ${runnerNode}, the only node that can run it, so the operation stops before that node goes down`;
   const hint = "Run the command from a terminal, or on a runner outside the cluster.";
   return [{ code: "runner_in_cluster", severity: "warning", message, evidence: [], hint }];
 }
@@ -96,6 +110,13 @@ async function gateConfigOwner({ passes = [] }: ExecutablePlan, { cluster, conte
   });
   const notes = await noteConfigOwner(cluster, [...new Set(products)], context);
   return notes.map((note): GateFinding => ({ ...note, evidence: [] }));
+}
+
+/** Describes the test pods. They also verify a change that an unfinished operation has left. */
+function listTestPod({ passes = [], intent }: ExecutablePlan, { cluster, previous }: OperationSpec, found = previous) {
+  const changesNode = passes.some(({ tasks }) => tasks.some((task) => !task.unchanged && takesEffect(task)));
+  const inheritsChange = passes.length > 0 && found?.nodes.some(baselineOf);
+  return changesNode || inheritsChange ? chooseTestPod(cluster.operations, intent.consents) : undefined;
 }
 
 /** Lists the alerts to silence. Undefined if there are none, or no node goes down. */

@@ -85,6 +85,8 @@ export interface PreparePorts {
   /** Where `bootstrap` saves the kubeconfig. A workflow run saves none. */
   readonly kubeconfigFile?: KubeconfigFile;
   readonly factory?: ImageFactory;
+  /** A push, a merge or the schedule starts the operation, and no person's command. */
+  readonly isUnattended?: boolean;
   /** As `PlanPorts.isPublished`. */
   readonly isPublished?: boolean;
   /** As `SecretScope.onVisible`. */
@@ -128,6 +130,8 @@ export interface OperationPlan {
   readonly pullsFirst?: boolean;
   /** The settings that decide how a node is verified and reverted. */
   readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
+  /** Set if it may start test pods. */
+  readonly testPod?: { readonly namespace: string; readonly image: string };
   /** The alerts that are silenced while its nodes are down. */
   readonly silences?: NotificationTarget["silence"];
   /** What is lost, if the command and the observation don't show it. */

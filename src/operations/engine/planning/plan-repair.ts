@@ -1,18 +1,64 @@
 /** Plans the repair of damaged nodes, for the commands that apply the repository's config. */
 
+import type { NodeDiff } from "../../../diff/node-diff.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { etcdMembers } from "../../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
-import type { NodeIntent, OperationIntent, OperationTraits } from "../../../health/intent.ts";
+import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain, excuseDamage, findDamaged, gateLastMembers, gateSpread } from "../../../health/repair.ts";
-import type { ExecutablePlan } from "./executable-plan.ts";
+import { atLeast } from "../../../talos/images/talos-version.ts";
+import { openChangeOf } from "../../state/operation-record.ts";
+import { changedNodes } from "./compare-digests.ts";
+import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
+import type { Attendance } from "./plan-absent.ts";
 
-/** Names the damaged nodes that the command may repair. A resumed operation keeps to those that were approved. */
-export function findRepairable({ previous }: OperationSpec, traits: OperationTraits, observation: ClusterObservation) {
-  if (!traits.appliesConfig) return undefined;
-  return findDamaged(observation).filter((name) => previous === undefined || `repair/${name}` in previous.digestParts);
+interface RepairInputs extends Pick<PlanInputs, "traits" | "observation" | "bound"> {
+  readonly unfinished: Attendance["unfinished"];
+  readonly isUnattended: boolean | undefined;
+}
+
+/**
+ * Names the damaged nodes that the command may repair. A resumed operation keeps to those that were approved.
+ *
+ * A repair ignores the maintenance window, and may reboot a node without a drain. A person can ask for that. But if
+ * Renovate merges an update while a kubelet hangs for ten seconds, nobody has. So an unattended sync needs more than
+ * the damage: a sign that a change has caused it.
+ */
+export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs) {
+  if (!inputs.traits.appliesConfig) return undefined;
+
+  const damaged = findDamaged(inputs.observation);
+  if (previous !== undefined) return damaged.filter((name) => `repair/${name}` in previous.digestParts);
+  return inputs.isUnattended ? damaged.filter((name) => followsFailure(name, inputs)) : damaged;
+}
+
+/**
+ * Checks whether a change has failed on the node.
+ *
+ * The journal shows that, unless Kubernetes is down. A revert has to get in then, so only a plain update is ruled out.
+ * `operate` makes sure that such an outage lasts, because it waits for the lock and reads the nodes again.
+ */
+function followsFailure(name: string, { unfinished, bound }: RepairInputs): boolean {
+  if (unfinished === "unknown") return !isPlainUpdate(bound.diffs.get(name));
+
+  const entry = unfinished?.nodes.find((node) => node.name === name);
+  const hasFailedLater = unfinished?.state === "failed" && changedNodes(unfinished.nodes).has(name);
+  return openChangeOf(entry)?.before !== undefined || hasFailedLater;
+}
+
+/** Checks that a diff changes nothing but images, and that Talos or Kubernetes gets newer and neither gets older. */
+function isPlainUpdate(diff: NodeDiff | undefined): boolean {
+  if (diff?.kind !== "changed" && diff?.kind !== "unchanged") return false;
+
+  const { documents = [], kubernetes = [] } = diff.kind === "changed" ? diff : {};
+  const talos = { live: diff.image?.liveVersion, desired: diff.image?.desiredVersion };
+  const rises = [talos, ...kubernetes].flatMap(({ live, desired }) =>
+    live && desired && live !== desired ? [atLeast(desired, live)] : [],
+  );
+  const hasOnlyImages = documents.every(({ changes }) => changes.every(({ path }) => path.at(-1) === "image"));
+  return hasOnlyImages && rises.length > 0 && !rises.includes(false);
 }
 
 /** Adds the damaged nodes that change to the intent. */

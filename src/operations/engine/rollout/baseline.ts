@@ -3,14 +3,12 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
-import { openSource } from "../../../health/abilities/open-source.ts";
-import { listAbilities, type TestedAbility, testAbilities } from "../../../health/abilities/probe-node.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import { isCustomUpgrade } from "../../../health/gates/gate-images.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
-import { findSymptoms } from "../../../health/node-symptoms.ts";
+import { findSymptoms } from "../../../health/node-conditions.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView } from "../../execution/node-task.ts";
@@ -22,6 +20,7 @@ import { acceptsAll } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
+import { readAbilities } from "./read-abilities.ts";
 
 /**
  * Reads how the node is now.
@@ -45,7 +44,7 @@ export async function readBaseline(
   const wasDrained = hasOurCordon(view, view.observation);
   const servesApi = await isServingApi(view, execution);
   const [abilities, endpoints, effects] = await Promise.all([
-    readAbilities(view, servesApi, execution),
+    readAbilities(task, view, servesApi, execution),
     readEndpoints(node, facts.hostname, execution),
     readEffects(task, view, execution),
   ]);
@@ -100,33 +99,6 @@ async function readEffects(task: NodeTask, view: NodeView, execution: Execution)
   const byName = intent.target !== undefined || task.effects === undefined;
   const mismatches = (byName ? undefined : await poll(readCurrent, execution, backOffSeconds)) ?? (await read());
   return toBaseline(effects, mismatches, byName);
-}
-
-/** A pod that has crashed this recently may crash again by itself. */
-const steadySeconds = 600;
-
-/** Lists the probes that the node passes. The others are tried again, so that one lost answer leaves nothing unguarded. */
-async function readAbilities({ node, reading, observation }: NodeView, servesApi: boolean, execution: Execution) {
-  const facts = factsOf(node, reading);
-  const at = execution.clock.now();
-  const read = async () => {
-    const source = await openSource({ node, facts, steadySince: at - steadySeconds * 1000 }, execution);
-    const abilities = listAbilities(source).filter(({ probe }) => servesApi || !probe.needsRoute);
-    const tested = await testAbilities(source, abilities);
-    return [
-      ...tested,
-      ...(await testAbilities(
-        source,
-        tested.filter(({ state }) => state === "fails"),
-      )),
-    ];
-  };
-
-  const lacksAnswer = (all: readonly TestedAbility[]) =>
-    observation.kubernetes.kind === "read" && all.some(({ state }) => state === "unknown");
-  const readings = await readUntilSure(read, lacksAnswer, execution);
-  const keys = readings.flat().flatMap(({ key, state }) => (state === "works" ? [key] : []));
-  return { keys, at };
 }
 
 /** Lists the endpoints that lead to the node. A change may close any other one without being reverted. */

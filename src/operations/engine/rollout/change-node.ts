@@ -1,6 +1,7 @@
 /** The frame around every change of a node: note its baseline, change it, return it to service, and verify it. */
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
+import { admits } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -10,14 +11,15 @@ import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { isStale } from "../../rules/stale-decision.ts";
-import { isWatchedMeanwhile } from "../../rules/way-back.ts";
 import {
   baselineOf,
   bootSecondsLeft,
+  hasRebootedFor,
   type NodeRecord,
   openChangeOf,
   resumeSeconds,
 } from "../../state/operation-record.ts";
+import { takesEffect } from "../../state/planned-task.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { readFailureLog } from "../../steps/verify-node.ts";
 import { awaitWorkloads } from "../../steps/verify-workloads.ts";
@@ -65,7 +67,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     );
     if (isVerified) await keepLateRevert(context, execution);
     const verifiedBoot = isVerified ? (await readBoot(context.node, execution)).id : undefined;
-    if (isVerified && !isWatchedMeanwhile(task, isFirst)) await awaitWorkloads(context, execution);
+    if (isVerified && hasRebootedFor(execution.journal.entry(name))) await awaitWorkloads(context, execution);
     return () => noteEnd(change, { verified: isVerified, verifiedBoot }, execution);
   } catch (error) {
     if (!(error instanceof StaleDecision)) throw error;
@@ -98,21 +100,14 @@ async function begin(action: NodeChange, execution: Execution) {
     return journal.note(name, { phase: { ...open, kind: "changing", change }, verifiedBoot: undefined });
 
   const { before, config } = await readBaseline(task, view, action, execution);
+  const known = findKubernetesNode(view, view.observation.kubernetes);
+  if (known && admits(known)) journal.note(name, { wasUntainted: true });
   journal.note(name, {
     phase: { kind: "changing", change, before },
     fields: hashFields(task),
     verifiedBoot: undefined,
   });
   waysBack.set(name, { task, config });
-}
-
-/**
- * Checks whether the work has a result that can be verified now.
- *
- * A staged change isn't active yet, and a node that stays off can't be healthy.
- */
-function takesEffect({ intent, revertible }: NodeTask): boolean {
-  return revertible === true || (intent.disrupts && !intent.staysAway);
 }
 
 /** @returns whether the node has been verified */

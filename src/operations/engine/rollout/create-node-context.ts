@@ -22,6 +22,7 @@ import { snapshotOnce } from "../../steps/take-snapshot.ts";
 import { watchAbilities } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
+import { watchNewPods } from "../../steps/verify-new-pods.ts";
 
 const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
 
@@ -105,6 +106,8 @@ export function createNodeContext(
       const phase = journal.entry(name)?.phase;
       if (phase?.kind === "changing") journal.note(name, { phase: { ...phase, revertsAt } });
     },
+    whyCordoned: watchNewPods(view, execution),
+    isPublished: execution.isPublished,
     isVerifying: () => verifying !== undefined,
     verify: (options) => {
       verifying ??= verifyChange(context, options, isFirst, execution);
@@ -142,6 +145,7 @@ async function judgeNow({ node, started }: NodeView, { observer, intent, cluster
     intent,
     settings: cluster.operations,
     underWay: [...underWay],
+    journal: journal.nodes(),
     entries,
   });
 }

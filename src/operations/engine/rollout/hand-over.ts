@@ -2,6 +2,7 @@
 
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
+import { canRunnerMove } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
 import { type Execution, type ExecutionResult, fail } from "../../execution/execution.ts";
 import { guardedWrite } from "../../execution/guarded-write.ts";
@@ -37,12 +38,14 @@ async function keepRunnersAway(view: NodeView, execution: Execution): Promise<vo
   const { journal, ports, id, clock, signal } = execution;
   const { name } = view.node;
   const known = findKubernetesNode(view, view.observation.kubernetes);
-  if (known === undefined || execution.nodes.length === 1) throw stuck(name);
+  if (known === undefined) throw stuck(name);
 
   if (journal.entry(name)?.step === "cordon") {
     await uncordonNode(view, execution);
     throw stuck(name);
   }
+
+  if (!canRunnerMove(name, view.observation, execution.runnerPod)) throw stuck(name);
 
   const mark = { operation: id, at: new Date(clock.now()).toISOString() };
   await guardedWrite(execution, { name, step: "cordon" }, () =>

@@ -1,6 +1,6 @@
 /** Takes a change off a node that has failed with it, and off the nodes that got the same config before. */
 
-import { isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
+import { isLoss, isMismatch, type Symptom } from "../../../health/node-symptoms.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -8,7 +8,7 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
-import { abilityHint, effectHint } from "../../steps/verify-node.ts";
+import { abilityHint, effectHint, withPodAdvice } from "../../steps/verify-node.ts";
 import { reopenChange } from "./late-revert.ts";
 import { goBack, type Restoration, verifyRevert } from "./restore-node.ts";
 
@@ -77,7 +77,7 @@ async function revertNode(revert: Revert, execution: Execution): Promise<UserErr
   try {
     await goBack(revert, execution);
     const message = `${failure}. ${await verifyRevert(task, execution)}. ${describeExtent(revert, execution)}`;
-    return new UserError(message, { code: "canary_failed", hint: fixHint(revert), log });
+    return new UserError(message, { code: "canary_failed", hint: withPodAdvice(revert.symptom, fixHint(revert)), log });
   } catch (error) {
     return notReverted(revert, error, execution);
   }
@@ -100,6 +100,15 @@ function describeExtent({ task }: Revert, { journal }: Execution): string {
 /** Tells a revert that didn't help from one that couldn't be made. */
 function describeFailedRevert(name: string, error: UserError) {
   const [symptom] = findUnhealthy(error)?.symptoms ?? [];
+  if (symptom !== undefined && isLoss(symptom)) {
+    return {
+      state: `${name} has the problem without the change too, so the change may be good: ${symptom.text}`,
+      hint: withPodAdvice(
+        symptom,
+        "Fix that, then run `<command>`. If it is only slow after a boot, raise `operations.rebootTimeout`.",
+      ),
+    };
+  }
   if (symptom !== undefined) {
     return {
       state: `${name} hasn't recovered after its revert: ${symptom.text}`,

@@ -1,0 +1,97 @@
+/**
+ * What a new pod has to be able to do on a node. One test pod answers all of these probes.
+ *
+ * A lookup through the DNS Service can end at any DNS pod. With one of two DNS pods behind a broken overlay, half of
+ * the lookups fail on the healthy nodes, and half succeed on the broken one. So only the checks that go to a pod's own
+ * address say which node is cut off.
+ */
+
+import type { KubernetesPod } from "../observation.ts";
+import { type Outcome, type Probe, toOutcome } from "./ability.ts";
+import type { PodTargets } from "./pod-targets.ts";
+import type { PodCheck, TestPodResult } from "./test-pod.ts";
+
+const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
+  ran: { state: "works" },
+  "not-started": { state: "fails" },
+  refused: { state: "fails", text: "the API server refuses a new pod", isByApiServer: true },
+  // The kubelet pulls an image only after the pod has got its network. The probe of the registries judges the pull.
+  "lacks-image": { state: "unknown", text: "the image of the test pod can't be pulled" },
+};
+
+export const podStart: Probe = {
+  seen: "Its own API server admits a new pod, and the pod starts on the node",
+  use: "change",
+  isSlow: true,
+  podChecks: () => [],
+  describeLoss: () => "a new pod doesn't start there",
+  test: async (_source, _subject, runPod) => startOutcomes[(await runPod()).result.kind],
+};
+
+export const podNetwork: Probe = {
+  seen: "A new pod reaches a pod on another node, by its address",
+  use: "change",
+  isSlow: true,
+  describeLoss: () => "a new pod there can't reach the pods on other nodes",
+  ...inTestPod(
+    ({ farDns, peers }) => [...toChecks("dns", farDns), ...toChecks("peer", peers)],
+    (passed) => toOutcome(passed.includes(true)),
+  ),
+};
+
+export const clusterNames: Probe = {
+  seen: "A new pod resolves `kubernetes.default`",
+  use: "change",
+  isSlow: true,
+  describeLoss: () => "a new pod there can't resolve the names of Services",
+  ...inTestPod(
+    ({ suspectDns }) => ["service", ...toChecks("dns", suspectDns)],
+    ([resolves, ...reachesSuspects], { ownDns, farDns, suspectDns }) => {
+      if (resolves) return { state: "works" };
+      // The Service may have sent this node's lookups to the changed node.
+      if (reachesSuspects.includes(false)) return { state: "unknown" };
+
+      const hasDns = [...ownDns, ...farDns, ...suspectDns].length > 0;
+      return { state: "fails", otherCause: hasDns ? undefined : "and no DNS pod is ready" };
+    },
+  ),
+};
+
+/** A DNS pod forwards through its own node, so each of the node's own has to work. Without one, any other will do. */
+export const outsideNames: Probe = {
+  seen: "The DNS pods resolve a name outside the cluster for a new pod",
+  use: "change",
+  isSlow: true,
+  needsOtherHost: true,
+  describeLoss: () => "a new pod there can't resolve names outside the cluster",
+  ...inTestPod(
+    ({ ownDns, farDns }) => toChecks("upstream", ownDns.length > 0 ? ownDns : farDns),
+    (passed, { ownDns }) => {
+      if (ownDns.length > 0) return toOutcome(!passed.includes(false));
+      return passed.includes(true)
+        ? { state: "works" }
+        : { state: "fails", otherCause: "through DNS pods on other nodes" };
+    },
+  ),
+};
+
+/** Builds a probe from its checks, and from a judge that gets whether each has passed. Without checks, there is nothing to test. */
+function inTestPod(
+  podChecks: (targets: PodTargets) => readonly PodCheck[],
+  judge: (passed: readonly boolean[], targets: PodTargets) => Outcome,
+): Pick<Probe, "podChecks" | "test"> {
+  return {
+    podChecks,
+    test: async (_source, _subject, runPod) => {
+      const { result, targets } = await runPod();
+      if (result.kind !== "ran") return { state: "unknown" };
+
+      const passed = podChecks(targets).map((check) => result.passed.includes(check));
+      return passed.length === 0 ? { state: "gone" } : judge(passed, targets);
+    },
+  };
+}
+
+function toChecks(kind: "dns" | "upstream" | "peer", pods: readonly KubernetesPod[]): readonly PodCheck[] {
+  return pods.map(({ address }) => `${kind}/${address}` as const);
+}

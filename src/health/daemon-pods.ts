@@ -1,0 +1,60 @@
+/** A Node stays Ready while the agent of its pod network or of its storage crashes. */
+
+import { componentOf, workloadOf } from "./kubernetes-objects.ts";
+import type { KubernetesPod } from "./observation.ts";
+
+/** Checks for a pod of a DaemonSet. One that is being deleted doesn't count. */
+export function isDaemon({ owner, ownerName, deleting }: KubernetesPod): boolean {
+  return owner === "DaemonSet" && ownerName !== undefined && !deleting;
+}
+
+/**
+ * Checks whether the other pods on a node need this DaemonSet's pod for their network.
+ *
+ * Kubernetes has no field for that. Cilium, Flannel and Calico run on the host's network and install a CNI config.
+ * Helpers such as a node-local DNS cache don't, but are critical pods of the system. A log shipper is neither.
+ */
+export function isNetworkAgent(pod: KubernetesPod): boolean {
+  const isCritical = pod.namespace === "kube-system" && pod.priorityClass === "system-node-critical";
+  return pod.hostNetwork === true && (pod.installsCni || isCritical || componentOf(pod) === "kube-proxy");
+}
+
+/**
+ * Finds one pod for each DaemonSet that has no working pod, the likely cause of the others first.
+ *
+ * @param pods those on one node
+ * @param works default: the pod is ready
+ */
+export function findFailedDaemons(
+  pods: readonly KubernetesPod[],
+  works = (pod: KubernetesPod) => pod.ready,
+): readonly KubernetesPod[] {
+  if (pods.every(works)) return [];
+
+  const failed = [...Map.groupBy(pods.filter(isDaemon), workloadOf).values()].filter((own) => !own.some(works));
+  return failed.flatMap((own) => own.sort(causesFirst).slice(0, 1)).sort(causesFirst);
+}
+
+/** Compares two failing pods. One on the host's network can't be a victim of the pod network. */
+export function causesFirst(one: KubernetesPod, other: KubernetesPod): number {
+  const signs = [
+    isNetworkAgent,
+    ({ trouble }: KubernetesPod) => trouble,
+    ({ hostNetwork }: KubernetesPod) => hostNetwork,
+  ];
+  return signs.map((has) => Number(!has(one)) - Number(!has(other))).find((order) => order !== 0) ?? 0;
+}
+
+/** Completes "The node is unhealthy: …" for a DaemonSet such as `kube-system/cilium`. */
+export function describeDaemon(workload: string): string {
+  return `its pod of the DaemonSet ${workload} is not ready`;
+}
+
+/** Tells a person how to find out why a pod fails. A pod that hasn't started has no log. */
+export function adviseOnPod({ namespace, name, phase, trouble }: KubernetesPod): string {
+  const hasLog = trouble === "crashes" || (trouble === undefined && phase !== "Pending");
+  if (!hasLog) return `To see why ${name} doesn't start, run \`kubectl -n ${namespace} describe pod ${name}\`.`;
+
+  const state = trouble === "crashes" ? "crashes" : "isn't ready";
+  return `To see why ${name} ${state}, run \`kubectl -n ${namespace} logs ${name} --all-containers\`.`;
+}

@@ -1,0 +1,225 @@
+/**
+ * The one verdict on a node's health: an observation comes in, and the conditions that the node doesn't meet go out.
+ *
+ * Reports, notices, gates and the verification all read these, and differ only in what they do about them. The idea
+ * is that of Cluster API's conditions.
+ */
+
+import { pendingInstall } from "../diff/install-record.ts";
+import { describeDaemon, findFailedDaemons, isNetworkAgent } from "./daemon-pods.ts";
+import { whyUnhealthy } from "./etcd-members.ts";
+import { errorsOf, type GateCode, type GateFinding } from "./gate.ts";
+import { findKubernetesNode, podsOn, workloadOf } from "./kubernetes-objects.ts";
+import { apiServerClosed, kubernetesSilent, type Symptom } from "./node-symptoms.ts";
+import type { KubernetesPod, KubernetesReading, NodeFacts, ObservedNode, StaticPodFacts } from "./observation.ts";
+import { failedPods, findMirror, withMirrorPods } from "./static-pods.ts";
+
+/**
+ * What follows if a node doesn't meet a condition.
+ *
+ * - `down`: the cluster has to do without the node, so no other node may go down.
+ * - `no-pods`: the node runs, but can't take the pods of a drain.
+ * - `none`: a person should know, but no operation waits for it.
+ */
+export type Impact = "down" | "no-pods" | "none";
+
+/** The names are part of the result JSON. After a change, run `npm run generate:docs`. */
+export const conditionTypes = {
+  Reachable: { impact: "down", holds: "Talos answers, and has a config" },
+  MachineReady: { impact: "down", holds: "Talos has finished its boot, and says that it is ready" },
+  ServicesHealthy: { impact: "down", holds: "The services that Talos needs are healthy" },
+  EtcdMemberHealthy: { impact: "down", holds: "Its etcd member votes, has a leader and reports no errors" },
+  StaticPodsReady: { impact: "down", holds: "Its control plane pods are ready, with the active config" },
+  NodeReady: { impact: "down", holds: "Its Kubernetes Node is Ready" },
+  PodNetworkReady: { impact: "no-pods", holds: "Its network agents, such as Cilium or kube-proxy, are ready" },
+  ResourcesAvailable: { impact: "no-pods", holds: "The kubelet reports no pressure on disk, memory or processes" },
+  Schedulable: { impact: "no-pods", holds: "It isn't cordoned" },
+  DaemonSetsReady: { impact: "none", holds: "The pods of its other DaemonSets are ready" },
+  OtherServicesHealthy: { impact: "none", holds: "Its other services, such as those of extensions, are healthy" },
+  InstallBooted: { impact: "none", holds: "No installed Talos waits for a reboot" },
+  ProbesPassed: { impact: "none", holds: "It passes the probes that every cluster has to pass" },
+  ConfigAccepted: { impact: "none", holds: "Talos accepts the config of the kubelet and the control plane" },
+  VersionsSupported: { impact: "none", holds: "Kubernetes supports the versions of its components" },
+  ChangeVerified: { impact: "none", holds: "No operation has stopped before the node passed with its change" },
+  ChangeGood: { impact: "none", holds: "It has no change that has failed on another node" },
+} as const satisfies Record<string, { readonly impact: Impact; readonly holds: string }>;
+
+export type ConditionType = keyof typeof conditionTypes;
+
+/** One way in which a node fails a condition, or may fail it. */
+export interface Condition extends Symptom {
+  readonly type: ConditionType;
+  /** Nothing shows whether the node meets the condition. That is neither health nor a fault. */
+  readonly isUnknown?: boolean;
+  /** The same in more detail. Unlike `text`, it may differ from one reading to the next. */
+  readonly evidence?: readonly string[];
+}
+
+/**
+ * Lists the conditions that a node doesn't meet, causes before their effects. A healthy node has none.
+ *
+ * @param kubernetes undefined to judge the node by Talos alone. Only the pods that the reading has can count.
+ * @param findings what further reads, such as the probes, have found in the cluster
+ */
+export function nodeConditions(
+  observed: ObservedNode,
+  kubernetes: KubernetesReading | undefined,
+  findings: readonly GateFinding[] = [],
+): readonly Condition[] {
+  return [
+    ...machineConditions(withMirrorPods(observed, kubernetes), kubernetes),
+    ...(kubernetes ? hostConditions(observed, kubernetes) : []),
+    ...errorsOf(findings).flatMap((finding) => toCondition(finding, observed) ?? []),
+  ];
+}
+
+/** Checks whether failing a condition has this impact. */
+export const hasImpact = ({ type }: Condition, impact: Impact) => conditionTypes[type].impact === impact;
+
+/** Leaves out the conditions about which nothing is known. */
+export const faultsIn = (conditions: readonly Condition[]) => conditions.filter(({ isUnknown }) => !isUnknown);
+
+/** Lists why the node is down, or may be. A changed node has to lose all of these, and the probes judge the rest. */
+export function findSymptoms(observed: ObservedNode, kubernetes: KubernetesReading | undefined): readonly Condition[] {
+  return nodeConditions(observed, kubernetes).filter((condition) => hasImpact(condition, "down"));
+}
+
+/** Lists why a new pod wouldn't get to the node, or wouldn't work there. */
+export function whyNoPods(observed: ObservedNode, kubernetes: KubernetesReading): readonly Condition[] {
+  return nodeConditions(observed, kubernetes).filter((condition) => !hasImpact(condition, "none"));
+}
+
+function failing(type: ConditionType, text: string, more: Partial<Condition> = {}): Condition {
+  return { type, kind: "machine", text, ...more };
+}
+
+function machineConditions(observed: ObservedNode, kubernetes: KubernetesReading | undefined): readonly Condition[] {
+  const { node, reading } = observed;
+  if (reading.kind === "maintenance") {
+    return [failing("Reachable", "it is in maintenance mode", { kind: "silent", evidence: ["has no config"] })];
+  }
+  if (reading.kind === "problem") {
+    const text = reading.problem.kind === "rebooting" ? "it is rebooting" : "it does not answer";
+    return [failing("Reachable", text, { kind: "silent", evidence: [reading.problem.message] })];
+  }
+
+  const { facts } = reading;
+  return [
+    ...(facts.stage === "running" ? [] : [failing("MachineReady", `stage ${facts.stage}`)]),
+    ...serviceConditions(facts),
+    ...(node.role === "controlplane" ? etcdConditions(observed, facts) : []),
+    ...failedPods(facts).map(({ name, state, restarts }) => failingPod(name, `is ${state}`, restarts)),
+    ...(kubernetes ? kubernetesConditions(observed, facts, kubernetes) : []),
+    ...readinessConditions(facts),
+    ...(pendingInstall(facts) ? [failing("InstallBooted", "an installed Talos waits for a reboot")] : []),
+  ];
+}
+
+/** If one of these fails, the node is down even while Kubernetes reports it as Ready. */
+const essentialServices = ["apid", "containerd", "cri", "etcd", "kubelet", "machined", "trustd", "udevd"];
+
+/** Talos starts a service again every five seconds. */
+const maxFailedStarts = 3;
+
+/** Talos' ready flag decides whether the other services, such as those of extensions, have to run. */
+function serviceConditions({ services, ready }: NodeFacts): readonly Condition[] {
+  const unhealthy = services.filter(({ healthy, state }) => !healthy && state !== "Finished" && state !== "Skipped");
+  return unhealthy.map(({ id, state, failedStarts = 0 }) => {
+    const isEssential = essentialServices.includes(id);
+    // The service of an extension may fail until its device or the network is there.
+    const isFinal = (isEssential && failedStarts >= maxFailedStarts) || undefined;
+    const type = isEssential || !ready ? "ServicesHealthy" : "OtherServicesHealthy";
+    const text = `${id} ${isFinal ? "exits at each start" : "is not healthy"}`;
+    return failing(type, text, { kind: "service", name: id, isFinal, evidence: [`${id} is ${state}`] });
+  });
+}
+
+function etcdConditions(observed: ObservedNode, { etcd }: NodeFacts): readonly Condition[] {
+  const isListed = etcd?.members?.some(({ id }) => id === etcd.memberId);
+  const problem = whyUnhealthy(observed) ?? (isListed ? undefined : "not a member");
+  if (problem === undefined) return [];
+
+  const text = problem.startsWith("etcd") ? problem : `its etcd member isn't healthy (${problem})`;
+  return [failing("EtcdMemberHealthy", text, { kind: "service", name: "etcd" })];
+}
+
+function failingPod(name: string, problem: string, restarts?: number): Condition {
+  return failing("StaticPodsReady", `${name} ${problem}`, { kind: "static-pod", name, restarts });
+}
+
+function kubernetesConditions(
+  observed: ObservedNode,
+  facts: NodeFacts,
+  kubernetes: KubernetesReading,
+): readonly Condition[] {
+  if (kubernetes.kind === "problem") {
+    if (facts.reachesApi === false) return [{ ...apiServerClosed, type: "StaticPodsReady" }];
+    return [{ ...kubernetesSilent, type: "NodeReady", isUnknown: true }];
+  }
+
+  const known = findKubernetesNode(observed, kubernetes);
+  // A kubelet with `skipNodeRegistration` has no name.
+  if (known === undefined && facts.kubernetesName === undefined) return [];
+  if (!known?.ready) {
+    const detail = known
+      ? `Kubernetes node ${known.name} is not Ready`
+      : `Kubernetes has no node ${facts.kubernetesName}`;
+    return [failing("NodeReady", "its Kubernetes node is not Ready", { kind: "node", evidence: [detail] })];
+  }
+
+  const readyForTalos = facts.staticPods?.filter(({ state }) => state === "ready") ?? [];
+  return readyForTalos.flatMap((pod) => {
+    const problem = whyNotCurrent(pod, findMirror(pod, observed, kubernetes));
+    return problem === undefined ? [] : [failingPod(pod.name, problem)];
+  });
+}
+
+/** Only the mirror pod shows which manifest the kubelet runs. */
+function whyNotCurrent({ manifestVersion }: StaticPodFacts, mirror: KubernetesPod | undefined): string | undefined {
+  if (mirror === undefined) return "is absent";
+  if (manifestVersion !== undefined && mirror.manifestVersion !== manifestVersion) return "still has its old config";
+  return mirror.ready ? undefined : "is not ready";
+}
+
+function readinessConditions({ ready, unmetConditions }: NodeFacts): readonly Condition[] {
+  if (ready) return [];
+
+  const names = unmetConditions.map(({ name }) => name).join(", ");
+  const evidence = ["Talos is not ready", ...unmetConditions.map(({ name, reason }) => `${name}: ${reason}`)];
+  return [failing("MachineReady", `waiting for ${names || "its services"}`, { evidence })];
+}
+
+/** Judges the node as a place for pods. A Node stays Ready with all of these faults. */
+function hostConditions(observed: ObservedNode, kubernetes: KubernetesReading): readonly Condition[] {
+  const known = findKubernetesNode(observed, kubernetes);
+  if (known === undefined) return [];
+
+  // Kubernetes marks every pod of a Node that isn't Ready, which says nothing more.
+  const daemons = known.ready ? findFailedDaemons(podsOn(known.name, kubernetes)) : [];
+  return [
+    ...daemons.map((pod) =>
+      failing(isNetworkAgent(pod) ? "PodNetworkReady" : "DaemonSetsReady", describeDaemon(workloadOf(pod)), { pod }),
+    ),
+    ...(known.pressure ? [failing("ResourcesAvailable", `it reports ${known.pressure.join(" and ")}`)] : []),
+    ...(known.unschedulable ? [failing("Schedulable", "it is cordoned")] : []),
+  ];
+}
+
+const typesByCode: Partial<Record<GateCode, ConditionType>> = {
+  config_not_in_effect: "ConfigAccepted",
+  etcd_foreign_member: "EtcdMemberHealthy",
+  etcd_split: "EtcdMemberHealthy",
+  kubernetes_skew: "VersionsSupported",
+  node_keeps_bad_change: "ChangeGood",
+  node_unverified: "ChangeVerified",
+  probe_failed: "ProbesPassed",
+};
+
+/** A finding that names no node is about the whole control plane. */
+function toCondition({ code, node: name, message, hint }: GateFinding, { node }: ObservedNode): Condition | undefined {
+  const type = typesByCode[code];
+  const isAboutNode = name === undefined ? node.role === "controlplane" : name === node.name;
+  return type && isAboutNode
+    ? failing(type, message, { evidence: [hint ? `${message}. ${hint}` : message] })
+    : undefined;
+}

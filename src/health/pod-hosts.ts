@@ -1,0 +1,45 @@
+/** Tells where the pods of a node could go. It knows taints and conditions, but neither affinities nor free resources. */
+
+import { podTitle } from "./drained-pods.ts";
+import { findKubernetesNode } from "./kubernetes-objects.ts";
+import { whyNoPods } from "./node-conditions.ts";
+import type { ClusterObservation, KubernetesNode, KubernetesPod, ObservedNode, Taint } from "./observation.ts";
+import type { PodName } from "./probes.ts";
+
+/** Checks that the Node has no taint that keeps the pod away. Without a pod, it asks for one that tolerates none. */
+export function admits({ taints = [] }: KubernetesNode, pod?: KubernetesPod): boolean {
+  return taints.every((taint) => pod !== undefined && tolerates(pod, taint));
+}
+
+/** https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#concepts */
+function tolerates({ tolerations = [] }: KubernetesPod, taint: Taint): boolean {
+  return tolerations.some(({ key, operator, value = "", effect }) => {
+    const isForTaint = (!key || key === taint.key) && (!effect || effect === taint.effect);
+    return isForTaint && (operator === "Exists" || value === (taint.value ?? ""));
+  });
+}
+
+/** Checks whether the pod could get to this node now, and would work there. */
+export function canHost(observed: ObservedNode, { kubernetes }: ClusterObservation, pod?: KubernetesPod): boolean {
+  const known = findKubernetesNode(observed, kubernetes);
+  return known !== undefined && admits(known, pod) && whyNoPods(observed, kubernetes).length === 0;
+}
+
+/** Checks whether any node but the named one could take the pod now. A Node that isn't in the settings counts too. */
+export function hasOtherHost(name: string, observation: ClusterObservation, pod?: KubernetesPod): boolean {
+  if (observation.nodes.some((other) => other.node.name !== name && canHost(other, observation, pod))) return true;
+  return findUnlistedNodes(observation).some((known) => known.ready && !known.unschedulable && admits(known, pod));
+}
+
+/** Checks whether the next runner could start on another node than the named one, where this runner's pod is. */
+export function canRunnerMove(name: string, observation: ClusterObservation, runner: PodName | undefined): boolean {
+  const pods = observation.kubernetes.kind === "read" ? observation.kubernetes.facts.pods : [];
+  const own = runner && pods.find((pod) => podTitle(pod) === podTitle(runner));
+  return hasOtherHost(name, observation, own);
+}
+
+/** Lists the Kubernetes nodes that aren't in the settings. */
+export function findUnlistedNodes({ nodes, kubernetes }: ClusterObservation): readonly KubernetesNode[] {
+  const listed = new Set(nodes.map((observed) => findKubernetesNode(observed, kubernetes)?.name));
+  return kubernetes.kind === "read" ? kubernetes.facts.nodes.filter(({ name }) => !listed.has(name)) : [];
+}

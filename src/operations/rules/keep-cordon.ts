@@ -1,0 +1,43 @@
+/** Says whether a rebooted node stays cordoned. The cordon keeps pods from a node on which they wouldn't work. */
+
+import { podNetwork, podStart } from "../../health/abilities/new-pod.ts";
+import { daemonSets } from "../../health/abilities/pods.ts";
+import type { Ability } from "../../health/abilities/probe-node.ts";
+import { isNetworkAgent } from "../../health/daemon-pods.ts";
+import type { KubernetesPod } from "../../health/observation.ts";
+import type { Loss } from "./whose-fault.ts";
+
+/** Checks whether an ability is tested before the uncordon. Names aren't, because the DNS server may need the node. */
+export function guardsCordon({ probe }: Ability): boolean {
+  return probe === podStart || probe === podNetwork || probe === daemonSets;
+}
+
+export interface CordonFacts {
+  /** The pods that no node can take now. They may be tied to this one. */
+  readonly waiting: readonly KubernetesPod[];
+  /** Other causes have had a moment to go away, such as a webhook that the drain has moved. */
+  readonly hasWaited: boolean;
+}
+
+/**
+ * Checks whether a loss is a reason to keep the cordon. It is, unless the cordon may be the reason for the loss.
+ *
+ * For example, an admission webhook with a local volume can only run on this node. Then no node gets a new pod until
+ * the cordon is gone. But if Flannel crashes on this node alone, a waiting app can't help, because it needs Flannel.
+ * The verification judges every loss again after the uncordon.
+ */
+export function keepsCordon({ kind, pod, probe }: Loss, { waiting, hasWaited }: CordonFacts): boolean {
+  const mayBeNeededByPods = probe !== daemonSets || pod?.hostNetwork;
+  if (!mayBeNeededByPods) return false;
+
+  const hasCauseOnNode = kind === "ability" && pod?.trouble !== "lacks-image";
+  if (!hasCauseOnNode) return !hasWaited;
+
+  const stopsPods = pod === undefined || isNetworkAgent(pod);
+  return !waiting.some((other) => !stopsPods || mayServeNetwork(other));
+}
+
+/** A pod such as Cilium's operator starts without the pod network, and the network's agent may be waiting for it. */
+function mayServeNetwork({ hostNetwork, namespace }: KubernetesPod): boolean {
+  return hostNetwork === true && namespace === "kube-system";
+}

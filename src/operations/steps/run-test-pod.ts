@@ -1,0 +1,49 @@
+/** Runs one test pod from its creation to its deletion. */
+
+import { randomBytes } from "node:crypto";
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { AbilitySource } from "../../health/abilities/ability.ts";
+import type { TestPodResult } from "../../health/abilities/test-pod.ts";
+import type { Consents } from "../../health/intent.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
+import type { Execution } from "../execution/execution.ts";
+import { poll } from "../execution/poll.ts";
+import { type TestPod, testPodPrefix, testPodSeconds } from "../ports/test-pod-control.ts";
+import { acceptsAll } from "../rules/obstacles.ts";
+
+/** Says where test pods run, and with which image. Undefined if the settings or the command's consents turn them off. */
+export function chooseTestPod({ lockNamespace, testPodImage }: OperationSettings, consents: Pick<Consents, "allow">) {
+  if (testPodImage === undefined || acceptsAll(["ability_lost"], consents)) return undefined;
+  return { namespace: lockNamespace, image: testPodImage };
+}
+
+/** Returns the function with which the probes run a test pod. Undefined if the operation has none. */
+export function openTestPods(execution: Execution): AbilitySource["runTestPod"] {
+  const chosen = chooseTestPod(execution.cluster.operations, execution.intent.consents);
+  const newName = () => `${testPodPrefix}${randomBytes(4).toString("hex")}`;
+  return chosen && ((request) => runTestPod({ ...chosen, ...request, name: newName() }, execution));
+}
+
+/** A healthy node needs about two seconds. If a slow one needs longer than this, the next look starts another pod. */
+const startSeconds = testPodSeconds / 2;
+
+async function runTestPod(pod: TestPod, execution: Execution): Promise<TestPodResult> {
+  const { journal, ports, cluster, signal } = execution;
+  const control = ports.kubernetesControl;
+
+  await journal.hold({ signal });
+  try {
+    if ((await control.createTestPod(pod, { signal })) === "refused") return { kind: "refused" };
+
+    const seconds = Math.min(startSeconds, cluster.operations.restartSeconds);
+    return (await poll(() => control.readTestPod(pod, { signal }), execution, seconds)) ?? { kind: "not-started" };
+  } finally {
+    // If this fails, Kubernetes deletes the pod a minute later.
+    if (!signal.aborted) await deleteTestPod(pod, execution).catch(ignoreUserError);
+  }
+}
+
+async function deleteTestPod(pod: TestPod, { journal, ports, signal }: Execution): Promise<void> {
+  journal.check();
+  await ports.kubernetesControl.deleteTestPod(pod, { signal });
+}

@@ -1,0 +1,47 @@
+/** A rebooted node is Ready before its pod network works. So it stays cordoned until a new pod can start there. */
+
+import { noNode, podsOn } from "../../health/kubernetes-objects.ts";
+import { hasOtherHost } from "../../health/pod-hosts.ts";
+import type { Execution } from "../execution/execution.ts";
+import type { NodeView } from "../execution/node-task.ts";
+import { hasOurCordon } from "../rules/board.ts";
+import { guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
+import { quickSeconds } from "../rules/whose-fault.ts";
+import { baselineOf, hasRebootedFor } from "../state/operation-record.ts";
+import { type FindLosses, watchAbilities } from "./verify-abilities.ts";
+
+/** Creates `NodeContext.whyCordoned`. If no other node takes pods, a cordon protects none, and there is no reason for it. */
+export function watchNewPods(view: NodeView, execution: Execution): FindLosses {
+  const { node, observation } = view;
+  const watchersByBoot = new Map<string | undefined, FindLosses>();
+
+  return async (facts) => {
+    const mayHaveRebooted = hasRebootedFor(execution.journal.entry(node.name)) || hasOurCordon(view, observation);
+    if (!mayHaveRebooted || !hasOtherHost(node.name, observation)) return [];
+
+    const find = watchersByBoot.get(facts.bootId) ?? watchBoot(view, execution);
+    watchersByBoot.set(facts.bootId, find);
+    return find(facts);
+  };
+}
+
+function watchBoot({ node }: NodeView, execution: Execution): FindLosses {
+  const { journal, ports, cluster, clock, signal } = execution;
+  const findLosses = watchAbilities(node, baselineOf(journal.entry(node.name)), execution, guardsCordon);
+  const graceMs = Math.min(quickSeconds, cluster.operations.rebootSeconds / 2) * 1000;
+  let unsureSince: number | undefined;
+
+  return async (facts) => {
+    const losses = await findLosses(facts);
+    if (losses.length === 0) return [];
+
+    const reading = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
+    const waiting = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
+    // The time counts from the last sure reason, so that one lost answer doesn't end the cordon.
+    const isSure = losses.some((loss) => keepsCordon(loss, { waiting, hasWaited: true }));
+    unsureSince = isSure ? undefined : (unsureSince ?? clock.now());
+
+    const hasWaited = clock.now() - (unsureSince ?? clock.now()) >= graceMs;
+    return losses.some((loss) => keepsCordon(loss, { waiting, hasWaited })) ? losses : [];
+  };
+}
