@@ -5,7 +5,7 @@ import type { SimulatedCluster } from "../talos/start-simulated-cluster.ts";
 import type { Machine } from "../talos/state/machine.ts";
 import type { RecordedWrite } from "../talos/state/write-log.ts";
 import { type ChangeKind, GateWatch } from "./gate-watch.ts";
-import { changesCluster } from "./lock-invariants.ts";
+import { changesCluster, writesTestPod } from "./lock-invariants.ts";
 
 export type GatedCluster = Pick<SimulatedCluster, "invariants" | "kubernetes" | "nodes" | "view">;
 
@@ -77,8 +77,8 @@ export function requireGate(cluster: GatedCluster, limit: WorkerLimit = { worker
   });
   kubernetes.log.onRequest((request) => {
     if (request.verb === "list" && request.resource === "nodes") watch.lookedAt(theNodes);
-    // A Job changes nothing that a gate reads.
-    if (!changesCluster(request) || request.resource === "jobs.batch") return;
+    // A Job or a test pod changes nothing that a gate reads.
+    if (!changesCluster(request) || request.resource === "jobs.batch" || writesTestPod(request)) return;
     // An eviction doesn't name its node. In a batch, it may belong to any of them.
     if (request.resource === "nodes") watch.change(inBatch(request.name));
     else watch.change(limit.workers > 1 && request.resource.startsWith("pods") ? "a drained node" : undefined);

@@ -1,4 +1,5 @@
 /** Decides whether a plan, as the approver saw it, lists a write. The simulators and the tests' fast model share it. */
+import { testPodPrefix } from "../../src/operations/ports/test-pod-control.ts";
 
 /** The fields of `--dry-run --json` that promise something. A missing summary or list can't be checked. */
 export interface ShownPlan {
@@ -7,6 +8,7 @@ export interface ShownPlan {
   readonly stages?: readonly { readonly name: string; readonly unchanged: boolean }[] | undefined;
   readonly objects?: readonly (WrittenObject & { readonly action: string })[] | undefined;
   readonly kubernetesJobs?: readonly { readonly namespace: string; readonly name: string }[] | undefined;
+  readonly testPod?: { readonly namespace: string } | undefined;
   readonly findings?: readonly { readonly code: string; readonly evidence: readonly string[] }[];
 }
 
@@ -77,6 +79,10 @@ function whyUnlisted(write: Write, plan: ShownPlan): string | undefined {
     const namesElection = plan.findings?.some(({ code }) => code === "leader_election");
     return namesElection === false ? "doesn't name an election" : undefined;
   }
+  if ("object" in write && belongsToTestPod(write.object)) {
+    const isListed = plan.testPod !== undefined && plan.testPod.namespace === write.object.namespace;
+    return isListed ? undefined : "has no test pod in that namespace";
+  }
   if (plan.stages) {
     const isDue = plan.stages.some(({ name, unchanged }) => !unchanged && stagesByMethod[write.method]?.includes(name));
     return isDue ? undefined : "has no stage for it";
@@ -92,6 +98,10 @@ function whyUnlisted(write: Write, plan: ShownPlan): string | undefined {
 /** Checks for the name of the Lease by which the controller managers or the schedulers elect their leader. */
 export function isLeaderLease({ namespace, name }: Omit<WrittenObject, "kind">): boolean {
   return namespace === "kube-system" && ["kube-controller-manager", "kube-scheduler"].includes(name);
+}
+
+function belongsToTestPod({ kind, name }: WrittenObject): boolean {
+  return ["Pod", "Job"].includes(kind) && name.startsWith(testPodPrefix);
 }
 
 /** Each copy of a Job has a suffix. Before a hook starts, the copies that an earlier run has left are deleted. */

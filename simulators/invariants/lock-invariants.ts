@@ -1,5 +1,6 @@
 /** Invariants of the cluster lock: no writes without it, and no cordons left after its release. */
 
+import { testPodPrefix } from "../../src/operations/ports/test-pod-control.ts";
 import { leaseKind, nodeKind } from "../kubernetes/objects/built-in-kinds.ts";
 import type { KubeObject } from "../kubernetes/objects/kube-object.ts";
 import type { StoreChange } from "../kubernetes/objects/object-store.ts";
@@ -24,7 +25,8 @@ export interface LockOptions {
 
 const leaseName = "talos-chatops";
 const lockNames = [leaseName, "talos-chatops-permit", "talos-chatops-history"];
-const lockNamespace = "talos-chatops";
+/** The default namespace of the lock. */
+export const lockNamespace = "talos-chatops";
 const personNote = "talos-chatops/person";
 const recordNote = "talos-chatops/record";
 const cordonNote = "talos-chatops/cordon";
@@ -38,6 +40,13 @@ export function changesCluster(request: RecordedRequest): boolean {
   const belongsToLock = ["configmaps", "namespaces"].includes(request.resource) && lockNames.includes(request.name);
   const isFree = freeResources.includes(request.resource) && !isLeaderLease(request);
   return isWrite(request) && !isFree && !belongsToLock;
+}
+
+/** Checks for a request that creates or deletes a test pod, or the Job that owns it. */
+export function writesTestPod({ verb, resource, name }: RecordedRequest): boolean {
+  return (
+    ["create", "delete"].includes(verb) && ["pods", "jobs.batch"].includes(resource) && name.startsWith(testPodPrefix)
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts"
 import type { RecordedWrite } from "../talos/state/write-log.ts";
 import type { GatedCluster } from "./gate-invariants.ts";
 import { findUnlisted, type ShownPlan, type Write } from "./listed-writes.ts";
-import { changesCluster, runningJournal } from "./lock-invariants.ts";
+import { changesCluster, lockNamespace, runningJournal, writesTestPod } from "./lock-invariants.ts";
 
 /**
  * Requires that a plan lists every write to Talos and Kubernetes.
@@ -46,7 +46,8 @@ function talosWrite({ node, method, detail }: RecordedWrite, { view }: GatedClus
 function kubernetesWrite(request: RecordedRequest, kubernetes: SimulatedKubernetes): Write | undefined {
   const { verb, resource, namespace, name, body } = request;
   if (resource === "pods/eviction") return podWrite("Evict", request, kubernetes);
-  if (resource === "pods" && verb === "delete") return podWrite("DeletePod", request, kubernetes);
+  if (resource === "pods" && verb === "delete" && !writesTestPod(request))
+    return podWrite("DeletePod", request, kubernetes);
   if (resource === "nodes" && verb === "delete") return { method: "DeleteNode", node: name };
   if (resource === "nodes") {
     const { unschedulable } = asObject((body as JsonObject)["spec"]); // the body was parsed from JSON
@@ -89,5 +90,6 @@ function recordedPlan(kubernetes: SimulatedKubernetes, write: Write): ShownPlan 
   const listed = { action: write.method === "DeleteObject" ? "delete" : "change", group, kind, name } as const;
   const objects = [listed, { ...listed, namespace }].filter((object) => isApproved(object, digestParts));
   const kubernetesJobs = "jobs" in digestParts ? [{ namespace, name: name.replace(/-\w+$/, "") }] : [];
-  return { command, nodes: [], objects, kubernetesJobs };
+  // It doesn't say whether the plan has a test pod.
+  return { command, nodes: [], objects, kubernetesJobs, testPod: { namespace: lockNamespace } };
 }

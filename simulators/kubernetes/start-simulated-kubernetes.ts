@@ -33,7 +33,7 @@ export interface KubernetesOptions {
   readonly authority: () => Authority;
   readonly name?: string;
   readonly clock?: Clock;
-  /** The clock for delayed responses and their Date header. Default: `clock`. */
+  /** The clock for delayed responses, their Date header and the expiry of Jobs. Default: `clock`. */
   readonly networkClock?: Clock;
   /** Pass 6443 if clients can't use another port. Default: 6443 if it is free. */
   readonly port?: number;
@@ -79,6 +79,7 @@ export async function startSimulatedKubernetes(options: KubernetesOptions): Prom
     api,
     machines,
     timing: { ...usualTiming, ...options.timing },
+    networkClock: options.networkClock ?? clock,
     canWrite,
     onMachines: () => {
       for (const { machine, server } of servers) void server.setRunning(isServing(machine));

@@ -1,5 +1,6 @@
 /** Runs the kubelets and controllers after every change, as long as the API is writable. */
 
+import type { Clock } from "../../clock.ts";
 import type { ApiState } from "../api/api-state.ts";
 import { namespaceKind, nodeKind } from "../objects/built-in-kinds.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
@@ -8,6 +9,7 @@ import { isReady, nodeSchema, viewAs } from "../objects/shapes.ts";
 import { collectGarbage, emptyNamespace } from "./collect-garbage.ts";
 import { countBudgets } from "./count-budgets.ts";
 import { Election } from "./election.ts";
+import { JobExpiry } from "./job-expiry.ts";
 import { Kubelet } from "./kubelet.ts";
 import type { MachineView } from "./machine-view.ts";
 import { Programs } from "./programs.ts";
@@ -16,6 +18,7 @@ import { runWorkloads } from "./run-workloads.ts";
 import { schedulePods } from "./schedule-pods.ts";
 import { type ElectedComponent, electedComponents } from "./static-components.ts";
 import type { PodStatus } from "./static-pods.ts";
+import { TestPods } from "./test-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
 import { watchNodes } from "./watch-nodes.ts";
 
@@ -23,6 +26,8 @@ export interface ClusterLifeOptions {
   readonly api: ApiState;
   readonly machines: readonly MachineView[];
   readonly timing: KubernetesTiming;
+  /** The clock of the clients. */
+  readonly networkClock: Clock;
   /** Whether any API server can read and write. */
   readonly canWrite: () => boolean;
   /** Called after machines or static pods changed. */
@@ -48,7 +53,8 @@ const mostRounds = 500;
 export class ClusterLife {
   readonly kubelets: readonly Kubelet[];
   readonly heldPods = new Set<string>();
-  readonly programs = new Programs();
+  readonly programs: Programs;
+  readonly #jobExpiry: JobExpiry;
   readonly #options: ClusterLifeOptions;
   readonly #elections: readonly Election[];
   /** The index of the machine whose API server the kubelets are connected to. */
@@ -72,6 +78,8 @@ export class ClusterLife {
     this.#options = options;
     const { api, timing } = options;
     const onChange = () => this.wake();
+    this.programs = new Programs(new TestPods(options));
+    this.#jobExpiry = new JobExpiry(options.networkClock, onChange);
     this.kubelets = options.machines.map(
       (machine) =>
         new Kubelet({
@@ -143,6 +151,7 @@ export class ClusterLife {
 
   stop(): void {
     this.#isStopped = true;
+    this.#jobExpiry.stop();
     for (const clean of this.#cleanups.splice(0)) clean();
     for (const kubelet of this.kubelets) kubelet.stop();
     for (const cancel of this.#wakes.values()) cancel();
@@ -199,6 +208,7 @@ export class ClusterLife {
     });
     this.#emptyNamespaces();
     runWorkloads(api, (replicaSet) => this.#isDue(replicaSet, this.#options.timing.replicaSetMs));
+    this.#jobExpiry.follow(api);
     countBudgets(api);
     publishEndpoints(api);
   }

@@ -1,5 +1,7 @@
 /** The status of a pod that a kubelet runs. */
+
 import { type ApiState, nowText } from "../api/api-state.ts";
+import { podKind } from "../objects/built-in-kinds.ts";
 import { asList, asObject, asText, type Json, type JsonObject } from "../objects/json.ts";
 import { formatTime, type KubeObject } from "../objects/kube-object.ts";
 import { podSchema, viewAs } from "../objects/shapes.ts";
@@ -14,19 +16,26 @@ export interface PodFacts {
   readonly crashedAt?: Date | undefined;
   /** Set once its containers have ended. */
   readonly exitCode?: number | undefined;
+  /** The termination message of its containers. */
+  readonly message?: string | undefined;
+  /** Why its containers don't run. Default: `ContainerCreating`. */
+  readonly reason?: string | undefined;
 }
 
 export function podStatus(api: ApiState, object: KubeObject, facts: PodFacts): JsonObject {
-  const { exitCode } = facts;
+  const { exitCode, message } = facts;
   if (exitCode === undefined) return liveStatus(api, object, facts);
 
   const status = liveStatus(api, object, { ...facts, ready: false });
-  const state = { terminated: { exitCode, reason: exitCode === 0 ? "Completed" : "Error" } };
+  const state = {
+    terminated: { exitCode, reason: exitCode === 0 ? "Completed" : "Error", ...(message && { message }) },
+  };
   const containerStatuses = asList(status["containerStatuses"]).map((one) => ({ ...asObject(one), state }));
   return { ...status, phase: exitCode === 0 ? "Succeeded" : "Failed", containerStatuses };
 }
 
-function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restarts, crashedAt }: PodFacts): JsonObject {
+function liveStatus(api: ApiState, object: KubeObject, facts: PodFacts): JsonObject {
+  const { machine, ready, restarts, crashedAt, reason = "ContainerCreating" } = facts;
   const { spec, status } = viewAs(podSchema, object);
   const wasRunning = status.phase === "Running";
   const before = asObject(object["status"]);
@@ -36,7 +45,7 @@ function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restart
     phase: running ? "Running" : "Pending",
     hostIP: machine.address,
     hostIPs: [{ ip: machine.address }],
-    podIP: asText(before["podIP"]) || (spec.hostNetwork ? machine.address : podAddress(object.metadata.uid)),
+    podIP: asText(before["podIP"]) || (spec.hostNetwork ? machine.address : podAddress(api, object.metadata.uid)),
     startTime: asText(before["startTime"]) || nowText(api),
     conditions: podConditions(api, object, ready),
     containerStatuses: spec.containers.map(
@@ -48,9 +57,7 @@ function liveStatus(api: ApiState, object: KubeObject, { machine, ready, restart
         lastState: describeLastRun(restarts, crashedAt),
         ready,
         started: ready,
-        state: ready
-          ? { running: { startedAt: nowTextOnce(api, before, name) } }
-          : { waiting: { reason: "ContainerCreating" } },
+        state: ready ? { running: { startedAt: nowTextOnce(api, before, name) } } : { waiting: { reason } },
       }),
     ),
   };
@@ -87,7 +94,11 @@ function nowTextOnce(api: ApiState, status: JsonObject, name: string): string {
   return asText(asObject(asObject(asObject(own)["state"])["running"])["startedAt"]) || nowText(api);
 }
 
-function podAddress(uid: string): string {
-  const [a = 0, b = 0] = Buffer.from(uid.replaceAll("-", ""), "hex");
-  return `10.244.${a}.${Math.max(1, b)}`;
+/** Finds a free address. The search starts at a random one, so a new pod rarely gets that of a deleted pod. */
+function podAddress({ store }: ApiState, uid: string): string {
+  const used = new Set(store.list(podKind).map(({ status }) => asObject(status)["podIP"]));
+  for (let index = Number.parseInt(uid.slice(0, 4), 16); ; index += 1) {
+    const address = `10.244.${Math.floor(index / 254) % 256}.${(index % 254) + 1}`;
+    if (!used.has(address)) return address;
+  }
 }

@@ -1,4 +1,5 @@
 /** A machine's kubelet: registers the node, runs its pods and reports their status. */
+
 import type { ApiState } from "../api/api-state.ts";
 import { createObject } from "../api/create-object.ts";
 import { finishDeletion } from "../api/delete-object.ts";
@@ -15,6 +16,7 @@ import { installsCni, isNewCluster } from "./pod-network.ts";
 import type { Programs } from "./programs.ts";
 import { readComponents, versionOfImage } from "./read-components.ts";
 import { StaticPods } from "./static-pods.ts";
+import { isTestPod } from "./test-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
 import { setStatus, withCondition } from "./write-objects.ts";
 
@@ -102,7 +104,8 @@ export class Kubelet {
       const assigned = this.#assigned();
       const surplus = this.#findSurplus(assigned);
       for (const object of assigned) {
-        if (surplus.includes(object)) this.#refuse(object);
+        if (surplus.includes(object)) this.#keepPending(object);
+        else if (this.#lacksImage(object)) this.#keepPending(object, "ErrImagePull");
         else this.#syncPod(object);
       }
     } else if (this.#isLeaving && this.machine.stage !== "running") {
@@ -146,7 +149,10 @@ export class Kubelet {
     if (isStepTo134) this.static.recreate();
   }
 
-  /** Lists the pods above its limit. Static pods get their room first, then those of DaemonSets. */
+  /**
+   * Lists the pods above its limit. Static pods get their room first, then those of DaemonSets.
+   * In Kubernetes, such a pod fails, and so does each that its owner creates in its place. Here one pod waits for room.
+   */
   #findSurplus(assigned: readonly KubeObject[]): readonly KubeObject[] {
     if (this.#maxPods === undefined) return [];
 
@@ -158,12 +164,17 @@ export class Kubelet {
     return active.toSorted((a, b) => rank(a) - rank(b)).slice(Math.max(0, this.#maxPods - this.static.count));
   }
 
-  /** In Kubernetes, the pod fails, and so does each that its owner creates in its place. Here one pod waits for room. */
-  #refuse(object: KubeObject): void {
+  /** Only a test pod has to pull its image. */
+  #lacksImage(object: KubeObject): boolean {
+    const image = viewAs(podSchema, object).spec.containers[0]?.image ?? "";
+    return isTestPod(object) && this.machine.pullImage?.(image) === false;
+  }
+
+  #keepPending(object: KubeObject, reason?: string): void {
     const { api } = this.#options;
     this.#pods.get(object.metadata.uid)?.cancel();
     this.#pods.delete(object.metadata.uid);
-    const status = podStatus(api, object, { machine: this.machine, ready: false, restarts: 0 });
+    const status = podStatus(api, object, { machine: this.machine, ready: false, restarts: 0, reason });
     setStatus(api, podKind, object, { ...status, phase: "Pending" }, "kubelet");
   }
 
@@ -232,12 +243,12 @@ export class Kubelet {
       return;
     }
     const facts = { machine: this.machine, ready: local.state === "ready", restarts: local.restarts };
-    const exitCode = facts.ready ? this.#options.programs.run(object) : undefined;
+    const { exitCode, message } = facts.ready ? this.#options.programs.run(object, this.machine) : {};
     setStatus(
       api,
       podKind,
       object,
-      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode }),
+      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode, message }),
       "kubelet",
     );
   }
@@ -251,7 +262,8 @@ export class Kubelet {
       restarts: wasRunning ? restarts + 1 : restarts,
       cancel: () => undefined,
     };
-    local.cancel = this.#later(this.#options.timing.podStartMs, () => {
+    const { podStartMs, testPodMs } = this.#options.timing;
+    local.cancel = this.#later(isTestPod(object) ? testPodMs : podStartMs, () => {
       if (local.state === "starting") local.state = "ready";
     });
     this.#pods.set(metadata.uid, local);

@@ -35,6 +35,10 @@ export interface MachineView {
   readonly broken?: BrokenParts;
   /** The image that the kubelet starts with. Default: the one in the config. */
   readonly kubeletImage?: string | undefined;
+  /** Whether one of its nameservers answers. Default: true. */
+  readonly hasNameserver?: boolean;
+  /** Pulls a pod's image unless the machine has it, and returns whether it has it now. Default: true. */
+  pullImage?(reference: string): boolean;
   /** Returns undefined if Talos has no manifest for the pod. Default: a manifest with the config's image. */
   manifestOf?(pod: StaticComponent): PodManifest | undefined;
   /** Returns a function that unsubscribes. */

@@ -1,9 +1,12 @@
 /** What the containers of some images do. */
+
 import type { KubeObject } from "../objects/kube-object.ts";
 import { podSchema, viewAs } from "../objects/shapes.ts";
+import type { MachineView } from "./machine-view.ts";
+import { isTestPod, type TestPods } from "./test-pods.ts";
 
 /** Runs once for each pod, as soon as the pod has started. Without an exit code, the pod keeps running. */
-export type Program = () => { readonly exitCode?: number; readonly log?: readonly string[] };
+export type Program = () => { readonly exitCode?: number; readonly message?: string; readonly log?: readonly string[] };
 
 /** For a Job whose image has no program. */
 const succeed: Program = () => ({ exitCode: 0 });
@@ -12,21 +15,32 @@ export class Programs {
   readonly #byImage = new Map<string, Program>();
   /** By the uid of the pod. */
   readonly #runs = new Map<string, ReturnType<Program>>();
+  readonly #testPods: TestPods;
+
+  constructor(testPods: TestPods) {
+    this.#testPods = testPods;
+  }
 
   set(image: string, program: Program): void {
     this.#byImage.set(image, program);
   }
 
-  /** Runs the program of the pod's first container, unless it has run. Returns its exit code if it has ended. */
-  run(pod: KubeObject): number | undefined {
-    const { metadata, spec } = viewAs(podSchema, pod);
-    const isOfJob = metadata.ownerReferences.some(({ kind }) => kind === "Job");
-    const program = this.#byImage.get(spec.containers[0]?.image ?? "") ?? (isOfJob ? succeed : undefined);
-    if (program && !this.#runs.has(pod.metadata.uid)) this.#runs.set(pod.metadata.uid, program());
-    return this.#runs.get(pod.metadata.uid)?.exitCode;
+  /** Runs the program of the pod's first container, unless it has run. */
+  run(pod: KubeObject, machine: MachineView): ReturnType<Program> {
+    const result = this.#runs.get(pod.metadata.uid) ?? this.#find(pod, machine)?.();
+    if (result !== undefined) this.#runs.set(pod.metadata.uid, result);
+    return result ?? {};
   }
 
   logOf({ metadata }: KubeObject): readonly string[] {
     return this.#runs.get(metadata.uid)?.log ?? [];
+  }
+
+  #find(object: KubeObject, machine: MachineView): Program | undefined {
+    const pod = viewAs(podSchema, object);
+    if (isTestPod(object)) return () => ({ exitCode: 0, message: this.#testPods.run(pod, machine) });
+
+    const isOfJob = pod.metadata.ownerReferences.some(({ kind }) => kind === "Job");
+    return this.#byImage.get(pod.spec.containers[0]?.image ?? "") ?? (isOfJob ? succeed : undefined);
   }
 }

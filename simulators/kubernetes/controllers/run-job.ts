@@ -24,7 +24,7 @@ export function runJob(api: ApiState, object: KubeObject): void {
   const end = (condition: ConditionState) =>
     setStatus(api, jobKind, object, { conditions: withCondition(api, [], condition) }, "kube-controller-manager");
 
-  if (count("Succeeded") > 0) end(complete);
+  if (count("Succeeded") > 0 || asObject(object["spec"])["completions"] === 0) end(complete);
   else if (count("Failed") > Number(asObject(object["spec"])["backoffLimit"] ?? 6)) end(failure);
   else if (!pods.some(isActive)) startPod(api, object);
 }

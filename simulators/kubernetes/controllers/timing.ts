@@ -6,6 +6,8 @@ export interface KubernetesTiming {
   readonly namespaceMs: number;
   /** From being assigned to a node until ready. */
   readonly podStartMs: number;
+  /** From the creation of a test pod until it has ended. */
+  readonly testPodMs: number;
   /** From SIGTERM until a well-behaved pod is gone. */
   readonly podStopMs: number;
   /** From the start of the kubelet until its node is Ready. */
@@ -28,6 +30,7 @@ export const usualTiming: KubernetesTiming = {
   replicaSetMs: 100,
   namespaceMs: 5000,
   podStartMs: 4000,
+  testPodMs: 2000,
   podStopMs: 2000,
   nodeReadyMs: 3000,
   nodeLostMs: 40_000,

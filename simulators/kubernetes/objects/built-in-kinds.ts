@@ -138,6 +138,23 @@ export const definitionKind = describeKind({
   unconditionalUpdate: false,
 });
 
+export const networkPolicyKind = describeKind({
+  group: "networking.k8s.io",
+  version: "v1",
+  kind: "NetworkPolicy",
+  plural: "networkpolicies",
+  hasStatus: false,
+});
+
+export const webhookKind = describeKind({
+  group: "admissionregistration.k8s.io",
+  version: "v1",
+  ...cluster,
+  kind: "ValidatingWebhookConfiguration",
+  plural: "validatingwebhookconfigurations",
+  hasStatus: false,
+});
+
 const others: readonly KindDescription[] = [
   { ...core, ...plain, kind: "ConfigMap", plural: "configmaps" },
   { ...core, ...plain, kind: "Secret", plural: "secrets", defaults: defaultSecret },
@@ -194,6 +211,8 @@ export const builtInKinds: readonly ResourceKind[] = [
   budgetKind,
   leaseKind,
   definitionKind,
+  networkPolicyKind,
+  webhookKind,
   ...others.map(describeKind),
 ];
 

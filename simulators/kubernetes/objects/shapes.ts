@@ -59,7 +59,9 @@ const toleration = z.looseObject({
 
 const podSpec = z.looseObject({
   nodeName: z.string().optional(),
-  containers: z.array(z.looseObject({ name: z.string(), image: z.string().default("") })).min(1),
+  containers: z
+    .array(z.looseObject({ name: z.string(), image: z.string().default(""), args: z.array(z.unknown()).nullish() }))
+    .min(1),
   tolerations: z.array(toleration).default([]),
   nodeSelector: labels.default({}),
   terminationGracePeriodSeconds: z.number().int().min(0).default(30),

@@ -1,4 +1,5 @@
 /** Handles one HTTP request: authentication, parsing, faults and the response. */
+
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { TLSSocket } from "node:tls";
 import type { Clock } from "../../clock.ts";
@@ -14,6 +15,7 @@ import {
   unknownResource,
 } from "../objects/status-error.ts";
 import { answerResource, type Content } from "./answer-resource.ts";
+import { callWebhooks } from "./call-webhooks.ts";
 import { discover } from "./discovery.ts";
 import type { ApiFault, ApiFaults } from "./faults.ts";
 import { authorize, identifyUser, impersonate, type User } from "./identify-user.ts";
@@ -190,7 +192,10 @@ async function answer(exchange: Exchange, { isLost }: { readonly isLost: boolean
   else reply.send(response);
 }
 
-async function prepareReply({ options, request, url, content }: Exchange, asked: ResourceRequest): Promise<Reply> {
+async function prepareReply(
+  { options, request, url, content, record }: Exchange,
+  asked: ResourceRequest,
+): Promise<Reply> {
   if (isPodProxy(asked.kind, asked.subresource))
     return proxyPod(options, asked, { ...content, method: request.method });
   if (isKubeletProxy(asked.subresource)) return { code: 200, send: proxyKubelet(options, asked) };
@@ -199,6 +204,7 @@ async function prepareReply({ options, request, url, content }: Exchange, asked:
     const tail = lines.slice(-Number(url.searchParams.get("tailLines") ?? lines.length));
     return { code: 200, send: (response) => sendText(response, 200, tail.map((line) => `${line}\n`).join("")) };
   }
+  if (record.verb === "create" && record.resource === "pods") callWebhooks(options, asked.namespace);
 
   const userAgent = request.headers["user-agent"] ?? "";
   const { code, body } = answerResource(options.api, asked, url.searchParams, content, userAgent);

@@ -33,7 +33,7 @@ export async function proxyPod(
   const [podName = ""] = name.split(":");
   const pod = viewAs(podSchema, getObject(api, podKind, { namespace, name: podName }));
   const host = machines.find(({ nodeName }) => nodeName === pod.spec.nodeName);
-  if (host !== undefined && host.name !== server && !pod.spec.hostNetwork && !forwardsPackets(host)) return silence;
+  if (host !== undefined && !pod.spec.hostNetwork && !passesPackets(machines, server, host)) return silence;
 
   const url = podUrls.get(`${namespace}/${name}`);
   const refused = serviceUnavailable("error trying to reach service: connect: connection refused");
@@ -52,6 +52,14 @@ export async function proxyPod(
 
 const silence = { code: 0, send: () => undefined };
 
-function forwardsPackets({ activeConfig }: MachineView): boolean {
+/** Decides whether the pod network connects the machine named `server` with `host`. Either one can cut both directions. */
+export function passesPackets(machines: readonly MachineView[], server: string, host: MachineView): boolean {
+  if (host.name === server) return true;
+  if (!forwardsPackets(host)) return false;
+  return machines.filter(({ name }) => name === server).every(forwardsPackets);
+}
+
+function forwardsPackets({ activeConfig, broken }: MachineView): boolean {
+  if (broken?.has("overlay")) return false;
   return textMapIn(viewConfig(activeConfig).at("machine.sysctls"))["net.ipv4.ip_forward"] !== "0";
 }

@@ -3,7 +3,7 @@
 import { randomUUID } from "node:crypto";
 import type { Authority } from "../../certificates/authority.ts";
 import type { Clock } from "../../clock.ts";
-import { objectsIn, valueAt } from "../../config-view.ts";
+import { isMissing, objectsIn, valueAt } from "../../config-view.ts";
 import { BrokenParts, type Defect, defectsIn } from "../../defects.ts";
 import type { NodeFailure } from "../../kubernetes/controllers/apply-node.ts";
 import type { PodManifest } from "../../kubernetes/controllers/machine-view.ts";
@@ -39,6 +39,7 @@ import {
 import { publishService, publishStatus } from "./machine-events.ts";
 import { MachineFaults } from "./machine-faults.ts";
 import { createServices, type ServicePhase, type ServiceState, withEvents } from "./services.ts";
+import { whyNoRegistry, whyUnresolved } from "./way-out.ts";
 import type { WriteLog } from "./write-log.ts";
 
 /** What a machine sees of its cluster. */
@@ -312,6 +313,19 @@ export class Machine {
 
   get kubeletImage(): string | undefined {
     return this.kubeletSpec && asText(this.kubeletSpec.spec["image"]);
+  }
+
+  get hasNameserver(): boolean {
+    return whyUnresolved(this, "example.org") === undefined;
+  }
+
+  /** Pulls a pod's image unless the machine has it, and returns whether it has it now. */
+  pullImage(reference: string): boolean {
+    if (this.imageStore.find("cri", reference) !== undefined) return true;
+    if (isMissing(reference) || whyNoRegistry(this, reference) !== undefined) return false;
+
+    this.imageStore.add("cri", reference, { kind: "other" });
+    return true;
   }
 
   manifestOf(pod: string): PodManifest | undefined {

@@ -2,8 +2,18 @@
 import { isIP } from "node:net";
 import { type ConfigView, isMissing, objectsIn, textsIn, valueAt, viewConfig } from "../../config-view.ts";
 import { asObject, asText } from "../../kubernetes/objects/json.ts";
-import { isAtLeast } from "../version-profile.ts";
-import type { Machine } from "./machine.ts";
+import { isAtLeast, type VersionProfile } from "../version-profile.ts";
+import type { MachineFaults } from "./machine-faults.ts";
+
+/** What these rules read of a machine. */
+interface Machine {
+  readonly activeConfig: Uint8Array | undefined;
+  readonly address: string;
+  readonly platform: string;
+  readonly profile: VersionProfile;
+  readonly faults: MachineFaults;
+  readonly cluster: { readonly deadHosts: ReadonlySet<string> };
+}
 
 /** Every other host answers, except those with `no-such` in their name, in 203.0.113.0/24, or at the discard port 9. */
 function isDead({ cluster }: Machine, host: string, port = ""): boolean {

@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished } from "vitest";
+import { requireLock } from "../../../simulators/invariants/lock-invariants.ts";
 import { requirePlan } from "../../../simulators/invariants/plan-invariants.ts";
 import { operate, prepareOperation } from "../../../src/operations/operate.ts";
 import { plannedJson } from "../../../src/report/operation/operation-json.ts";
@@ -51,6 +52,33 @@ describe("requirePlan()", () => {
     await ports.write.kubernetes.startElection("kube-scheduler", { signal: new AbortController().signal });
     expect(cluster.invariants.violations).toHaveLength(violations.length);
   });
+
+  it.each([
+    { testPod: { namespace: "default" }, violations: ["write-without-lock"] },
+    { testPod: { namespace: "other" }, violations: ["write-without-lock", "write-not-in-plan"] },
+    { testPod: undefined, violations: ["write-without-lock", "write-not-in-plan"] },
+  ] as const)(
+    "reports $violations for each write of a test pod if the plan has $testPod",
+    async ({ testPod, violations }) => {
+      const cluster = await startCluster({ violations, operated: false });
+      requireLock(cluster);
+      requirePlan(cluster, { command: "sync", nodes: [], testPod });
+      const { ports, close } = await openOperator(await placeOf(cluster), "laptop");
+      onTestFinished(close);
+
+      const pod = {
+        namespace: "default",
+        name: "talos-chatops-test-1",
+        image: "busybox",
+        nodeName: "talos-w01",
+        checks: [],
+      };
+      const abortable = { signal: new AbortController().signal };
+      await ports.write.kubernetes.createTestPod(pod, abortable);
+      await ports.write.kubernetes.deleteTestPod(pod, abortable);
+      expect(cluster.invariants.violations).toHaveLength(4 * violations.length);
+    },
+  );
 
   it("reports writes that the journal's plan doesn't have", async () => {
     const cluster = await startCluster({ violations: ["write-not-in-plan"] });
