@@ -5,9 +5,10 @@ import { parseAllDocuments } from "yaml";
  * `node` keeps the Kubernetes Node from being Ready. `network` cuts the machine off from its clients.
  * With `api`, the API server's pod is ready, but accepts no connection.
  * With `overlay`, the pod network drops all packets from and to other nodes, while every pod stays ready.
+ * With `cni`, the agent of the pod network crashes. The Node stays Ready, but no pod that needs that network starts.
  * Only the in-memory world has these two: a `controller` refuses the config, and a firewall closes `new-connections`.
  */
-export type Part = Program | "api" | "controller" | "network" | "new-connections" | "node" | "overlay";
+export type Part = Program | "api" | "cni" | "controller" | "network" | "new-connections" | "node" | "overlay";
 
 export interface Defect {
   readonly part: Part;
@@ -71,7 +72,7 @@ function sortKeys(_key: string, value: unknown): unknown {
  */
 export function defectsIn(config: Uint8Array | undefined): readonly Defect[] {
   const text = Buffer.from(config ?? []).toString();
-  const parts = [...Object.keys(programs), "api", "network", "node", "overlay"] as Part[]; // Object.keys loses the key type
+  const parts = [...Object.keys(programs), "api", "cni", "network", "node", "overlay"] as Part[]; // Object.keys loses the key type
   return parts.flatMap((part): readonly Defect[] => {
     if (text.includes("no-such-flag") && hasUnknownFlag(config, part)) return [{ part }];
     if (/feature-?gates/i.test(text) && findUnknownGate(config, part) !== undefined) return [{ part }];

@@ -39,13 +39,16 @@ function liveStatus(api: ApiState, object: KubeObject, facts: PodFacts): JsonObj
   const { spec, status } = viewAs(podSchema, object);
   const wasRunning = status.phase === "Running";
   const before = asObject(object["status"]);
-  const running = ready || wasRunning;
+  const running = ready || wasRunning || crashedAt !== undefined;
+  const hasNetwork = running || spec.hostNetwork || !machine.broken?.has("cni");
   return {
     ...before,
     phase: running ? "Running" : "Pending",
     hostIP: machine.address,
     hostIPs: [{ ip: machine.address }],
-    podIP: asText(before["podIP"]) || (spec.hostNetwork ? machine.address : podAddress(api, object.metadata.uid)),
+    ...(hasNetwork && {
+      podIP: asText(before["podIP"]) || (spec.hostNetwork ? machine.address : podAddress(api, object.metadata.uid)),
+    }),
     startTime: asText(before["startTime"]) || nowText(api),
     conditions: podConditions(api, object, ready),
     containerStatuses: spec.containers.map(

@@ -2,7 +2,7 @@
 
 import type { ApiState } from "../api/api-state.ts";
 import { createObject } from "../api/create-object.ts";
-import { finishDeletion } from "../api/delete-object.ts";
+import { deleteObject, finishDeletion } from "../api/delete-object.ts";
 import { nodeKind, podKind } from "../objects/built-in-kinds.ts";
 import { asObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
@@ -33,7 +33,8 @@ export interface KubeletOptions {
   readonly onChange: () => void;
 }
 
-type PodState = "starting" | "ready" | "stopping" | "stopped";
+/** A pod is `crashing` or `without-network` as long as the CNI of its machine is broken. */
+type PodState = "crashing" | "without-network" | "starting" | "ready" | "stopping" | "stopped";
 
 interface LocalPod {
   state: PodState;
@@ -43,6 +44,8 @@ interface LocalPod {
 }
 
 const imageOf = (machine: MachineView): string => machine.kubeletImage ?? readComponents(machine).images.kubelet;
+
+const isOfDaemonSet = ({ metadata }: KubeObject): boolean => metadata.ownerReferences?.[0]?.kind === "DaemonSet";
 
 export class Kubelet {
   readonly machine: MachineView;
@@ -111,6 +114,7 @@ export class Kubelet {
     } else if (this.#isLeaving && this.machine.stage !== "running") {
       this.#isLeaving = false;
       this.#reportShutdown();
+      this.#endDaemonPods();
     }
   }
 
@@ -156,7 +160,7 @@ export class Kubelet {
   #findSurplus(assigned: readonly KubeObject[]): readonly KubeObject[] {
     if (this.#maxPods === undefined) return [];
 
-    const rank = ({ metadata }: KubeObject) => (metadata.ownerReferences?.[0]?.kind === "DaemonSet" ? 0 : 1);
+    const rank = (object: KubeObject) => (isOfDaemonSet(object) ? 0 : 1);
     const active = assigned.filter((object) => {
       const hasEnded = ["Succeeded", "Failed"].includes(viewAs(podSchema, object).status.phase);
       return !hasEnded && object.metadata.deletionTimestamp === undefined;
@@ -232,23 +236,33 @@ export class Kubelet {
     );
   }
 
+  /** A graceful shutdown ends these pods for good, so their DaemonSets replace them. After a power cut, they restart. */
+  #endDaemonPods(): void {
+    for (const object of this.#assigned().filter(isOfDaemonSet)) {
+      deleteObject(this.#options.api, podKind, placeOf(object), { gracePeriodSeconds: 0, dryRun: false });
+    }
+  }
+
   #syncPod(object: KubeObject): void {
     const { api } = this.#options;
     const { metadata, status } = viewAs(podSchema, object);
     if (["Succeeded", "Failed"].includes(status.phase) && metadata.deletionTimestamp === undefined) return;
     const local = this.#pods.get(metadata.uid) ?? this.#start(object);
     if (metadata.deletionTimestamp !== undefined) this.#end(object, local);
+    else if (this.machine.broken?.has("cni")) this.#loseCni(object, local);
+    else if (local.state === "crashing" || local.state === "without-network") this.#startContainers(object, local);
     if (local.state === "stopped") {
       finishDeletion(api, podKind, placeOf(object));
       return;
     }
     const facts = { machine: this.machine, ready: local.state === "ready", restarts: local.restarts };
+    const reason = local.state === "crashing" ? "CrashLoopBackOff" : undefined;
     const { exitCode, message } = facts.ready ? this.#options.programs.run(object, this.machine) : {};
     setStatus(
       api,
       podKind,
       object,
-      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode, message }),
+      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode, message, reason }),
       "kubelet",
     );
   }
@@ -262,13 +276,33 @@ export class Kubelet {
       restarts: wasRunning ? restarts + 1 : restarts,
       cancel: () => undefined,
     };
+    this.#startContainers(object, local);
+    this.#pods.set(metadata.uid, local);
+    if (this.isHurried && !this.machine.broken?.has("cni")) this.hurry();
+    return local;
+  }
+
+  #startContainers(object: KubeObject, local: LocalPod): void {
     const { podStartMs, testPodMs } = this.#options.timing;
+    local.state = "starting";
     local.cancel = this.#later(isTestPod(object) ? testPodMs : podStartMs, () => {
       if (local.state === "starting") local.state = "ready";
     });
-    this.#pods.set(metadata.uid, local);
-    if (this.isHurried) this.hurry();
-    return local;
+  }
+
+  /** A pod that already runs keeps its network. */
+  #loseCni(object: KubeObject, local: LocalPod): void {
+    if (local.state === "crashing") return;
+
+    if (installsCni(object)) {
+      local.cancel();
+      local.state = "crashing";
+      local.restarts += 1;
+      local.crashedAt = this.#options.api.clock.now();
+    } else if (local.state === "starting" && !viewAs(podSchema, object).spec.hostNetwork) {
+      local.cancel();
+      local.state = "without-network";
+    }
   }
 
   #end(object: KubeObject, local: LocalPod): void {

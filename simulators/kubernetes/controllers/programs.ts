@@ -1,5 +1,7 @@
 /** What the containers of some images do. */
 
+import { objectsIn, valueAt } from "../../config-view.ts";
+import { crashLog } from "../../defects.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { podSchema, viewAs } from "../objects/shapes.ts";
 import type { MachineView } from "./machine-view.ts";
@@ -32,7 +34,9 @@ export class Programs {
     return result ?? {};
   }
 
-  logOf({ metadata }: KubeObject): readonly string[] {
+  logOf({ metadata, status }: KubeObject): readonly string[] {
+    const [container] = objectsIn(valueAt(status, "containerStatuses"));
+    if (valueAt(container, "state.waiting.reason") === "CrashLoopBackOff") return crashLog(undefined, metadata.name);
     return this.#runs.get(metadata.uid)?.log ?? [];
   }
 

@@ -54,9 +54,12 @@ interface StaticPod {
   keepsOldMirror?: boolean;
 }
 
+/** After a boot, Talos knows of no pod until it has asked the kubelet. */
+const noReport: PodReport = { areReady: false, pods: [] };
+
 export class StaticPods {
   /** What Talos knows. It lags behind. */
-  reported: PodReport = { areReady: false, pods: [] };
+  reported = noReport;
   #cancelReport: (() => void) | undefined;
   readonly #options: StaticPodsOptions;
   readonly #pods = new Map<StaticComponent, StaticPod>();
@@ -241,7 +244,7 @@ export class StaticPods {
     }
     this.#cancelReport?.();
     this.#cancelReport = undefined;
-    this.reported = this.#report();
+    this.reported = this.#options.isUp() ? this.#report() : noReport;
   }
 
   #mirror(name: StaticComponent, pod: StaticPod | undefined): void {

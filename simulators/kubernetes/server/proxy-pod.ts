@@ -61,5 +61,11 @@ export function passesPackets(machines: readonly MachineView[], server: string, 
 
 function forwardsPackets({ activeConfig, broken }: MachineView): boolean {
   if (broken?.has("overlay")) return false;
-  return textMapIn(viewConfig(activeConfig).at("machine.sysctls"))["net.ipv4.ip_forward"] !== "0";
+
+  const config = viewConfig(activeConfig);
+  const sysctls = {
+    ...textMapIn(config.at("machine.sysctls")),
+    ...textMapIn(config.ofKind("SysctlConfig")[0]?.["params"]),
+  };
+  return sysctls["net.ipv4.ip_forward"] !== "0";
 }

@@ -221,12 +221,12 @@ function startKubeletLater(machine: Machine): void {
 
 function becomeReady(machine: Machine): void {
   const confirm = () => {
-    if (!machine.isUp) return;
+    if (machine.stage !== "running" || !machine.ready) return;
     machine.boots.set(imageKey(machine.booted), "worked");
     if (machine.meta.has(metaTags.upgradeFallback)) machine.writeMeta(metaTags.upgradeFallback, undefined);
     stop();
   };
-  // Once per boot: after the machine is up, it no longer rolls back automatically.
+  // Once per boot: after Talos says "ready", it no longer rolls back. That can be before its API server runs.
   const stop = machine.onChange((changed) => (changed.power === "on" ? confirm() : stop()));
   if (machine.cluster.hasKubernetes !== true) {
     machine.podsReady = true;

@@ -37,7 +37,7 @@ export function drainPhase(machine: Machine, { tolerant = false } = {}): Phase {
 export function cleanupPhase(machine: Machine, task: "removeAllPods" | "stopAllPods" = "stopAllPods"): Phase {
   return phase("cleanup", {
     name: task,
-    ms: machine.timing.cleanupMs,
+    ms: machine.timing.cleanupMs + (machine.servesApi ? machine.timing.apiServerGraceMs : 0),
     end: () => {
       machine.podsReady = false;
       machine.changed();

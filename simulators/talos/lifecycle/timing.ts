@@ -4,6 +4,8 @@ export interface Timing {
   readonly drainMs: number;
   /** Stopping all pods. */
   readonly cleanupMs: number;
+  /** How much longer than that a running API server takes. It may use all of its grace period, which is 30 seconds. */
+  readonly apiServerGraceMs: number;
   /** Stopping the services that use the disk. Stopping the rest takes as long. */
   readonly stopMs: number;
   /** From the end of one kernel to the start of the next, by kexec. */
@@ -36,6 +38,7 @@ export interface Timing {
 export const usualTiming: Timing = {
   drainMs: 3000,
   cleanupMs: 3000,
+  apiServerGraceMs: 0,
   stopMs: 2000,
   kexecMs: 6000,
   firmwareMs: 25_000,
@@ -51,3 +54,6 @@ export const usualTiming: Timing = {
   promotionMs: 16_000,
   fatalMs: 10_000,
 };
+
+/** Real nodes took between 4 and 47 seconds to shut down. With this timing, a control plane node takes 47. */
+export const slowShutdown: Partial<Timing> = { cleanupMs: 13_000, apiServerGraceMs: 30_000 };

@@ -14,6 +14,7 @@ export interface ConditionHost {
   readonly services: readonly ServiceState[];
   readonly inMaintenance: boolean;
   readonly readsPods: boolean;
+  readonly awaitsPodStatuses: boolean;
   readonly podsReady: boolean;
   readonly nodeReady: boolean;
   readonly nodeName: string;
@@ -54,8 +55,9 @@ function podProblems({
   inMaintenance,
   nodeName,
   readsPods,
+  awaitsPodStatuses,
 }: ConditionHost): readonly UnmetCondition[] {
-  if (role === "worker" || podsReady || inMaintenance || !readsPods) return [];
+  if (role === "worker" || podsReady || inMaintenance || !readsPods || awaitsPodStatuses) return [];
   const reason = staticPods.map((pod) => `kube-system/${pod}-${nodeName} not ready`).join(", ");
   return [{ name: "staticPods", reason }];
 }

@@ -283,9 +283,15 @@ export class Machine {
     return this.unmet.length === 0;
   }
 
-  /** Running, ready and reachable. */
+  /** Running, ready and reachable. Unlike Talos, this waits for the API server after a boot. */
   get isUp(): boolean {
-    return this.power === "on" && this.stage === "running" && this.ready;
+    const isEarly = this.awaitsPodStatuses && !this.servesApi;
+    return this.power === "on" && this.stage === "running" && this.ready && !isEarly;
+  }
+
+  /** Talos hasn't heard of a static pod since the boot. So it finds none that isn't ready. */
+  get awaitsPodStatuses(): boolean {
+    return this.role === "controlplane" && this.readsPods && this.podStatuses?.length === 0;
   }
 
   get kubeletRunning(): boolean {

@@ -22,6 +22,7 @@ async function start(options: TestClusterOptions = {}) {
     await cluster.node(name).settled();
   };
   return {
+    core,
     on,
     boot,
     violations: () => cluster.invariants.violations.map(({ message }) => message),
@@ -47,6 +48,17 @@ describe("requireGate()", () => {
       if (name !== "talos-w01") await on(name).etcdForfeitLeadership({});
       await reboot(name);
     }
+  });
+
+  it("needs no new observation after a test pod", async () => {
+    const { core, look, reboot, violations } = await start();
+    const place = { namespace: "default", name: "talos-chatops-test-1" };
+    const body = { metadata: place, spec: { containers: [{ name: "test", image: "busybox" }] } };
+    await look();
+    await core.createNamespacedPod({ ...place, body });
+    await core.deleteNamespacedPod(place);
+    await reboot("talos-m02");
+    expect(violations()).toEqual([]);
   });
 
   it("reports a control plane node that goes down beside a worker", async () => {

@@ -1,7 +1,11 @@
 /** Faults that leave a node looking healthy, as the adapters see them. */
+
 import { describe, expect, it, onTestFinished } from "vitest";
 import { stringify } from "yaml";
+import { cniAgent } from "../../../simulators/kubernetes/cni-agent.ts";
 import { measuredTiming } from "../../../simulators/kubernetes/controllers/timing.ts";
+import { slowShutdown } from "../../../simulators/talos/lifecycle/timing.ts";
+import { metaTags } from "../../../simulators/talos/state/disk.ts";
 import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
 import { connectKubernetes } from "../../../src/adapters/kubernetes/connect-kubernetes.ts";
 import { connectNodes, nodeOf } from "../../support/connect-nodes.ts";
@@ -134,19 +138,6 @@ it("API servers without the Node authorizer refuse kubelets, which fail when the
   expect(await countReady()).toBe(0);
 });
 
-it("a node that forwards no packets keeps its pods ready, but other nodes don't reach them", async () => {
-  const { cluster, kubernetes, probe, pass, podOf } = await start();
-  const spec = { nodeName: "m1", containers: [{ name: "web", image: "nginx:1" }] };
-  kubernetes.apply({ apiVersion: "v1", kind: "Pod", metadata: { namespace: "default", name: "web" }, spec });
-  await pass(10);
-  const reaches = (name: string) => probe.reachesPod(nodeOf(cluster, "m1"), { namespace: "default", name }, abortable);
-  expect([await reaches("web"), await reaches("deleted")]).toEqual([true, undefined]);
-
-  cluster.node("m1").setConfig(configWith([]).replace("machine:\n", '$&  sysctls: { net.ipv4.ip_forward: "0" }\n'));
-  await pass(10);
-  expect([(await podOf("web", "m1"))?.ready, await reaches("web")]).toEqual([true, false]);
-});
-
 describe("a virtual IP", () => {
   const onLink = (link: string) => [
     { kind: "KubeClusterConfig", endpoint: "https://192.0.2.10:6443" },
@@ -180,9 +171,10 @@ describe("a virtual IP", () => {
 });
 
 describe("a kubelet", () => {
-  it("reports a pod's crash, but not a reboot", async () => {
+  it("reports a pod's crash, but not a power cut", async () => {
     const { cluster, kubernetes, pass, podOf } = await start();
-    void cluster.node("m2").reboot();
+    cluster.node("m2").cutPower();
+    cluster.node("m2").powerOn();
     await pass(90);
     const pod = await podOf("kube-proxy", "m2");
     expect(pod).toMatchObject({ ready: true, restarts: 1, recoveredAt: undefined, ownerName: "kube-proxy" });
@@ -230,5 +222,70 @@ describe("a kubelet", () => {
     expect(await failedStarts()).toBe(before + 3);
     await change("m2", []);
     expect(await failedStarts()).toBeUndefined();
+  });
+});
+
+it("starts no pod that needs the network while the CNI crashes, although the Node is Ready", async () => {
+  const { cluster, kubernetes, pass, observe, podOf } = await start();
+  const addPod = (name: string, hostNetwork = false) => {
+    const spec = { nodeName: "m1", hostNetwork, containers: [{ name, image: "app:1" }] };
+    kubernetes.apply({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec });
+  };
+  kubernetes.apply(cniAgent);
+  addPod("old");
+  kubernetes.settle();
+
+  cluster.node("m1").machine.faults.set({ kind: "defect", part: "cni", version: "v1.14.0" });
+  addPod("new");
+  addPod("on-host", true);
+  await pass(60);
+  const { nodes, pods } = await observe();
+  expect(nodes.map(({ ready }) => ready)).toEqual([true, true, true]);
+  expect(pods.filter(({ ready }) => !ready)).toHaveLength(2);
+  expect(await podOf("kube-flannel", "m1")).toMatchObject({ ready: false, trouble: "crashes" });
+  expect(kubernetes.get("pods", "new", "default")).toMatchObject({
+    status: { phase: "Pending", containerStatuses: [{ state: { waiting: { reason: "ContainerCreating" } } }] },
+  });
+
+  cluster.node("m1").machine.faults.repair();
+  await pass(5);
+  expect((await observe()).pods.filter(({ ready }) => !ready)).toEqual([]);
+});
+
+describe("a graceful reboot", () => {
+  it("replaces the pods of DaemonSets", async () => {
+    const { cluster, pass, podOf } = await start();
+    const before = await podOf("kube-proxy", "m2");
+    void cluster.node("m2").reboot();
+    await pass(90);
+
+    const after = await podOf("kube-proxy", "m2");
+    expect(after).toMatchObject({ ready: true, restarts: 0 });
+    expect(after?.name).not.toBe(before?.name);
+  });
+
+  it("can wait for the grace period of the API server", async () => {
+    const { cluster, pass } = await start([], { timing: slowShutdown });
+    const node = cluster.node("m2");
+    void node.reboot();
+    await pass(46);
+    expect(node.machine).toMatchObject({ power: "on", apiUp: true });
+    await pass(2);
+    expect(node.machine.power).toBe("restarting");
+  });
+
+  it("ends with a Talos that is ready and has no fallback, before its API server runs", async () => {
+    const { cluster, pass } = await start([], { kubernetes: { timing: measuredTiming } });
+    const { machine } = cluster.node("m2");
+    machine.writeMeta(metaTags.upgradeFallback, "A");
+    void cluster.node("m2").reboot();
+    await pass(31);
+    expect(machine).toMatchObject({ stage: "running", ready: true, servesApi: false, isUp: false });
+    expect(machine.meta.has(metaTags.upgradeFallback)).toBe(false);
+
+    await pass(10);
+    expect(machine.unmet).toMatchObject([{ name: "staticPods" }]);
+    await pass(60);
+    expect(machine.isUp).toBe(true);
   });
 });

@@ -16,7 +16,7 @@ import { deployment } from "./manifests.ts";
 const abortable = { signal: new AbortController().signal };
 const plain = minimalConfig("controlplane");
 const inMachine = (line: string) => plain.replace("machine:\n", `$&  ${line}\n`);
-const withKubelet = (line: string) => `${plain}---\napiVersion: v1alpha1\nkind: KubeletConfig\n${line}\n`;
+const withDocument = (kind: string, line: string) => `${plain}---\napiVersion: v1alpha1\nkind: ${kind}\n${line}\n`;
 
 function podOn(nodeName: string, more: Partial<TestPod> = {}): TestPod {
   return {
@@ -102,8 +102,17 @@ describe("a test pod", () => {
 
   it.each([
     { name: "a wrong clusterDNS", config: inMachine("kubelet: { clusterDNS: [10.43.0.10] }"), failed: ["service"] },
-    { name: "a wrong KubeletConfig", config: withKubelet("clusterDNS: [10.43.0.10]"), failed: ["service"] },
-    { name: "the right clusterDNS", config: withKubelet("clusterDNS: [10.96.0.10]"), failed: [] },
+    {
+      name: "a wrong KubeletConfig",
+      config: withDocument("KubeletConfig", "clusterDNS: [10.43.0.10]"),
+      failed: ["service"],
+    },
+    { name: "the right clusterDNS", config: withDocument("KubeletConfig", "clusterDNS: [10.96.0.10]"), failed: [] },
+    {
+      name: "no forwarding in a SysctlConfig",
+      config: withDocument("SysctlConfig", 'params: { net.ipv4.ip_forward: "0" }'),
+      failed: all,
+    },
     { name: "no forwarding", config: inMachine('sysctls: { net.ipv4.ip_forward: "0" }'), failed: all },
   ])("fails $failed on a node with $name", async ({ config, failed }) => {
     const { change, failures } = await start();

@@ -50,7 +50,6 @@ describe("a reboot", () => {
       "booting reachable services nodeReady",
       "booting reachable nodeReady",
       "running reachable nodeReady",
-      "running reachable staticPods",
       "running reachable",
     ]);
     expect(machine.bootId).not.toBe(before.bootId);
