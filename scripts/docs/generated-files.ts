@@ -3,6 +3,8 @@ import { parse } from "yaml";
 import { dangerRules } from "../../src/diff/dangers/find-dangers.ts";
 import { grantRules } from "../../src/diff/dangers/find-grants.ts";
 import { probes } from "../../src/health/abilities/probe-node.ts";
+import type { GateRow } from "../../src/health/gate-codes/gate-row.ts";
+import { gateSubjects } from "../../src/health/gate-codes/gate-table.ts";
 import { obstacles } from "../../src/operations/rules/obstacles.ts";
 import { quickSeconds } from "../../src/operations/rules/whose-fault.ts";
 import { findSymptom } from "../../src/report/help-entries.ts";
@@ -21,6 +23,7 @@ export const generatedFiles: Readonly<Record<string, () => string>> = {
   "docs/reference/consents.md": () => fillTables("docs/reference/consents.md", dangerTables()),
   "docs/reference/errors.md": () => fillTables("docs/reference/errors.md", errorTables()),
   "docs/reference/effects.md": () => fillTables("docs/reference/effects.md", effectTables()),
+  "docs/reference/gates.md": () => fillTables("docs/reference/gates.md", gateTables()),
   "docs/reference/settings.md": () => fillTables("docs/reference/settings.md", settingsTables()),
   "docs/reference/obstacles.md": () => fillTables("docs/reference/obstacles.md", obstacleTables()),
   "docs/reference/probes.md": () => fillTables("docs/reference/probes.md", probeTables()),
@@ -64,6 +67,18 @@ function errorTables(): Tables {
     return [`<a id="${code}"></a>\`${code}\``, cause, fix + more];
   });
   return { codes: [["Code", "Cause", "Fix"], ...rows.toSorted()] };
+}
+
+function gateTables(): Tables {
+  const header = ["Code", "Severity", "Fails when", "Fix"];
+  const entriesOf = ([code, row]: readonly [string, GateRow]) =>
+    [row, ...(row.otherCases ?? [])].map(({ severity, when, fix }) => [`\`${code}\``, severity, when, fix]);
+  return Object.fromEntries(
+    Object.entries(gateSubjects).map(([name, rows]) => [
+      name,
+      [header, ...Object.entries<GateRow>(rows).flatMap(entriesOf)],
+    ]),
+  );
 }
 
 function effectTables(): Tables {

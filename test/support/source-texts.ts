@@ -10,6 +10,7 @@ const hole = "<value>";
 export function textsIn(file: string): readonly string[] {
   const texts: string[] = [];
   const visit = (node: ts.Node) => {
+    if (isReferenceEntry(node, file)) return;
     if (ts.isStringLiteralLike(node)) texts.push(node.text);
     if (ts.isTemplateExpression(node))
       texts.push([node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)].join(hole));
@@ -17,4 +18,10 @@ export function textsIn(file: string): readonly string[] {
   };
   visit(ts.createSourceFile(file, readFileSync(file, "utf8"), ts.ScriptTarget.Latest));
   return texts;
+}
+
+/** These parts of a gate code's row are never printed. They go into the reference, and are tested with that page. */
+function isReferenceEntry(node: ts.Node, file: string): boolean {
+  if (!file.includes("gate-codes") || !ts.isPropertyAssignment(node)) return false;
+  return ts.isIdentifier(node.name) && ["severity", "when", "fix"].includes(node.name.text);
 }

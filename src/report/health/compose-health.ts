@@ -2,6 +2,7 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport, NodeReport } from "../../health/cluster-report.ts";
+import { findingsIn } from "../../health/gate-codes/gate-table.ts";
 import { completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 import { composeFindings } from "../render-findings.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -13,7 +14,6 @@ import {
   describeAreas,
   etcdHeadline,
   healthHeadline,
-  isEtcdFinding,
   lockText,
   nodesHeadline,
   statusRemarks,
@@ -30,7 +30,7 @@ export function composeStatus(report: Report, subject: HintSubject = {}): readon
   return [
     lead(report, nodesHeadline(report)),
     ...nodeTable([...nodeColumns, notes], report.nodes),
-    ...composeFindings(report.findings.filter(isEtcdFinding)),
+    ...composeFindings(findingsIn(report.findings, "etcd")),
     ...(lock === undefined ? [] : [paragraph(`🔒 ${escapeMarkdown(lock)}.`, "the lock")]),
     ...statusRemarks(report).map(({ text }) =>
       paragraph(hintText(completeHint(text, subject, inComment)), "the cluster's health"),
@@ -53,7 +53,7 @@ export function composeEtcd(report: Report): readonly Piece[] {
   return [
     lead(report, etcdHeadline(report)),
     ...table(memberColumns, report.etcd.members),
-    ...composeFindings(report.findings.filter(isEtcdFinding)),
+    ...composeFindings(findingsIn(report.findings, "etcd")),
   ];
 }
 

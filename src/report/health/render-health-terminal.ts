@@ -2,6 +2,7 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
+import { findingsIn } from "../../health/gate-codes/gate-table.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { completeHint, type HintSubject, inTerminal, type Reader } from "../complete-hint.ts";
 import { terminalFindings } from "../render-findings.ts";
@@ -21,7 +22,6 @@ import {
   describeAreas,
   etcdHeadline,
   healthHeadline,
-  isEtcdFinding,
   lockText,
   nodesHeadline,
   statusRemarks,
@@ -45,7 +45,7 @@ export function renderStatusTerminal(
     title(report, nodesHeadline(report), options),
     nodeTable(report, options),
     notes.map((note) => wrapText(logLine(note), options.width)).join("\n"),
-    ...terminalFindings(report.findings.filter(isEtcdFinding), options, findingStyle),
+    ...terminalFindings(findingsIn(report.findings, "etcd"), options, findingStyle),
     wrapText(paint(logLine(lockText(report) ?? ""), "yellow", options), options.width),
     ...statusRemarks(report).map(({ text, tone }) =>
       paint(wrapText(logLine(completeHint(text, subject, reader)), options.width), colors[tone], options),
@@ -71,7 +71,7 @@ export function renderEtcdTerminal(report: Report, options: TerminalOptions): st
   return joinSections([
     title(report, etcdHeadline(report), options),
     table(memberColumns, report.etcd.members, options),
-    ...terminalFindings(report.findings.filter(isEtcdFinding), options, findingStyle),
+    ...terminalFindings(findingsIn(report.findings, "etcd"), options, findingStyle),
   ]);
 }
 

@@ -2,8 +2,8 @@
 
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
+import { findingsIn } from "../../health/gate-codes/gate-table.ts";
 import { isBlocking } from "../render-findings.ts";
-import { isEtcdFinding } from "./summarize-cluster.ts";
 
 type Report = Safe<ClusterReport>;
 
@@ -20,6 +20,6 @@ export function healthJson({ cluster, healthy, nodes, etcd, kubernetes, credenti
 
 /** Builds the JSON of `etcd status`. Only etcd's findings count for `healthy`. */
 export function etcdStatusJson({ cluster, etcd, findings: all }: Report) {
-  const findings = all.filter(isEtcdFinding);
+  const findings = findingsIn(all, "etcd");
   return { version: 1, kind: "etcd-status", cluster, healthy: !findings.some(isBlocking), etcd, findings };
 }

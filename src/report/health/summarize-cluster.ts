@@ -3,6 +3,8 @@
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { ClusterReport } from "../../health/cluster-report.ts";
 import type { GateCode } from "../../health/gate.ts";
+import { type Area, areas } from "../../health/gate-codes/gate-row.ts";
+import { findingsIn } from "../../health/gate-codes/gate-table.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { isBlocking } from "../render-findings.ts";
 import type { Tone } from "./health-tables.ts";
@@ -71,11 +73,6 @@ function describeVotes({ etcd: { members, healthy, voters, quorum } }: Report): 
   return `${healthy} of ${plural(voters, "member")} healthy, quorum ${quorum}${learners > 0 ? `, ${learners} joining` : ""}`;
 }
 
-/** Checks whether a finding is about etcd. */
-export function isEtcdFinding({ code }: { readonly code: GateCode }): boolean {
-  return code.startsWith("etcd_");
-}
-
 /** Describes the lock in one sentence without a period. Undefined if the lock is free and nothing is unfinished. */
 export function lockText(report: Report): string | undefined {
   const { lock } = report;
@@ -102,28 +99,11 @@ export interface HealthArea {
   readonly tone: Tone;
 }
 
-const areaCodes: Readonly<Record<string, (code: GateCode) => boolean>> = {
-  nodes: (code) =>
-    code.startsWith("node_") ||
-    [
-      "services_unhealthy",
-      "pod_status_unreadable",
-      "cordoned_by_other",
-      "kubernetes_skew",
-      "config_not_in_effect",
-      "effect_unreadable",
-    ].includes(code),
-  etcd: (code) => code.startsWith("etcd_"),
-  Kubernetes: (code) => /^(kubernetes|upgrader)_/.test(code) || code === "budget_blocks_drain",
-  checks: (code) => code.startsWith("check_") || code === "job_due",
-  access: (code) => code.startsWith("credential_") || code === "virtual_ip_endpoint",
-};
-
 /** Writes one line per area, so that a report without findings still shows what was checked. */
 export function describeAreas(report: Report): readonly HealthArea[] {
   const { nodes, etcd, kubernetes, credential, checks, findings } = report;
   const leader = etcd.members.find((member) => member.leader)?.name;
-  const texts = {
+  const texts: Record<Area, string> = {
     nodes: `${nodes.filter(({ healthy }) => healthy).length} of ${nodes.length} healthy`,
     etcd: outageOf(report) ?? `${describeVotes(report)}${leader === undefined ? "" : `, leader ${leader}`}`,
     Kubernetes:
@@ -132,9 +112,9 @@ export function describeAreas(report: Report): readonly HealthArea[] {
     checks: `${checks || "none"} configured`,
     access: `${plural(credential.endpoints.length, "endpoint")}, ${credential.roles.join(", ")}, certificate expires in ${credential.daysLeft < 1 ? "less than a day" : plural(credential.daysLeft, "day")}`,
   };
-  return Object.entries(texts).map(([name, text]) => {
-    const isInArea = ({ code }: { readonly code: GateCode }) => areaCodes[name]?.(code);
-    if (knownProblems(report).some(isInArea)) return { name, text, tone: "bad" };
-    return { name, text, tone: findings.some(isInArea) ? "notice" : "good" };
+  return areas.map((name) => {
+    const text = texts[name];
+    if (findingsIn(knownProblems(report), name).length > 0) return { name, text, tone: "bad" };
+    return { name, text, tone: findingsIn(findings, name).length > 0 ? "notice" : "good" };
   });
 }

@@ -1,0 +1,73 @@
+import type { GateRow } from "./gate-row.ts";
+
+/** The gate codes about machine configs. */
+export const configCodes = {
+  change_not_verified: {
+    areas: [],
+    text: "a change can't be verified",
+    severity: "warning",
+    when: "Talos [doesn't show](effects.md) whether a changed field works, such as a logging destination",
+    fix: "Test the change yourself.",
+  },
+  config_not_in_effect: {
+    areas: ["nodes"],
+    text: "a node's config isn't in effect",
+    severity: "warning",
+    when: "a node doesn't run its stored config. A plan reports it if the node may not come back from its reboot, or if the change depends on the failing controller",
+    fix: "Fix the config, and run `sync`.",
+  },
+  effect_unreadable: {
+    areas: ["nodes"],
+    text: "a node doesn't show whether its config is in effect",
+    severity: "warning",
+    when: "a node doesn't show whether its config is in effect",
+    fix: "Run the command again.",
+  },
+  dangerous_change: {
+    areas: [],
+    text: "a dangerous change needs --allow",
+    severity: "error",
+    when: "the plan has a [dangerous change](../guides/dangerous-changes.md)",
+    fix: "Revert it, or add the `--allow` that the error names.",
+  },
+  grants_access: {
+    areas: [],
+    text: "a change grants access",
+    severity: "warning",
+    when: "a change [grants access](consents.md#changes-that-grant-access) to another host or person",
+    fix: "Check the host or the secret before you approve.",
+  },
+  config_invalid: {
+    areas: [],
+    text: "a machine config is invalid",
+    severity: "error",
+    when: "a node's config is invalid, or its role or address is unknown",
+    fix: "Run `talos-chatops validate`.",
+  },
+  reboot_needed: {
+    areas: [],
+    text: "the change needs a reboot, but the mode doesn't allow one",
+    severity: "error; warning from Talos 1.14",
+    when: "the change needs a reboot, but the mode is `no-reboot` or `try`",
+    fix: "Use `--mode auto`.",
+  },
+  staged_config: {
+    areas: [],
+    text: "a node has a staged config",
+    severity: "warning",
+    when: "the reboot would activate a staged config",
+    fix: "Run `diff` first.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "`apply --mode try` or `upgrade-k8s` finds a staged config, or a config in Talos' try mode",
+        fix: "Wait until Talos restores the previous config, or run a plain `apply`.",
+      },
+      {
+        severity: "error",
+        when: "`sync` would change a node with a staged config, and Git has only versions",
+        fix: "Run `reboot` for that node first.",
+      },
+    ],
+  },
+} satisfies Record<string, GateRow>;

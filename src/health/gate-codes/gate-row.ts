@@ -1,0 +1,22 @@
+/** The lines in the summary of `health`, in their order. */
+export const areas = ["nodes", "etcd", "Kubernetes", "checks", "access"] as const;
+export type Area = (typeof areas)[number];
+
+/** An entry of docs/reference/gates.md. Its texts are Markdown, with links relative to that page. */
+export interface GateCase {
+  /** For the reader only. The gate sets the severity of each finding. */
+  readonly severity: `${"error" | "warning"}${string}`;
+  /** Completes "Fails when". */
+  readonly when: string;
+  readonly fix: string;
+}
+
+/** What reports and the reference say about one gate code. */
+export interface GateRow extends GateCase {
+  /** The lines of `health` that a finding marks. It may be empty if `health` never reports the code. */
+  readonly areas: readonly Area[];
+  /** Says why a request was refused, in a phrase that follows a colon. */
+  readonly text: string;
+  /** Further entries in the reference, if the code has several causes. */
+  readonly otherCases?: readonly GateCase[];
+}

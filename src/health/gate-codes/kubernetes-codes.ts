@@ -1,0 +1,122 @@
+import type { GateRow } from "./gate-row.ts";
+
+/** The gate codes about Kubernetes and the drain. */
+export const kubernetesCodes = {
+  kubernetes_unreadable: {
+    areas: ["Kubernetes"],
+    text: "Kubernetes can't be read",
+    severity: "error",
+    when: "the API doesn't answer",
+    fix: "Restore the API, or [revert the change](../internals/operations.md#repair-a-bad-change) that broke it.",
+  },
+  leader_election: {
+    areas: [],
+    text: "the operation starts leader elections",
+    severity: "warning",
+    when: "a changed controller manager or scheduler [has to lead once](probes.md#a-controller-manager-or-scheduler-has-to-lead)",
+    fix: "Expect a few pauses of 15 seconds in their work.",
+  },
+  kubernetes_api_restart: {
+    areas: ["Kubernetes"],
+    text: "the only API server restarts",
+    severity: "warning",
+    when: "a config or a Kubernetes upgrade restarts the only API server. A change of the scheduler does that too",
+    fix: "Expect some minutes without the API.",
+  },
+  budget_blocks_drain: {
+    areas: ["Kubernetes"],
+    text: "a PodDisruptionBudget blocks the drain",
+    severity: "warning",
+    when: "a PodDisruptionBudget allows no eviction, and no known operator will lift it",
+    fix: "Add a replica, allow one disruption, or [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "a pod has several budgets, so it can never be evicted",
+        fix: "Keep one budget, or add `--drain-delete`.",
+      },
+      {
+        severity: "error",
+        when: "a budget blocks the drain of the only node",
+        fix: "Add `--drain-delete`, or [skip the drain](../internals/operations.md#get-past-a-budget).",
+      },
+    ],
+  },
+  kubernetes_version: {
+    areas: ["Kubernetes"],
+    text: "unsupported Kubernetes upgrade path",
+    severity: "error",
+    when: "Talos doesn't support the version, or `upgrade-k8s` would skip or go back a minor version",
+    fix: "Upgrade in steps that both support.",
+  },
+  drain_deletes_pods: {
+    areas: [],
+    text: "the drain may delete pods regardless of their budgets",
+    severity: "warning",
+    when: "pods match `--drain-delete` or `operations.drainDelete`",
+    fix: "Check that these pods may be down until they start again.",
+  },
+  drain_loses_data: {
+    areas: [],
+    text: "the drain deletes pods or their data",
+    severity: "warning",
+    when: "the drain evicts pods that have no controller, or an `emptyDir`",
+    fix: "Save what you need first.",
+  },
+  drain_without_target: {
+    areas: [],
+    text: "no other node can take a node's pods",
+    severity: "error; an operation [waits](obstacles.md)",
+    when: "the other nodes that would take the node's pods are unhealthy or cordoned, or this operation has tainted them",
+    fix: "Fix those nodes, or add `--no-drain`.",
+  },
+  drain_skipped: {
+    areas: [],
+    text: "pods go down with their node",
+    severity: "warning",
+    when: "pods go down with their node, because of a flag or a setting",
+    fix: "See [The drain](../internals/operations.md#the-drain).",
+  },
+  manifest_kept: {
+    areas: [],
+    text: "kube-proxy can't be updated",
+    severity: "error or warning",
+    when: "an object differs from the bootstrap manifests, but isn't written; an error if kube-proxy would stay old",
+    fix: "See [Bootstrap manifests](../internals/operations.md#bootstrap-manifests).",
+  },
+  kubernetes_change: {
+    areas: ["Kubernetes"],
+    text: "the config changes a Kubernetes version",
+    severity: "error or warning",
+    when: "`apply` would change a Kubernetes version, or `sync` on some nodes leaves it unchanged",
+    fix: "See [Kubernetes versions](../internals/operations.md#kubernetes-versions).",
+  },
+  kubernetes_skew: {
+    areas: ["nodes", "Kubernetes"],
+    text: "the cluster has an unsupported version skew",
+    severity: "error",
+    when: "in a report, a component breaks the [version skew policy](https://kubernetes.io/releases/version-skew-policy/); in a plan, a left-out worker would",
+    fix: "Run `upgrade-k8s`, or sync that worker first.",
+  },
+  kubernetes_nodes_differ: {
+    areas: ["Kubernetes"],
+    text: "the Kubernetes nodes don't match the settings",
+    severity: "error; warning for workers",
+    when: "`upgrade-k8s` finds different nodes in Kubernetes and in the settings",
+    fix: "Update the settings, or remove the node.",
+  },
+  kubernetes_removed_feature: {
+    areas: ["Kubernetes"],
+    text: "the config uses a feature that this Kubernetes version removed",
+    severity: "error",
+    when: "the new version removes or locks a flag, feature gate, admission plugin or API that you use",
+    fix: "Remove or migrate it.",
+  },
+  repository_behind: {
+    areas: [],
+    text: "a node runs a newer version than the repository names",
+    severity: "warning",
+    when: "`upgrade-k8s` finds the old version in the repository",
+    fix: "Commit the lines that the result shows.",
+  },
+} satisfies Record<string, GateRow>;

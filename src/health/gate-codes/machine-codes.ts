@@ -1,0 +1,68 @@
+import type { GateRow } from "./gate-row.ts";
+
+/** The gate codes about new machines and recovery. */
+export const machineCodes = {
+  machine_not_found: {
+    areas: [],
+    text: "a machine isn't in maintenance mode",
+    severity: "error",
+    when: "no machine answers for a node, or it has the config of another cluster",
+    fix: "Boot it from the Talos ISO. Set `maintenanceAddresses` if DHCP gave it another address.",
+  },
+  machine_unverified: {
+    areas: [],
+    text: "a machine can't prove who it is",
+    severity: "warning",
+    when: "a machine in maintenance mode will get the cluster's secrets",
+    fix: "Compare the address and the fingerprint with its console.",
+  },
+  disk_not_found: {
+    areas: [],
+    text: "a config selects no disk",
+    severity: "error",
+    when: "the config selects none of the machine's disks, or Talos hasn't read the disk yet",
+    fix: "Select one of the listed disks in `machine.install`.",
+  },
+  disk_ambiguous: {
+    areas: [],
+    text: "a config selects several disks",
+    severity: "warning",
+    when: "the config selects several disks",
+    fix: "Select the disk by its serial number.",
+  },
+  disk_not_empty: {
+    areas: [],
+    text: "an install disk has partitions",
+    severity: "error",
+    when: "`join` finds partitions on the install disk. It is a warning if old etcd data may be left there",
+    fix: "Add `--confirm <node>`, or wipe the disk.",
+  },
+  node_still_running: {
+    areas: ["nodes"],
+    text: "the old machine still runs",
+    severity: "error",
+    when: "the machine to replace still answers, or Kubernetes reports it as Ready",
+    fix: "Power it off and wait a minute, or use `reset`.",
+  },
+  etcd_old_member: {
+    areas: ["etcd"],
+    text: "etcd still has a member for the old machine",
+    severity: "error",
+    when: "`join` finds an etcd member of an earlier machine",
+    fix: "Use `replace`.",
+  },
+  etcd_has_quorum: {
+    areas: ["etcd"],
+    text: "etcd still has a quorum",
+    severity: "error",
+    when: "`restore` finds a working etcd",
+    fix: "Use `replace` for a dead node. See [Recovery](../guides/recovery.md).",
+  },
+  runner_in_cluster: {
+    areas: [],
+    text: "the runner is on a node that would be wiped",
+    severity: "error",
+    when: "`restore` or `reset-cluster` would wipe the runner's node. It is a warning if another command would take down the only node, with the runner on it",
+    fix: "Use a terminal, or a runner outside the cluster.",
+  },
+} satisfies Record<string, GateRow>;
