@@ -96,6 +96,7 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
     intent: own,
     settings,
     underWay,
+    journal: [],
     entries: [],
   });
   if (verdict.kind === "go") return undefined;
