@@ -10,7 +10,7 @@ import { byDefault, textOf } from "../talos/forms/values.ts";
 import { type ConfigNode, type ConfigPath, type Origin, scalarsOf } from "../talos/tree/config-node.ts";
 import { type DocumentId, documentKey, type MachineConfig } from "../talos/tree/machine-config.ts";
 import { compareConfigs } from "./compare-configs.ts";
-import { touchedBy } from "./delayed-changes.ts";
+import { sideOf, touchedBy } from "./delayed-changes.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
 /** A setting that the node gets, loses or reads differently. It has no value, which may be a secret. */
@@ -92,10 +92,6 @@ export function listKeptLines(desired: MachineConfig, live: MachineConfig): Read
 }
 
 const owns = ({ kinds }: FormPair, { kind }: DocumentId) => kinds.includes(kind ?? "");
-
-function sideOf(documents: readonly DocumentDiff[], side: "desired" | "live"): MachineConfig {
-  return { documents: documents.flatMap(({ id, [side]: root }) => (root === undefined ? [] : { id, root })) };
-}
 
 /** A field moves if the root document loses something in it, and its documents gain something. */
 function countMoved(documents: readonly DocumentDiff[]): FormChange["moved"] {

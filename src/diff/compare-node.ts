@@ -15,7 +15,7 @@ import { findDesiredDangers } from "./dangers/find-dangers.ts";
 import { describeGrant } from "./dangers/find-grants.ts";
 import { describeForms } from "./describe-forms.ts";
 import { describeInactive } from "./describe-inactive.ts";
-import { forecastReboot } from "./forecast-reboot.ts";
+import { explainReboot, forecastReboot } from "./forecast-reboot.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
 import type { NodeDiff } from "./node-diff.ts";
@@ -55,6 +55,7 @@ export function compareNode(
       ...checkIdentity(desired, live),
       ...checkImageChange(desired, live),
       ...versionNotes,
+      ...explainReboot(documents, live.version),
       ...describeInactive(documents, { role: desired.node.role, version: live.version }),
       ...pendingNote(live),
       ...stagedNote(liveConfig),

@@ -3,34 +3,55 @@
 import { type DelayRule, delayRules, type Trigger } from "../talos/changes/delay-rules.ts";
 import { hasFeature } from "../talos/releases.ts";
 import type { ConfigNode, ConfigPath } from "../talos/tree/config-node.ts";
+import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
 export interface Delay {
   readonly waitsFor: Trigger;
   /** From the table, so it has no text from a config. */
   readonly field: string;
+  readonly reason?: DelayRule["reason"];
+  readonly change: Change;
 }
 
-/** Returns what a change waits for. An added or removed branch counts with all its fields. */
-export function findDelays(document: DocumentDiff, change: Change, talosVersion: string): readonly Delay[] {
-  const touches = touchedBy(document, change);
-  const applies = ({ fields, unlessNew, until }: DelayRule) => {
-    if (until !== undefined && hasFeature(talosVersion, until)) return false;
+/** Returns what the changes of a diff wait for. An added or removed branch counts with all its fields. */
+export function findDelays(documents: readonly DocumentDiff[], talosVersion: string): readonly Delay[] {
+  const transition = { live: sideOf(documents, "live"), desired: sideOf(documents, "desired") };
+  const rules = delayRules
+    .filter(({ until }) => until === undefined || !hasFeature(talosVersion, until))
+    .filter(({ when }) => when === undefined || when(transition));
+  return documents.flatMap((document) => document.changes.flatMap((change) => delaysOf(document, change, rules)));
+}
+
+function delaysOf(document: DocumentDiff, change: Change, rules: readonly DelayRule[]): readonly Delay[] {
+  const touchesAny = touchedBy(document, change);
+  const applies = ({ fields, unlessNew }: DelayRule) => {
     // A volume whose document is removed is unmounted at once, too.
     if (unlessNew === "document") return document.kind === "changed";
     const isInField = fields.some((field) => change.path.includes(field.replace(/.*\./, "")));
     if (unlessNew === "parent") return change.kind !== "added" || isInField;
     return unlessNew !== "value" || change.kind !== "added";
   };
-  return delayRules
-    .filter(applies)
-    .flatMap(({ waitsFor, fields }) => fields.filter(touches).map((field) => ({ waitsFor, field })));
+  return rules.filter(applies).flatMap(({ waitsFor, fields, key, reason }) => {
+    const touches = key === undefined ? touchesAny : touchedBy(document, change, key);
+    return fields.filter(touches).map((field) => ({ waitsFor, field, reason, change }));
+  });
 }
 
-/** Returns a test for whether the change has a value in a field, which is written as in `DelayRule.fields`. */
-export function touchedBy({ id: { kind } }: DocumentDiff, change: Change): (field: string) => boolean {
+/** Returns the changed documents as they are on one side of a diff. */
+export function sideOf(documents: readonly DocumentDiff[], side: "desired" | "live"): MachineConfig {
+  return { documents: documents.flatMap(({ id, [side]: root }) => (root === undefined ? [] : { id, root })) };
+}
+
+/**
+ * Returns a test for whether the change has a value in a field, which is written as in `DelayRule.fields`.
+ * @param key as `DelayRule.key`
+ */
+export function touchedBy({ id: { kind } }: DocumentDiff, change: Change, key?: RegExp): (field: string) => boolean {
   const path = kind === undefined ? change.path : [kind, ...change.path];
-  const leaves = [change.desired, change.live].flatMap((node) => (node ? leafPaths(node, path) : []));
+  const leaves = [change.desired, change.live]
+    .flatMap((node) => (node ? leafPaths(node, path) : []))
+    .filter((leaf) => key === undefined || key.test(String(leaf.at(-1))));
   return (field) => leaves.some((leaf) => covers(field, leaf));
 }
 

@@ -1,6 +1,6 @@
 /** Names the changes that neither an apply nor its reboot activates. */
 
-import type { Trigger } from "../talos/changes/delay-rules.ts";
+import { restartCoreDns, type Trigger } from "../talos/changes/delay-rules.ts";
 import type { Role } from "../talos/role.ts";
 import { withoutPureMoves } from "./compare-forms.ts";
 import { findDelays } from "./delayed-changes.ts";
@@ -24,6 +24,7 @@ export interface InactiveOptions {
 
 const hints: ReadonlyMap<Trigger, string> = new Map([
   ["restart", "Run `reboot <nodes>`. Until then, running services and mounted volumes can keep the old value."],
+  ["dns-restart", `Run \`${restartCoreDns}\` afterwards. CoreDNS keeps its old upstream until it restarts.`],
   ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete Kubernetes objects that exist."],
   ["upgrade", "Upgrade Talos. Only the installer reads this."],
   ["schematic", "Put it in the schematic instead. `sync` then installs the new image."],
@@ -42,9 +43,7 @@ export function describeInactive(
   documents: readonly DocumentDiff[],
   { role, version, planned = [], isOffline }: InactiveOptions,
 ): readonly InactiveNote[] {
-  const delays = withoutPureMoves(documents).flatMap((document) =>
-    document.changes.flatMap((change) => findDelays(document, change, version)),
-  );
+  const delays = findDelays(withoutPureMoves(documents), version);
   // Only control plane nodes apply manifests.
   const ignored = role === "worker" ? [...planned, "manifests"] : planned;
 

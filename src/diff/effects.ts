@@ -41,10 +41,11 @@ export function expectEffects(documents: readonly DocumentDiff[], options: Effec
 }
 
 function listRows(documents: readonly DocumentDiff[], version: string) {
+  // Such a change has its own warning.
+  const inactive = findDelays(documents, version).filter(({ waitsFor }) => waitsFor !== "reboot");
   return documents.flatMap((document) =>
     document.changes.flatMap((change) => {
-      // Such a change has its own warning.
-      const isInactive = findDelays(document, change, version).some(({ waitsFor }) => waitsFor !== "reboot");
+      const isInactive = inactive.some((delay) => delay.change === change);
       return findRows(touchedBy(document, change)).map((row) => ({ ...row, isInactive }));
     }),
   );

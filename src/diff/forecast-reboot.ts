@@ -1,3 +1,4 @@
+import type { Note } from "../shared/errors.ts";
 import { findField } from "../talos/fields/find-field.ts";
 import { hasFeature } from "../talos/releases.ts";
 import { type ConfigPath, formatPath } from "../talos/tree/config-node.ts";
@@ -10,13 +11,19 @@ export function forecastReboot(documents: readonly DocumentDiff[], talosVersion:
   const forced = hasFeature(talosVersion, "applies-without-reboot")
     ? []
     : pathsOf(documents, ({ id }, { path }) => forcesReboot(id.kind, path));
-  const delayed = pathsOf(withoutPureMoves(documents), (document, change) =>
-    findDelays(document, change, talosVersion).some(({ waitsFor }) => waitsFor === "reboot"),
-  );
+  const unmoved = withoutPureMoves(documents);
+  const delays = findDelays(unmoved, talosVersion).filter(({ waitsFor }) => waitsFor === "reboot");
+  const delayed = pathsOf(unmoved, (_, change) => delays.some((delay) => delay.change === change));
 
   const paths = [...new Set([...forced, ...delayed])];
   if (paths.length === 0) return { kind: "none" };
   return { kind: forced.length > 0 ? "automatic" : "manual", paths };
+}
+
+/** Says why changes that Talos would apply at once come with a reboot. */
+export function explainReboot(documents: readonly DocumentDiff[], talosVersion: string): readonly Note[] {
+  const reasons = new Set(findDelays(withoutPureMoves(documents), talosVersion).flatMap(({ reason }) => reason ?? []));
+  return [...reasons].map((reason) => ({ code: "reboot_needed", severity: "info", ...reason }));
 }
 
 function pathsOf(documents: readonly DocumentDiff[], matches: (document: DocumentDiff, change: Change) => boolean) {

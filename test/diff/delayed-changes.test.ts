@@ -19,6 +19,13 @@ const module = "machine: { kernel: { modules: [{ name: a }] } }";
 const auth = "machine: { registries: { config: { a.example: { auth: { username: b } } } } }";
 const manifest = (text: string) => `cluster: { inlineManifests: [{ name: a, contents: ${text} }] }`;
 const volume = (size: string) => `${empty}\n---\nkind: UserVolumeConfig\nname: a\nprovisioning: { maxSize: ${size} }`;
+const sysctls = (entries: string) => `machine: { sysctls: { ${entries} } }`;
+const params = (entries: string) => `${empty}\n---\nkind: SysctlConfig\nparams: { ${entries} }`;
+const noIpv6 = 'net.ipv6.conf.all.disable_ipv6: "1"';
+const hostDns = (entries: string) => `machine: { features: { hostDNS: { ${entries} } } }`;
+const resolver = (entries: string) => `${empty}\n---\nkind: ResolverConfig\nhostDNS: { ${entries} }`;
+const on = "enabled: true, forwardKubeDNSToHost: true";
+const off = "enabled: true, forwardKubeDNSToHost: false";
 
 test.each([
   { name: "a new module", live: empty, desired: module, waitsFor: [] },
@@ -29,13 +36,40 @@ test.each([
   { name: "an edited manifest", live: manifest("a"), desired: manifest("b"), waitsFor: ["manifests"] },
   { name: "a new volume", live: empty, desired: volume("1GB"), waitsFor: [] },
   { name: "a smaller volume", live: volume("2GB"), desired: volume("1GB"), waitsFor: ["new-volume"] },
+  { name: "IPv6 turned off", live: empty, desired: sysctls(noIpv6), waitsFor: ["reboot"] },
+  { name: "IPv6 turned on", live: sysctls(noIpv6), desired: empty, waitsFor: ["reboot"] },
+  { name: "IPv6 in a document", live: empty, desired: params(noIpv6), waitsFor: ["reboot"] },
+  {
+    name: "IPv6 with slashes",
+    live: empty,
+    desired: sysctls("net/ipv6/conf/lo/disable_ipv6: 1"),
+    waitsFor: ["reboot"],
+  },
+  { name: "IPv6 and another sysctl", live: sysctls("a: b"), desired: sysctls(`${noIpv6}, a: c`), waitsFor: ["reboot"] },
+  { name: "another sysctl during a move", live: sysctls(noIpv6), desired: params(`${noIpv6}, a: b`), waitsFor: [] },
+  { name: "forwarding turned on", live: hostDns(off), desired: hostDns(on), waitsFor: ["dns-restart"] },
+  { name: "forwarding turned off", live: hostDns(on), desired: hostDns(off), waitsFor: ["reboot"] },
+  { name: "forwarding in a new document", live: empty, desired: resolver(on), waitsFor: ["dns-restart"] },
+  { name: "forwarding in a removed document", live: resolver(on), desired: empty, waitsFor: ["reboot"] },
+  {
+    name: "host DNS turned off",
+    live: hostDns(on),
+    desired: hostDns("forwardKubeDNSToHost: true"),
+    waitsFor: ["reboot"],
+  },
+  { name: "host DNS without forwarding", live: hostDns(off), desired: empty, waitsFor: [] },
+  { name: "forwarding lost in a move", live: hostDns(on), desired: resolver(off), waitsFor: ["reboot", "reboot"] },
+  {
+    name: "forwarding kept in a move",
+    live: hostDns(on),
+    desired: resolver(`${on}, resolveMemberNames: true`),
+    waitsFor: [],
+  },
 ])("findDelays() gives $waitsFor for $name", ({ live, desired, version = "v1.13.8", waitsFor }) => {
   const parse = (text: string) => parseMachineConfig(text, { file: "x.yaml" });
   const documents = compareConfigs(parse(desired), parse(live));
 
-  const delays = documents.flatMap((document) =>
-    document.changes.flatMap((change) => findDelays(document, change, version)),
-  );
+  const delays = findDelays(documents, version);
 
   expect(delays.map((delay) => delay.waitsFor)).toEqual(waitsFor);
 });

@@ -25,6 +25,7 @@ import { findConfigDangers } from "../dangers/find-dangers.ts";
 import { valuesAt } from "../dangers/watched-value.ts";
 import { findDelays } from "../delayed-changes.ts";
 import { describeInactive } from "../describe-inactive.ts";
+import { explainReboot } from "../forecast-reboot.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { compareDocuments, type FileChange, readWritten } from "./compare-file.ts";
 import { encrypted, listPatches } from "./list-patches.ts";
@@ -57,7 +58,12 @@ export function noteFields(change: FileChange, all: readonly FileChange[]): read
     isOffline: true,
   });
   const file = (change.head ?? change.base)?.path ?? "";
-  const notes: readonly Note[] = [...explainDangers(dangers), ...noteReboot(documents), ...inactive];
+  const notes: readonly Note[] = [
+    ...explainDangers(dangers),
+    ...noteReboot(documents),
+    ...explainReboot(documents, newestTalos),
+    ...inactive,
+  ];
   return notes.map((note) => ({ ...note, location: note.location ?? { file } }));
 }
 
@@ -188,10 +194,9 @@ function fieldOf({ id }: ConfigDocument, { text }: ScalarNode, path: ConfigPath)
 
 function noteReboot(documents: readonly DocumentDiff[]): readonly Note[] {
   // What waits for a reboot in the newest Talos does so in each older one too.
-  const delays = withoutPureMoves(documents).flatMap((one) =>
-    one.changes.flatMap((change) => findDelays(one, change, newestTalos)),
-  );
-  const fields = new Set(delays.filter(({ waitsFor }) => waitsFor === "reboot").map(({ field }) => field));
+  const delays = findDelays(withoutPureMoves(documents), newestTalos);
+  const unexplained = delays.filter(({ waitsFor, reason }) => waitsFor === "reboot" && reason === undefined);
+  const fields = new Set(unexplained.map(({ field }) => field));
   if (fields.size === 0) return [];
 
   const message = `Takes effect only after a reboot: ${[...fields].join(", ")}`;

@@ -15,6 +15,7 @@ import { describeForms } from "../describe-forms.ts";
 import { describeInactive } from "../describe-inactive.ts";
 import { noteGrants } from "../files/note-grants.ts";
 import { readTalosFile } from "../files/read-talos-file.ts";
+import { explainReboot } from "../forecast-reboot.ts";
 import type { DocumentDiff } from "../node-diff.ts";
 import { asOfflineWarning, checkKubernetesStep } from "../note-version-change.ts";
 import { changesKernelArguments, talosVersionOf } from "./compare-desired-images.ts";
@@ -40,6 +41,7 @@ export function noteChanges(head: DesiredNode, base: DesiredNode, documents: rea
     ...grants.map(explainGrant),
     ...noteSchematicFile(head, base),
     ...describeForms({ desired: head.config, live: base.config }, documents, talosVersionOf(head)),
+    ...explainReboot(documents, version),
     ...describeInactive(unexplained, { role: head.node.role, version, planned, isOffline: true }),
     ...explainDangers(dangers),
     ...noteTalos(head, base, version),

@@ -24,7 +24,7 @@ function findInactive(forecasts: readonly Forecast[]): readonly InactiveNote[] {
 
 function inactiveAfter(apply: Forecast, later: readonly Forecast[]): readonly InactiveNote[] {
   const planned: Trigger[] = [];
-  if ([apply, ...later].some(({ task }) => task?.intent.disrupts)) planned.push("restart");
+  if ([apply, ...later].some(({ task }) => task?.intent.disrupts)) planned.push("restart", "dns-restart");
   if (later.some(({ task }) => task?.intent.target !== undefined)) planned.push("upgrade");
   if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
 

@@ -1,7 +1,17 @@
-import type { Feature } from "../releases.ts";
-/** The changes that Talos accepts at once, but that take effect only after something else has happened. */
+/** The changes that Talos accepts at once, but that take effect, or are safe, only after something else has happened. */
 
-export type Trigger = "reboot" | "restart" | "manifests" | "upgrade" | "schematic" | "first-install" | "new-volume";
+import type { Feature } from "../releases.ts";
+import { changesIpv6, forwardsPodDns, ipv6Key, type Transition } from "./transitions.ts";
+
+export type Trigger =
+  | "reboot"
+  | "restart"
+  | "dns-restart"
+  | "manifests"
+  | "upgrade"
+  | "schematic"
+  | "first-install"
+  | "new-volume";
 
 export interface DelayRule {
   readonly waitsFor: Trigger;
@@ -11,7 +21,18 @@ export interface DelayRule {
   readonly unlessNew?: "value" | "parent" | "document";
   /** With this feature, the change takes effect at once. */
   readonly until?: Feature;
+  /** Below the fields, only the values with such a key count. */
+  readonly key?: RegExp;
+  /** The rule holds only if the diff as a whole does this. A setting may move to another document in the same diff. */
+  readonly when?: (transition: Transition) => boolean;
+  /** Explains a reboot that Talos itself doesn't need. */
+  readonly reason?: { readonly message: string; readonly hint?: string };
 }
+
+/** The command that gives CoreDNS' pods their new upstream. */
+export const restartCoreDns = "kubectl -n kube-system rollout restart deployment coredns";
+
+const hostDns = ["machine.features.hostDNS", "ResolverConfig.hostDNS"];
 
 const ofUserVolumes = (...fields: readonly string[]) =>
   ["UserVolumeConfig", "RawVolumeConfig", "SwapVolumeConfig"].flatMap((kind) =>
@@ -50,6 +71,31 @@ export const delayRules: readonly DelayRule[] = [
     waitsFor: "reboot",
     fields: ["machine.registries.config.*.auth", "RegistryAuthConfig"],
     until: "reloads-registry-auth",
+  },
+  // A running API server goes on calling itself at [::1]. It then refuses new pods, but still reports that it is ready.
+  {
+    waitsFor: "reboot",
+    fields: ["machine.sysctls", "SysctlConfig.params"],
+    key: ipv6Key,
+    when: changesIpv6,
+    reason: {
+      message: "A change of disable_ipv6 needs a reboot, because running programs keep using their old addresses",
+    },
+  },
+  // A CoreDNS pod keeps the upstream that it started with: https://github.com/siderolabs/talos/issues/9200
+  {
+    waitsFor: "reboot",
+    fields: hostDns,
+    when: ({ live, desired }) => forwardsPodDns(live) && !forwardsPodDns(desired),
+    reason: {
+      message: "Turning forwardKubeDNSToHost off needs a reboot, because CoreDNS loses its upstream until it restarts",
+      hint: `If you apply the config without a reboot, run \`${restartCoreDns}\` at once.`,
+    },
+  },
+  {
+    waitsFor: "dns-restart",
+    fields: hostDns,
+    when: ({ live, desired }) => !forwardsPodDns(live) && forwardsPodDns(desired),
   },
   { waitsFor: "restart", fields: ["TrustedRootsConfig", "VolumeConfig.mount"] },
   // Talos creates missing objects, but never changes or deletes one. A Kubernetes upgrade covers kube-proxy's image.
