@@ -271,15 +271,48 @@ describe("a controller manager that fails only as the leader", () => {
     expect(secondTry).toBeGreaterThan(0);
   });
 
-  it("needs no election if it is the only one", async () => {
+  it.each([
+    { options: newFlag, command: "sync" },
+    { options: syncing({}, { kubernetes: "v1.34.2" }), command: "upgrade-k8s --accept-downtime" },
+  ])("is seen by the watch of $command if it is the only one", async ({ options, command }) => {
+    const isBad = (one: WorldNode) => /new-flag|manager:v1\.34\.2/.test(String(one.config));
     const { world, prepare, operate } = await lacking(
-      { ...newFlag, nodes: three.slice(0, 1) },
+      { ...options, nodes: three.slice(0, 1) },
       "kube-controller-manager",
+      isBad,
     );
 
-    expect((await prepare("sync")).findings.map(({ code }) => code)).not.toContain("leader_election");
-    expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
-    expect(writesIn(world, "elect ")).toEqual([]);
+    expect((await prepare(command)).findings.map(({ code }) => code)).not.toContain("leader_election");
+    expect(outcomeOf(await operate(command))).toBe("canary_failed");
+    expect([writesIn(world, "elect "), world.nodes.filter(isBad)]).toEqual([[], []]);
+  });
+});
+
+describe("a controller manager that never leads", () => {
+  const stale = { holder: "gone_1", renewedAt: "0", seconds: 15 };
+
+  it.each([1, 3])("passes on %i nodes if the Lease was stale before", async (count) => {
+    const { world, operate } = await operateScene({ ...newFlag, nodes: three.slice(0, count) });
+    world.work.leaseOf = () => stale;
+
+    expect([outcomeOf(await operate("sync")), writesIn(world, "elect ")]).toEqual(["succeeded", []]);
+  });
+
+  it("passes if it had leader-elect=false before, although another instance leads", async () => {
+    const config = newFlag.desired.replace("new-flag: x", 'leader-elect: "false"');
+    const desired = newFlag.desired.replace("new-flag: x", '$&, leader-elect: "false"');
+    const { world, operate } = await operateScene({ ...newFlag, config, desired, nodes: three });
+    world.work.leaseOf = () => ({ ...stale, renewedAt: String(world.time.now()) });
+
+    expect([outcomeOf(await operate("sync")), writesIn(world, "elect ")]).toEqual(["succeeded", []]);
+  });
+
+  it("fails if it leaves a Lease free that was alive before", async () => {
+    const { world, operate } = await operateScene({ ...newFlag, nodes: three });
+    const leaseOf = world.work.leaseOf.bind(world.work);
+    world.work.leaseOf = (component) => (changedIn(world).length > 0 ? stale : leaseOf(component));
+
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
   });
 });
 

@@ -1,6 +1,6 @@
 /** Says when a changed controller manager or scheduler has shown that it can lead, from the Lease of its election. */
 
-import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { ElectedComponent, LeaderLease } from "../../health/probes.ts";
 import type { Component } from "../../talos/images/kubernetes-images.ts";
@@ -9,12 +9,19 @@ import type { Loss } from "./whose-fault.ts";
 
 const elected: readonly ElectedComponent[] = ["kube-controller-manager", "kube-scheduler"];
 
-/** Lists the components that have to lead on the first node with a change that restarts these. Without a watch, none has. */
+/**
+ * Lists the components that have to lead on the first node with a change that restarts these. Without a watch, none has.
+ *
+ * The instance of the only control plane node leads anyway, so the watch sees it crash.
+ * @param nodes all nodes of the cluster
+ */
 export function findLeaders(
   restarts: readonly Component[] = [],
+  nodes: readonly Node[],
   settings: OperationSettings,
   consents: Pick<Consents, "allow">,
 ): readonly ElectedComponent[] {
+  if (nodes.filter(({ role }) => role === "controlplane").length < 2) return [];
   if (settings.stabilizationSeconds === 0 || acceptsAll(["ability_lost"], consents)) return [];
   return elected.filter((component) => restarts.includes(component));
 }
@@ -70,6 +77,9 @@ const maxEndedTerms = 2;
 /** The winner is random. With this many elections for each candidate, one in 500 good changes or fewer never wins. */
 const electionsPerCandidate = 6;
 
+/** Returns the time after which an unchanged Lease shows that no instance wants it. */
+export const freeAfterSeconds = ({ seconds }: LeaderLease) => 3 * seconds;
+
 interface TrialLimits {
   readonly settings: OperationSettings;
   /** The number of control plane nodes. */
@@ -88,11 +98,11 @@ export function judgeTrial(trial: Trial, limits: TrialLimits): { loss?: Loss; ne
 
   if (endedTerms >= maxEndedTerms) return { loss: lossOf("stops each time that it leads", 0) };
   // Further elections would only put the working instances into back-off.
-  const isLeftFree = term !== undefined && term.idleLooks * lookSeconds >= 3 * term.seconds;
+  const isLeftFree = term !== undefined && term.idleLooks * lookSeconds >= freeAfterSeconds(term);
   if (isLeftFree) return { loss: lossOf("doesn't lead although no other instance does", 0) };
   if (term?.isOwn && (term.aliveAt ?? 0) - term.seenAt >= leadSeconds * 1000) return {};
 
-  const needsElection = term?.isOwn === false && term.aliveAt !== undefined && limits.candidates > 1;
+  const needsElection = term?.isOwn === false && term.aliveAt !== undefined;
   if (needsElection && elections >= electionsPerCandidate * limits.candidates) {
     return { loss: lossOf(`hasn't won any of ${elections} elections`, 0) };
   }

@@ -16,7 +16,12 @@ import type { FindLosses } from "./verify-abilities.ts";
  * The function throws UserError `lock_held`.
  */
 export function watchLeaders(node: Node, before: Baseline | undefined, execution: Execution): FindLosses {
-  const leaders = findLeaders(before?.mustLead, execution.cluster.operations, execution.intent.consents);
+  const leaders = findLeaders(
+    before?.mustLead,
+    execution.nodes,
+    execution.cluster.operations,
+    execution.intent.consents,
+  );
   const watchers = leaders.map((component) => watchLeader(node, component, execution));
   return async (facts) => (await Promise.all(watchers.map((find) => find(facts)))).flat();
 }

@@ -3,7 +3,7 @@ import { toOperations } from "../../../src/desired/cluster/operation-settings.ts
 import { judgeTrial, newTrial, noteLease } from "../../../src/operations/rules/leader-trial.ts";
 
 /** Each term is a holder, and for how many looks it stays. With `!`, it isn't renewed. The changed node is m1. */
-function verdictAfter(terms: string, candidates = 3): string {
+function verdictAfter(terms: string): string {
   let trial = newTrial("kube-scheduler");
   let looks = 0;
   for (const [index, term] of terms.split(", ").entries()) {
@@ -18,7 +18,7 @@ function verdictAfter(terms: string, candidates = 3): string {
     }
   }
 
-  const { loss, needsElection } = judgeTrial(trial, { settings: toOperations(undefined), candidates });
+  const { loss, needsElection } = judgeTrial(trial, { settings: toOperations(undefined), candidates: 3 });
   if (loss === undefined) return "passed";
   return loss.seconds === 0 ? "harm" : needsElection ? "election" : "wait";
 }
@@ -36,8 +36,4 @@ it.each([
   ["m2 2, us! 16", "harm"],
 ])("after the terms %s, the verdict is: %s", (terms, verdict) => {
   expect(verdictAfter(terms)).toBe(verdict);
-});
-
-it("the only instance needs no election", () => {
-  expect(verdictAfter("other 2", 1)).toBe("wait");
 });

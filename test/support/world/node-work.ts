@@ -1,5 +1,5 @@
 /** What the nodes of a world do for the cluster. A node that lacks one of these looks healthy all the same. */
-import type { KubernetesPod } from "../../../src/health/observation.ts";
+import type { KubernetesPod, StaticPodFacts } from "../../../src/health/observation.ts";
 import type { ElectedComponent, LeaderLease, TalosResource } from "../../../src/health/probes.ts";
 import { isRunning, type World, type WorldNode } from "./world.ts";
 
@@ -88,6 +88,13 @@ export class NodeWork {
         seconds: leaseMs / 1000,
       }
     );
+  }
+
+  /** The only instance takes the Lease after each start. If it crashes as the leader, it restarts again and again. */
+  withLeaderCrashes(one: WorldNode, pod: StaticPodFacts): StaticPodFacts {
+    const isAlone = this.#world.nodes.every((any) => any === one || any.node.role !== "controlplane");
+    if (!isAlone || pod.name === "kube-apiserver" || !this.lacks(one, pod.name)) return pod;
+    return { ...pod, restarts: pod.restarts + Math.floor(this.#world.time.now() / (leaseMs + crashMs)) };
   }
 
   startElection(component: ElectedComponent): void {

@@ -233,7 +233,10 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     ...describeSchematic(world, one),
     stage: isRunning ? "running" : "booting",
     ready: isRunning && hasKubelet && !one.broken.has("etcd") && arePodsReady,
-    staticPods: pods.map((pod) => ({ ...pod, manifestVersion: settingsOf(one.config, pod.name) })),
+    staticPods: pods.map((pod) => ({
+      ...world.work.withLeaderCrashes(one, pod),
+      manifestVersion: settingsOf(one.config, pod.name),
+    })),
     unmetConditions: [],
     bootTime: one.bootTime,
     services: [

@@ -33,8 +33,8 @@ export function gateElections(
     tasks.flatMap(({ unchanged, restarts = [] }) => (unchanged ? [] : restarts)),
   );
   const inherited = unfinished?.nodes.flatMap((entry) => baselineOf(entry)?.mustLead ?? []) ?? [];
-  const leaders = findLeaders([...planned, ...inherited], settings, intent.consents);
-  if (leaders.length === 0 || nodes.filter(({ role }) => role === "controlplane").length < 2) return [];
+  const leaders = findLeaders([...planned, ...inherited], nodes, settings, intent.consents);
+  if (leaders.length === 0) return [];
 
   const message = `The changed ${leaders.join(" and ")} must lead on the first node, so the operation starts elections`;
   const evidence = [

@@ -17,11 +17,11 @@ import { bootedSystem, factsOf, type NodeContext, type NodeTask, type NodeView }
 import { apiSeconds, poll, readUntilSure, retry } from "../../execution/poll.ts";
 import { hasOurCordon } from "../../rules/board.ts";
 import { keyOf } from "../../rules/judge-failure.ts";
-import { findLeaders } from "../../rules/leader-trial.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { type Baseline, baselineOf, shortBootId } from "../../state/operation-record.ts";
 import { mismatchSourceOf } from "../../steps/verify-effects.ts";
+import { readCandidates } from "./read-candidates.ts";
 
 /**
  * Reads how the node is now.
@@ -55,7 +55,7 @@ export async function readBaseline(
   const isWorking = symptoms.length === 0 && passedChecks && !wasDrained && (servesApi || !earlier?.servedApi);
   const keepsExtensions =
     isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
-  const leaders = isFirst ? findLeaders(task.restarts, execution.cluster.operations, execution.intent.consents) : [];
+  const leaders = isFirst ? await readCandidates(task, live, execution) : [];
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
     system,

@@ -1,0 +1,64 @@
+/** An instance that took no part in elections before a change can't be asked to win one after it. */
+
+import { parseLiveConfig } from "../../../diff/compare-node.ts";
+import { valuesAt } from "../../../diff/dangers/watched-value.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
+import type { ElectedComponent } from "../../../health/probes.ts";
+import { UserError } from "../../../shared/errors.ts";
+import { scalarsOf } from "../../../talos/tree/config-node.ts";
+import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
+import type { Execution } from "../../execution/execution.ts";
+import type { NodeTask } from "../../execution/node-task.ts";
+import { sampleMs } from "../../execution/poll.ts";
+import { findLeaders, freeAfterSeconds } from "../../rules/leader-trial.ts";
+
+/**
+ * Lists the components that have to lead after the task. Call it before the node changes.
+ *
+ * Without elections, or with a Lease that no other instance wants, the instance starts to work by itself. So the watch sees it crash.
+ */
+export async function readCandidates(
+  task: NodeTask,
+  live: LiveNode | undefined,
+  execution: Execution,
+): Promise<readonly ElectedComponent[]> {
+  const { nodes, cluster, intent } = execution;
+  const restarted = findLeaders(task.restarts, nodes, cluster.operations, intent.consents);
+  if (restarted.length === 0) return [];
+
+  const config = live && parseLiveConfig(task.intent.node, live).config;
+  const electing = restarted.filter((component) => config === undefined || !skipsElections(config, component));
+  const areStale = await Promise.all(electing.map((component) => isLeaseStale(component, execution)));
+  return electing.filter((_, index) => !areStale[index]);
+}
+
+const electionFlags: Readonly<Record<ElectedComponent, readonly string[]>> = {
+  "kube-controller-manager": [
+    "cluster.controllerManager.extraArgs.leader-elect",
+    "KubeControllerManagerConfig:extraArgs.leader-elect",
+  ],
+  "kube-scheduler": ["cluster.scheduler.extraArgs.leader-elect", "KubeSchedulerConfig:extraArgs.leader-elect"],
+};
+
+/** Go has several spellings of false, and the last value of a repeated flag wins. */
+function skipsElections(config: MachineConfig, component: ElectedComponent): boolean {
+  const values = valuesAt(config, ...electionFlags[component]).flatMap(({ node }) => scalarsOf(node));
+  return /^(false|f|0)$/i.test(values.at(-1)?.text ?? "");
+}
+
+/** Watches for a renewal, because the time in the Lease is from another clock. A Lease that can't be read isn't stale. */
+async function isLeaseStale(component: ElectedComponent, { ports, clock, signal }: Execution): Promise<boolean> {
+  const read = () =>
+    ports.probes.kubernetes.leaderLease(component, { signal }).catch((error: unknown) => {
+      if (error instanceof UserError && error.code.startsWith("kubernetes_")) return undefined;
+      throw error;
+    });
+  const first = await read();
+  if (first === undefined) return false;
+
+  for (let idleMs = 0; idleMs < freeAfterSeconds(first) * 1000; idleMs += sampleMs) {
+    await clock.sleep(sampleMs, signal);
+    if ((await read())?.renewedAt !== first.renewedAt) return false;
+  }
+  return true;
+}
