@@ -123,11 +123,3 @@ export function componentOf({ namespace, name, node, mirror, owner, labels }: Ku
   if (owner === "DaemonSet" && labels["k8s-app"] === "kube-proxy") return "kube-proxy";
   return staticPods.find((component) => mirror && name === `${component}-${node}`);
 }
-
-/** The values of the label `k8s-app` that Talos and the CoreDNS chart give to the DNS pods in kube-system. */
-export const dnsApps = ["kube-dns", "coredns"];
-
-/** Checks for a pod of the cluster's DNS server. */
-export function isDnsPod({ namespace, labels }: KubernetesPod): boolean {
-  return namespace === "kube-system" && dnsApps.includes(labels["k8s-app"] ?? "");
-}

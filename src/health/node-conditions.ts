@@ -216,10 +216,14 @@ const typesByCode: Partial<Record<GateCode, ConditionType>> = {
 };
 
 /** A finding that names no node is about the whole control plane. */
-function toCondition({ code, node: name, message, hint }: GateFinding, { node }: ObservedNode): Condition | undefined {
+function toCondition(
+  { code, node: name, message, evidence, hint }: GateFinding,
+  { node }: ObservedNode,
+): Condition | undefined {
   const type = typesByCode[code];
   const isAboutNode = name === undefined ? node.role === "controlplane" : name === node.name;
-  return type && isAboutNode
-    ? failing(type, message, { evidence: [hint ? `${message}. ${hint}` : message] })
-    : undefined;
+  if (type === undefined || !isAboutNode) return undefined;
+
+  const facts = evidence.length === 0 ? message : `${message} (${evidence.join("; ")})`;
+  return failing(type, message, { evidence: [hint ? `${facts}. ${hint}` : facts] });
 }

@@ -51,6 +51,15 @@ export function observeInKubernetes(
   return kubernetes.observe({ signal, node: name, podsOn: name === undefined ? undefined : [name] });
 }
 
+/** Reads Kubernetes, and asks once more if the answer is lost. */
+export async function observeTwice(
+  kubernetes: Pick<KubernetesProbe, "observe">,
+  options: Abortable & KubernetesScope,
+): Promise<KubernetesReading> {
+  const first = await kubernetes.observe(options);
+  return first.kind === "read" ? first : kubernetes.observe(options);
+}
+
 /** Returns the facts of the named node, or undefined if it couldn't be read. */
 export function factsIn({ nodes }: ClusterObservation, name: string): NodeFacts | undefined {
   const reading = nodes.find(({ node }) => node.name === name)?.reading;

@@ -98,8 +98,8 @@ export interface KubernetesScope {
   readonly node?: string;
   /** Only the pods on these Nodes. The empty name selects those that have no node yet. Default: all pods. */
   readonly podsOn?: readonly string[];
-  /** With `podsOn`: also the DNS pods, wherever they are. */
-  readonly withDns?: boolean;
+  /** With `podsOn`: also the pods in kube-system whose label `k8s-app` is one of these, wherever they are. */
+  readonly systemApps?: readonly string[];
 }
 
 export interface KubernetesProbe {

@@ -68,6 +68,9 @@ const lookAlike = fc.oneof(
   fc.record({ trouble: fc.constant("registry" as const), when: lasting(20, 200, 2000) }),
 );
 
+/** What a test pod meets, whatever the change is. The webhook is tied to the last node, and restarts after each drain. */
+const podObstacle = fc.constantFrom("default-deny", "missing-image", "webhook");
+
 const schedule = fc.record({
   change: fc.constantFrom(...(Object.keys(goodChanges) as (keyof typeof goodChanges)[])), // `keys` loses their type.
   usesSync: fc.boolean(),
@@ -104,6 +107,9 @@ export function createUntidySchedule(seed: number) {
   return {
     ...sampled,
     lookAlike: [0, 3].includes(seed % 5) ? sample(lookAlike, seed) : undefined,
+    podObstacle: seed % 3 === 0 ? sample(podObstacle, seed) : undefined,
+    /** Each app can only run on its own node. */
+    pinsApps: seed % 7 < 3,
     /** The check for backups has `guards: reboots`. */
     guardsReboots: seed % 2 === 0,
     command: `${commands.at(usesSync ? 0 : -1)}${size.controlPlanes === 1 ? " --accept-downtime" : ""}`,

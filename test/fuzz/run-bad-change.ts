@@ -41,13 +41,25 @@ const cutsOff = (part: Part) => part === "network" || part === "new-connections"
 const breaking = (kind: keyof typeof changes, some: readonly Part[]) => some.map((part) => ({ kind, part }));
 
 /** With these, a node looks healthy, and the other nodes cover for it. */
-const skills = ["agent", "api-clients", "names", "pod-network", "registry", "time", "virtual-ip"] as const;
+const skills = [
+  "agent",
+  "api-clients",
+  "cni",
+  "names",
+  "registry",
+  "time",
+  "virtual-ip",
+  "admission",
+  "cluster-dns",
+  "new-pods",
+  "pod-network",
+] as const;
 const leaders = ["kube-controller-manager", "kube-scheduler"] as const;
 const losing = (kind: keyof typeof changes, some: readonly Skill[]) => some.map((skill) => ({ kind, skill }));
 const virtualIp = "---\napiVersion: v1alpha1\nkind: Layer2VIPConfig\nname: 10.0.0.100\nlink: eth0\n";
 
 const hiddenCause = fc.constantFrom(
-  ...losing("config", skills),
+  ...losing("config", [...skills, "app"]),
   ...losing("reboot", skills),
   ...losing("talos", skills),
   ...losing("kubernetes", leaders),
@@ -63,7 +75,7 @@ const badChange = fc.record({
   ),
   afterSeconds: fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 29 })),
   absent: fc.boolean(),
-  size: fc.constantFrom(1, 3, 10),
+  size: fc.constantFrom<number>(1, 3, 10),
   usesSync: fc.boolean(),
   autoRevert: fc.constantFrom(true, true, true, false),
   /** Counts the writes from the one that activates the change on a node that it breaks. */
@@ -106,8 +118,11 @@ export function runBadChange(seed: number): Promise<ScheduleResult> {
 
   const hidden = sample(hiddenCause, seed);
   const { kind, skill } = hidden;
-  const part = leaders.find((name) => name === skill) ?? (/api-clients|virtual-ip/.test(skill) ? "api" : "node");
-  return runTrial({ ...change, hidden, cause: { kind, part } }, repeat);
+  const part =
+    leaders.find((name) => name === skill) ?? (/admission|api-clients|virtual-ip/.test(skill) ? "api" : "node");
+  // A single node has no way to other nodes that it could lose.
+  const size = skill === "pod-network" ? Math.max(change.size, 3) : change.size;
+  return runTrial({ ...change, size, hidden, cause: { kind, part } }, repeat);
 }
 
 export function runBadBatchChange(seed: number): Promise<ScheduleResult> {
@@ -171,6 +186,7 @@ async function mergeBadChange(trial: Trial): Promise<void> {
     harmed.add(one.node.name);
     return (failsChecks ?? hidden) ? [] : [{ part: cause.part, afterMs: (lateSeconds ?? afterSeconds) * 1000, absent }];
   };
+  if (hidden) world.work.addNetworkAgent();
   world.work.lacks = (one, skill) => skill === hidden?.skill && isBad(trial, one);
   if (laws && failsChecks) laws.passesChecks = () => !world.nodes.some((one) => isBad(trial, one));
 
@@ -181,7 +197,8 @@ async function mergeBadChange(trial: Trial): Promise<void> {
 
   const isReverted = first?.reason?.code === "canary_failed";
   // On the only node, nothing but taking the change off shows that it isn't the other host's fault.
-  const isUnproven = trial.size === 1 && cause.kind !== "config" && /names|registry|time/.test(hidden?.skill ?? "");
+  const isUnproven =
+    trial.size === 1 && cause.kind !== "config" && /admission|names|registry|time/.test(hidden?.skill ?? "");
   assert(
     first === undefined || isReverted === (trial.autoRevert && !isUnproven),
     `wrong outcome: ${first?.reason?.message}`,

@@ -1,6 +1,7 @@
 /** Lets the troubles of an untidy schedule come and go in a world, and remembers when each one was there. */
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import type { Skill } from "../support/world/node-work.ts";
 import type { World, WorldNode } from "../support/world/world.ts";
 import { goodChanges, type UntidySchedule } from "./create-untidy-schedule.ts";
 
@@ -13,6 +14,7 @@ export type Trouble =
   | "app"
   | "daemon-set"
   | "registry"
+  | "webhook"
   | `off ${string}`;
 
 type Timing = UntidySchedule["unreadableChecks"][number];
@@ -41,8 +43,9 @@ export class Troubles {
     this.#world = world;
     this.#schedule = schedule;
     world.resources = ({ kind }) => this.#objectsOf(kind);
-    world.work.lacks = (_, skill) =>
-      skill === "agent" ? this.has("daemon-set") : (skill === "app" || skill === "registry") && this.has(skill);
+    world.work.lacks = (_, skill) => this.#lacks(skill);
+    world.testPods.isDenied = schedule.podObstacle === "default-deny";
+    if (schedule.pinsApps) world.work.pinApps(isDrained);
     world.work.agentRevision = () => (this.secondsSince("daemon-set", 0) > 0 || this.has("daemon-set") ? "2" : "1");
     world.pullMs = schedule.pullSeconds * 1000;
     for (const machine of schedule.nodes) setUpMachine(world.at(machine.name), machine);
@@ -64,6 +67,7 @@ export class Troubles {
   /** Has to be called with each write that has taken effect. */
   afterWrite(what: string): void {
     if (/^(un)?cordon /.test(what)) this.#updateStorage();
+    if (what.startsWith("uncordon ") && this.#schedule.podObstacle === "webhook") this.#add("webhook", 70);
     if (!/^(acquire|save|release|evict)/.test(what)) this.#writes++;
     this.#beginDue();
   }
@@ -81,6 +85,18 @@ export class Troubles {
       countedUntil = Math.max(countedUntil, until);
     }
     return totalMs / 1000;
+  }
+
+  #lacks(skill: Skill): boolean {
+    const { podObstacle } = this.#schedule;
+    if (skill === "agent") return this.has("daemon-set");
+    if (skill === "image") return podObstacle === "missing-image";
+    if (skill === "admission") return podObstacle === "webhook" && (this.has("webhook") || this.#isWebhookEvicted());
+    return (skill === "app" || skill === "registry") && this.has(skill);
+  }
+
+  #isWebhookEvicted(): boolean {
+    return this.#world.nodes.slice(-1).some(isDrained);
   }
 
   #planAll(): void {

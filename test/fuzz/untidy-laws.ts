@@ -156,7 +156,9 @@ export class UntidyLaws {
   /** No part of the change is taken off a node, by a write or by the end of a try, unless a long outage hides its result. */
   #checkForward(one: WorldNode, what: string): void {
     const parts = this.#partsOn(one);
-    const isInDoubt = this.#troubles.secondsSince("registry", 0) >= limits.restart - unseenMs / 1000;
+    const isInDoubt = (["app", "registry"] as const).some(
+      (trouble) => this.#troubles.secondsSince(trouble, 0) >= limits.restart - unseenMs / 1000,
+    );
     if (parts < (this.#reached.get(one.node.name) ?? 0) && !isInDoubt) this.#break(`revert: ${what}`);
     this.#reached.set(one.node.name, parts);
   }
@@ -176,6 +178,7 @@ export class UntidyLaws {
     const { workers, acceptsChecks } = this.#schedule;
     const others: Cause[] = [
       { trouble: "budget", words: /default\/app/, seconds: limits.drain },
+      { trouble: "app", words: /default\/app/, seconds: limits.restart },
       { trouble: "registry", words: /can't pull images/, seconds: limits.restart },
       ...workers.map((name): Cause => ({ trouble: `off ${name}`, words: RegExp(name), seconds: limits.reboot })),
     ];

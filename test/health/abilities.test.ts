@@ -22,7 +22,6 @@ async function healthWithout(skill: Skill | undefined, names = ["m2"]) {
 
 it.each([
   { skill: undefined, found: [] },
-  { skill: "agent", found: ["m2 error"] },
   { skill: "api-clients", found: ["m2 error"] },
   { skill: "virtual-ip", found: ["m2 error"] },
   { skill: "names", found: ["m2 warning"] },
@@ -44,4 +43,10 @@ it("a virtual IP without a holder makes the cluster unhealthy", async () => {
 it("a node under pressure is named", () => {
   const observation = observedCluster(["c-m1"], { kubernetesNodes: { "c-m1": { pressure: ["DiskPressure"] } } });
   expect(gateCluster(observation)).toContainEqual(expect.objectContaining({ code: "node_pressure", node: "c-m1" }));
+});
+
+it("an extension's service that fails is a warning", () => {
+  const services = [{ id: "ext-tailscale", state: "Waiting", healthy: false }];
+  const observation = observedCluster(["c-m1", "c-w1"], { facts: { "c-w1": { services } } });
+  expect(gateCluster(observation)).toMatchObject([{ code: "services_unhealthy", severity: "warning", node: "c-w1" }]);
 });

@@ -266,7 +266,7 @@ const cases: readonly Case[] = [
         },
       },
     },
-    findings: ["warning services_unhealthy"],
+    findings: [],
   },
   {
     name: "a config is staged",

@@ -77,7 +77,7 @@ const cases: readonly Case[] = [
     name: "installed, not ready",
     facts: { ...stagedUpgrade, ready: false },
     target,
-    states: ["installed-not-rebooted", "not-ready", "running-old"],
+    states: ["not-ready", "installed-not-rebooted", "running-old"],
   },
   { name: "installed, no target known", facts: stagedUpgrade, states: ["installed-not-rebooted"] },
   { name: "coming up, no target known", facts: { fallbackPending: true, ready: false }, states: ["not-ready"] },

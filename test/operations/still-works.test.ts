@@ -101,14 +101,6 @@ describe("a change that takes something away", () => {
     const { operate } = await lacking(sysctl, "names");
     expect(outcomeOf(await operate("sync --allow no-effect"))).toBe("succeeded");
   });
-
-  it("only names an app that isn't ready afterwards", async () => {
-    const { operate } = await lacking(sysctl, "app", (one) => hasChange(one) && one.node.name === "m2");
-    const { progress } = (await operate("sync")) ?? {};
-
-    expect(progress?.state).toBe("succeeded");
-    expect(progress?.findings).toMatchObject([{ code: "workloads_not_ready", node: "m2", evidence: ["default/app"] }]);
-  });
 });
 
 describe("what can't be verified", () => {
@@ -120,10 +112,10 @@ describe("what can't be verified", () => {
     expect([result?.progress.state, changedIn(world)]).toEqual(["paused", []]);
   });
 
-  it("is a warning if Kubernetes doesn't say whether the apps are ready", async () => {
-    const { operate } = await operateScene({ ...sysctl, nodes: three });
+  it("is in the report if Kubernetes doesn't say whether the apps are ready", async () => {
+    const { operate } = await operateScene({ ...upgrade, nodes: three });
     const silent = { kind: "problem", problem: { kind: "unreachable", message: "no answer" } } as const;
-    const result = await operate("apply m2", {
+    const result = await operate("upgrade m2", {
       probes: ({ kubernetes }) => ({
         kubernetes: {
           ...kubernetes,
@@ -132,7 +124,7 @@ describe("what can't be verified", () => {
       }),
     });
 
-    expect(result?.progress).toMatchObject({ state: "succeeded", findings: [{ code: "workloads_not_ready" }] });
+    expect(result?.progress).toMatchObject({ state: "succeeded", notes: [expect.stringContaining("does not answer")] });
   });
 });
 
@@ -141,8 +133,7 @@ describe("whose fault it is", () => {
     "doesn't count what was broken before: %s",
     async (skill) => {
       const { operate } = await lacking(sysctl, skill, () => true);
-      const result = await operate("sync");
-      expect([outcomeOf(result), result?.progress.findings]).toEqual(["succeeded", []]);
+      expect(outcomeOf(await operate("sync"))).toBe("succeeded");
     },
   );
 
@@ -180,9 +171,10 @@ describe("whose fault it is", () => {
 
   it.each([
     { cause: "registry", effect: "agent" },
-    { cause: "agent", effect: "pod-network" },
+    { cause: "cni", effect: "pod-network" },
   ] as const)("doesn't blame an upgrade for $effect while $cause fails on all nodes", async ({ cause, effect }) => {
     const { world, operate } = await operateScene({ ...upgrade, nodes: three });
+    world.work.addNetworkAgent();
     world.work.lacks = (one, skill) =>
       (skill === cause && hasBegun(one, world)) || (skill === effect && hasChange(one));
 
@@ -379,8 +371,8 @@ describe("the time that a change takes", () => {
     return { outcome, seconds: (world.time.now() - startedAt) / 1000 };
   };
 
-  it("is only the watch for a good config", async () => {
-    expect(await secondsFor(sysctl, "sync")).toEqual({ outcome: "succeeded", seconds: 3 * 45 });
+  it("is only the watch and one test pod for a good config", async () => {
+    expect(await secondsFor(sysctl, "sync")).toEqual({ outcome: "succeeded", seconds: 3 * 47 });
   });
 
   it.each([

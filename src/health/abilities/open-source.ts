@@ -2,8 +2,8 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import { readLiveConfig } from "../effects/network-mismatches.ts";
 import { findKubernetesNode, noNode, podsOn } from "../kubernetes-objects.ts";
-import type { KubernetesReading, NodeFacts } from "../observation.ts";
-import type { ClusterProbes } from "../observe-cluster.ts";
+import type { NodeFacts } from "../observation.ts";
+import { type ClusterProbes, observeTwice } from "../observe-cluster.ts";
 import type { Abortable } from "../probes.ts";
 import type { AbilitySource } from "./ability.ts";
 
@@ -27,7 +27,8 @@ export async function openSource(subject: ProbeSubject, access: ProbeAccess): Pr
   const { node, facts } = subject;
   const source = { ...subject, nodes: components, liveNodes, kubernetes: probes.kubernetes, signal: access.signal };
   const nodeName = facts.kubernetesName ?? node.name;
-  const reading = subject.reading ?? (await readKubernetes(nodeName, access));
+  const scope = { node: nodeName, podsOn: [nodeName, noNode], signal: access.signal };
+  const reading = subject.reading ?? (await observeTwice(probes.kubernetes, scope));
   let config: ReturnType<typeof readLiveConfig> | undefined;
 
   return {
@@ -41,12 +42,6 @@ export async function openSource(subject: ProbeSubject, access: ProbeAccess): Pr
     },
     readControlPlane: () => readControlPlane(access),
   };
-}
-
-async function readKubernetes(nodeName: string, { ports, signal }: ProbeAccess): Promise<KubernetesReading> {
-  const read = () => ports.probes.kubernetes.observe({ signal, node: nodeName, podsOn: [nodeName, noNode] });
-  const first = await read();
-  return first.kind === "read" ? first : read();
 }
 
 async function readControlPlane({ nodes, ports, signal }: ProbeAccess): Promise<readonly NodeFacts[]> {

@@ -2,8 +2,8 @@
 
 import { UserError } from "../../shared/errors.ts";
 import { isDaemon } from "../daemon-pods.ts";
-import { isDnsPod } from "../kubernetes-objects.ts";
 import type { KubernetesPod } from "../observation.ts";
+import { observeTwice } from "../observe-cluster.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../probes.ts";
 
 /** All are ready, and have an address on the pod network. */
@@ -26,6 +26,9 @@ interface TargetSearch extends Abortable {
 
 const maxTargets = 4;
 
+/** The names that Talos and the CoreDNS chart give to the DNS pods. */
+const dnsApps = ["kube-dns", "coredns"];
+
 /**
  * Finds the targets for a test pod on the named Node.
  * @throws UserError `kubernetes_unreachable`
@@ -36,7 +39,7 @@ export async function findPodTargets(nodeName: string, search: TargetSearch): Pr
     return search.suspects?.includes(node) ? "suspect" : "far";
   };
 
-  const dns = (await readReachable({ node: nodeName, podsOn: [], withDns: true }, search)).filter(isDnsPod);
+  const dns = await readReachable({ node: nodeName, podsOn: [], systemApps: dnsApps }, search);
   const { own = [], suspect = [], far = [] } = Object.groupBy(dns, placeOf);
   const others = far.length > 0 ? [] : await readReachable({ node: nodeName }, search);
   const peers = others.filter((pod) => placeOf(pod) === "far").sort((one, other) => rank(one) - rank(other));
@@ -44,7 +47,7 @@ export async function findPodTargets(nodeName: string, search: TargetSearch): Pr
 }
 
 async function readReachable(scope: KubernetesScope, { kubernetes, signal }: TargetSearch) {
-  const reading = await kubernetes.observe({ ...scope, signal });
+  const reading = await observeTwice(kubernetes, { ...scope, signal });
   if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "kubernetes_unreachable" });
   return reading.facts.pods.filter(
     ({ ready, address, hostNetwork, deleting }) => ready && address && !hostNetwork && !deleting,

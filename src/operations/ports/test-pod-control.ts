@@ -7,11 +7,13 @@ export interface TestPod extends TestPodRequest {
   /** Unique. It starts with `testPodPrefix`. */
   readonly name: string;
   readonly image: string;
+  /** After this time, Kubernetes deletes the pod by itself. */
+  readonly lifeSeconds: number;
 }
 
 export const testPodPrefix = "talos-chatops-test-";
 
-/** After this time, Kubernetes deletes a test pod by itself. */
+/** As long as the lock outlasts a killed process, so the next operation finds no test pod. */
 export const testPodSeconds = 60;
 
 /** All methods throw a UserError `kubernetes_failed` or `kubernetes_unreachable`. */

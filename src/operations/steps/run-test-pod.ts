@@ -21,7 +21,10 @@ export function chooseTestPod({ lockNamespace, testPodImage }: OperationSettings
 export function openTestPods(execution: Execution): AbilitySource["runTestPod"] {
   const chosen = chooseTestPod(execution.cluster.operations, execution.intent.consents);
   const newName = () => `${testPodPrefix}${randomBytes(4).toString("hex")}`;
-  return chosen && ((request) => runTestPod({ ...chosen, ...request, name: newName() }, execution));
+  return (
+    chosen &&
+    ((request) => runTestPod({ ...chosen, ...request, name: newName(), lifeSeconds: testPodSeconds }, execution))
+  );
 }
 
 /** A healthy node needs about two seconds. If a slow one needs longer than this, the next look starts another pod. */

@@ -72,6 +72,7 @@ describe("requirePlan()", () => {
         image: "busybox",
         nodeName: "talos-w01",
         checks: [],
+        lifeSeconds: 60,
       };
       const abortable = { signal: new AbortController().signal };
       await ports.write.kubernetes.createTestPod(pod, abortable);

@@ -22,6 +22,7 @@ function podOn(nodeName: string, more: Partial<TestPod> = {}): TestPod {
   return {
     namespace: "default",
     name: testPodPrefix + randomUUID(),
+    lifeSeconds: 60,
     image: "busybox:1",
     nodeName,
     checks: [],

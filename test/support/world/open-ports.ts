@@ -301,7 +301,7 @@ function listensForApi({ node, broken }: WorldNode): boolean {
 }
 
 /** Answers with no more than the scope asks for. */
-function observeKubernetes(world: World, { node: only, podsOn, withDns }: KubernetesScope): KubernetesReading {
+function observeKubernetes(world: World, { node: only, podsOn, systemApps }: KubernetesScope): KubernetesReading {
   const nameOf = ({ hostname, node }: WorldNode) => hostname ?? node.name;
   if (!world.hasApi) return { kind: "problem", problem: { kind: "unreachable", message: "no API server answers" } };
   return {
@@ -336,7 +336,7 @@ function observeKubernetes(world: World, { node: only, podsOn, withDns }: Kubern
           .filter((one) => podsOn?.includes(nameOf(one)) ?? true)
           .flatMap((one) => [...world.work.podsOn(one), ...componentPods(one, world.proxy.imageOn(one))]),
         ...((podsOn?.includes("") ?? true) ? world.work.waitingPods() : []),
-        ...(withDns ? world.testPods.dnsPods() : []),
+        ...(systemApps ? world.testPods.dnsPods() : []),
       ],
       budgets: only === undefined ? world.currentBudgets : [],
       upgraders: only === undefined ? world.upgraders : undefined,

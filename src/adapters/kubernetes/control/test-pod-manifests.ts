@@ -1,6 +1,6 @@
 /** What a test pod is made of. It passes the Pod Security level `restricted`. */
 import type { V1Job, V1Pod, V1PodSpec } from "@kubernetes/client-node";
-import { type TestPod, testPodSeconds } from "../../../operations/ports/test-pod-control.ts";
+import type { TestPod } from "../../../operations/ports/test-pod-control.ts";
 import { managedBy } from "../../../shared/managed-by.ts";
 
 const labels = { ...managedBy, "app.kubernetes.io/name": "talos-chatops-test" };
@@ -17,7 +17,7 @@ export function describeOwner(pod: TestPod): V1Job {
     apiVersion: "batch/v1",
     kind: "Job",
     metadata: { name: pod.name, labels },
-    spec: { completions: 0, parallelism: 0, ttlSecondsAfterFinished: testPodSeconds, template: { spec: specOf(pod) } },
+    spec: { completions: 0, parallelism: 0, ttlSecondsAfterFinished: pod.lifeSeconds, template: { spec: specOf(pod) } },
   };
 }
 

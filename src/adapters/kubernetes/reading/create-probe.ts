@@ -10,7 +10,6 @@ import type {
   VersionInfo,
 } from "@kubernetes/client-node";
 import * as z from "zod/mini";
-import { dnsApps, noNode } from "../../../health/kubernetes-objects.ts";
 import type {
   CordonMark,
   DisruptionBudget,
@@ -106,20 +105,20 @@ function listNodes(call: CallApi, name: string | undefined, abortable: Abortable
 /** A field selector takes one Node. For more than these, one list of all pods is cheaper than a request for each. */
 const maxPodLists = 32;
 
-const dnsPods = {
-  path: "/api/v1/namespaces/kube-system/pods",
-  query: { labelSelector: `k8s-app in (${dnsApps.join()})` },
-};
-
-async function listPods(call: CallApi, { podsOn: nodes, withDns }: KubernetesScope, abortable: Abortable) {
+async function listPods(call: CallApi, { podsOn: nodes, systemApps }: KubernetesScope, abortable: Abortable) {
   const path = "/api/v1/pods";
   if (nodes === undefined || nodes.length > maxPodLists) return listAll(call, { path }, readPod, abortable);
 
   const listOn = (node: string) =>
     listAll(call, { path, query: { fieldSelector: `spec.nodeName=${node}` } }, readPod, abortable);
-  const dns = withDns ? await listAll(call, dnsPods, readPod, abortable) : [];
-  const elsewhere = dns.filter(({ node = noNode }) => !nodes.includes(node));
+  const ofSystem = systemApps ? await listSystemPods(call, systemApps, abortable) : [];
+  const elsewhere = ofSystem.filter(({ node = "" }) => !nodes.includes(node));
   return [...elsewhere, ...(await Promise.all([...new Set(nodes)].map(listOn))).flat()];
+}
+
+function listSystemPods(call: CallApi, apps: readonly string[], abortable: Abortable) {
+  const query = { labelSelector: `k8s-app in (${apps.join()})` };
+  return listAll(call, { path: "/api/v1/namespaces/kube-system/pods", query }, readPod, abortable);
 }
 
 async function listBudgets(call: CallApi, abortable: Abortable) {

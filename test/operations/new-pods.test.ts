@@ -1,0 +1,309 @@
+/** A new pod proves a change. In these tests, every Node is Ready, and the pods that already run notice nothing. */
+
+import { describe, expect, it } from "vitest";
+import type { OperationResult } from "../../src/operations/operate.ts";
+import { inComment } from "../../src/report/complete-hint.ts";
+import { eventOf } from "../../src/report/notice/describe-ending.ts";
+import { inspect } from "../support/world/inspect-scene.ts";
+import type { Skill } from "../support/world/node-work.ts";
+import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
+import { pod, type World, type WorldNode } from "../support/world/world.ts";
+
+const nodesNamed = (...names: readonly string[]) =>
+  names.map((name) => ({ name, role: name.startsWith("m") ? ("controlplane" as const) : ("worker" as const) }));
+const sysctl = syncing({}, { machine: needsNoReboot });
+const upgrade = syncing({}, { talos: "v1.13.9" });
+
+const hasChange = ({ config, runs }: WorldNode) => String(config).includes("max_map") || runs.version === "v1.13.9";
+const changedIn = ({ nodes }: World) => nodes.filter(hasChange).map(({ node }) => node.name);
+const writesIn = ({ log }: World, kinds: RegExp) => log.filter((line) => kinds.test(line));
+const outcomeOf = (result: OperationResult | undefined) => result?.progress.reason?.code ?? result?.progress.state;
+const hasRebooted = ({ node }: WorldNode, { log }: World) => log.includes(`reboot ${node.name}`);
+
+/** Three control plane nodes that lack these skills while the condition holds. m2 changes first. */
+async function lacking(
+  options: SceneOptions,
+  skills: readonly Skill[] = [],
+  when: (one: WorldNode, world: World) => boolean = hasChange,
+) {
+  const settings = `    acceptDowntime: true\n${options.settings ?? ""}`;
+  const scene = await operateScene({ nodes: nodesNamed("m1", "m2", "m3"), ...options, settings });
+  scene.world.work.addNetworkAgent();
+  scene.world.work.lacks = (one, asked) => skills.includes(asked) && when(one, scene.world);
+  return scene;
+}
+
+describe("the test pod", () => {
+  it("is listed in the plan, runs before and after a change through the node's own API server, and is removed", async () => {
+    const { world, operate } = await lacking({
+      ...sysctl,
+      settings: "    operations: { testPod: mirror.test/busybox:1 }\n",
+    });
+    const result = await operate("apply m2");
+
+    const testPod = { namespace: "talos-chatops", image: "mirror.test/busybox:1" };
+    const expected = { ...testPod, nodeName: "m2", server: { name: "m2" } };
+    expect(result?.prepared.testPod).toEqual(testPod);
+    expect(world.testPods.requested).toMatchObject([expected, expected]);
+    expect([world.testPods.names, result?.progress.notes]).toEqual([[], undefined]);
+  });
+
+  it("doesn't run for a plan or for `health`", async () => {
+    const scene = await lacking(sysctl);
+    await scene.prepare("sync");
+    await inspect(scene);
+    expect(scene.world.testPods.requested).toEqual([]);
+  });
+
+  it.each([
+    { settings: "    operations: { testPod: false }\n", command: "sync" },
+    { settings: "", command: "sync --allow no-effect" },
+    { settings: "", command: "apply all --mode staged" },
+  ])("is neither listed nor run with $settings $command", async ({ settings, command }) => {
+    const { world, operate } = await lacking({ ...sysctl, settings });
+    const result = await operate(command);
+    expect([outcomeOf(result), result?.prepared.testPod, world.testPods.requested]).toEqual([
+      "succeeded",
+      undefined,
+      [],
+    ]);
+  });
+
+  it.each(["admission", "cluster-dns", "image", "new-pods", "pod-network"] as const)(
+    "doesn't count if it lacked %s before, and the report says so once",
+    async (skill) => {
+      const result = await (await lacking(upgrade, [skill], () => true)).operate("sync");
+      expect(result?.progress).toMatchObject({
+        state: "succeeded",
+        findings: [],
+        notes: [expect.stringMatching(/weren't .*checked/)],
+      });
+    },
+  );
+
+  it("still has to start under a default-deny policy", async () => {
+    const { world, operate } = await lacking(upgrade, ["new-pods"]);
+    world.testPods.isDenied = true;
+    expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
+  });
+
+  it("proves nothing once its image is gone", async () => {
+    const scene = await lacking(upgrade, ["image"]);
+    expect([outcomeOf(await scene.operate("sync")), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
+    expect((await inspect(scene)).nodes.map(({ healthy }) => healthy)).toEqual([true, false, true]);
+  });
+});
+
+describe.each([["m1", "m3"], ["m1", "m2"], ["m2", "m3"], ["m2"], ["m1"]].map((hosts) => ({ hosts })))(
+  "with DNS pods on $hosts",
+  ({ hosts }) => {
+    it.each(["admission", "cluster-dns", "new-pods", "pod-network"] as const)(
+      "a release that takes %s from m2 is rolled back",
+      async (skill) => {
+        const { world, operate } = await lacking(upgrade, [skill]);
+        world.testPods.dnsHosts = () => hosts.map((name) => world.at(name));
+
+        expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
+        expect(writesIn(world, /^(reboot|rollback) /)).toEqual(["reboot m2", "rollback m2"]);
+      },
+    );
+  },
+);
+
+describe("whose fault it is", () => {
+  it("is never asked through the changed node", async () => {
+    const { world, operate } = await lacking(sysctl, ["pod-network"]);
+    await operate("apply m1");
+
+    const witnesses = world.testPods.requested.filter(({ nodeName }) => nodeName !== "m1");
+    expect(new Set(witnesses.map(({ server }) => server?.name))).toEqual(new Set(["m2"]));
+    expect(witnesses.flatMap(({ checks }) => checks).join()).not.toContain("@m1");
+  });
+
+  it("is the change's if only the DNS pod on its node has lost its upstream", async () => {
+    const { world, operate } = await lacking(sysctl, ["forwarding"]);
+    expect([outcomeOf(await operate("sync")), writesIn(world, /^apply-try/)]).toEqual([
+      "canary_failed",
+      ["apply-try m2"],
+    ]);
+  });
+
+  it.each(["agent", "cni", "names"] as const)(
+    "isn't the upgrade's if %s needs minutes after any boot",
+    async (skill) => {
+      const { world, operate } = await lacking(
+        upgrade,
+        [skill],
+        (one, { time }) => time.now() / 1000 - one.bootTime < 520,
+      );
+      expect([outcomeOf(await operate("sync")), writesIn(world, /^rollback/)]).toEqual(["succeeded", []]);
+    },
+  );
+
+  it.each(["agent", "cni"] as const)("gets no advice to revert if %s stays down after the rollback", async (skill) => {
+    const { reason } = (await (await lacking(upgrade, [skill], hasRebooted)).operate("sync"))?.progress ?? {};
+    expect(reason?.code).toBe("canary_not_reverted");
+    expect(reason?.hint).not.toMatch(/revert/i);
+  });
+
+  it.each([
+    { isPublished: false, log: expect.stringContaining("cni on m2") },
+    { isPublished: true, log: undefined },
+  ])(
+    "is told with the cause before its victims, and its log unless published: $isPublished",
+    async ({ isPublished, log }) => {
+      const { operate } = await lacking(upgrade, ["agent", "cni"]);
+      expect((await operate("sync", { isPublished }))?.progress.reason).toMatchObject({
+        message: expect.stringMatching(/kube-system\/cni .*default\/agent .*a new pod doesn't start/),
+        hint: expect.stringContaining("`kubectl -n kube-system logs cni-m2 "),
+        log,
+      });
+    },
+  );
+});
+
+describe("a rebooted node", () => {
+  const cordonWrites = /^(reboot|rollback|uncordon) /;
+
+  it.each(["admission", "cni", "new-pods", "pod-network"] as const)(
+    "stays cordoned without %s, although an app waits for it",
+    async (skill) => {
+      const { world, operate } = await lacking(upgrade, [skill]);
+      world.work.pinApps();
+      await operate("sync");
+      expect(writesIn(world, cordonWrites)).toEqual(["reboot m2", "rollback m2", "uncordon m2"]);
+    },
+  );
+
+  it("stays cordoned in the run that follows a kill", async () => {
+    const scene = await lacking(upgrade, ["new-pods"]);
+    const process = scene.world.process("killed");
+    process.afterWrite = (what) => Object.assign(process, { dead: what === "reboot m2" });
+    await scene.operate("sync", { process });
+    await scene.world.time.elapse(120_000);
+
+    await scene.continue();
+    expect(writesIn(scene.world, cordonWrites)).toEqual(["reboot m2", "rollback m2", "uncordon m2"]);
+  });
+
+  it.each([
+    { hosts: "the webhook", skills: ["admission"] },
+    { hosts: "the DNS server", skills: ["names", "cluster-dns"] },
+    { hosts: "the registry", skills: ["registry", "image", "agent"] },
+  ] as const)("is uncordoned if it hosts $hosts", async ({ skills }) => {
+    const { operate } = await lacking(upgrade, skills, (_, world) => world.at("m2").cordon !== undefined);
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+  });
+
+  it.each([["m1"], ["m1", "w1"]])("is uncordoned if no other node takes pods", async (...names) => {
+    const needsItsPods = ({ cordon, node }: WorldNode) => cordon !== undefined && node.name === names.at(-1);
+    const { operate } = await lacking({ ...upgrade, nodes: nodesNamed(...names) }, ["cni"], needsItsPods);
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+  });
+
+  it("is uncordoned if the operator of its network agent waits for it", async () => {
+    const { world, operate } = await lacking(upgrade, ["cni"], ({ cordon }) => cordon !== undefined);
+    const waiting = {
+      namespace: "kube-system",
+      node: undefined,
+      hostNetwork: true,
+      trouble: "no-node",
+      ready: false,
+    } as const;
+    world.work.waitingPods = () => (world.at("m2").cordon ? [{ ...pod("m2", "operator"), ...waiting }] : []);
+    expect(outcomeOf(await operate("upgrade m2"))).toBe("succeeded");
+  });
+});
+
+describe("a drain", () => {
+  const elsewhere = ({ node }: WorldNode) => node.name !== "m1";
+
+  it("waits while no other node has its pod network, and the plan says why", async () => {
+    const scene = await lacking(upgrade, ["cni"], elsewhere);
+    const result = await scene.operate("upgrade m1");
+    expect(result?.prepared.findings.map(({ code }) => code)).toEqual(["drain_without_target", "pod_network_down"]);
+    expect([outcomeOf(result), writesIn(scene.world, /^cordon/)]).toEqual(["waiting", []]);
+
+    scene.world.work.lacks = () => false;
+    expect(outcomeOf(await scene.continue())).toBe("succeeded");
+  });
+
+  it("waits in a large cluster too", async () => {
+    const workers = Array.from({ length: 20 }, (_, index) => `w${index + 1}`);
+    const { operate } = await lacking(
+      { nodes: nodesNamed("m1", ...workers) },
+      ["cni"],
+      ({ node }) => node.name !== "w1",
+    );
+    expect(outcomeOf(await operate("reboot w1"))).toBe("waiting");
+  });
+
+  it.each([
+    { name: "a log shipper crashes", skill: "agent", when: elsewhere, command: "upgrade m1" },
+    { name: "its own node is as broken", skill: "cni", when: () => true, command: "upgrade m1" },
+    { name: "it is turned off", skill: "cni", when: elsewhere, command: "upgrade m1 --no-drain" },
+  ] as const)("doesn't wait if $name", async ({ skill, when, command }) => {
+    expect(outcomeOf(await (await lacking(upgrade, [skill], when)).operate(command))).toBe("succeeded");
+  });
+
+  it("waits before the last node if the change has tainted the others", async () => {
+    const scene = await lacking(upgrade);
+    scene.world.work.isTainted = hasChange;
+
+    expect([outcomeOf(await scene.operate("sync")), outcomeOf(await scene.continue())]).toEqual(["waiting", "waiting"]);
+    expect(changedIn(scene.world)).toEqual(["m2", "m3"]);
+  });
+
+  it("leaves the only worker to its runner, and the plan warns of that", async () => {
+    const scene = await lacking({ ...upgrade, nodes: nodesNamed("m1", "w1") });
+    const onWorker = { runner: { inCluster: true, node: "w1" }, handOver: async () => undefined };
+    const first = await scene.operate("sync", onWorker);
+
+    expect(first?.prepared.findings.map(({ code }) => code)).toContain("runner_in_cluster");
+    expect([outcomeOf(await scene.continue(onWorker)), scene.world.at("w1").cordon]).toEqual([
+      "operation_refused",
+      undefined,
+    ]);
+  });
+});
+
+describe("an app", () => {
+  it("that goes down with a config stops it at the first node", async () => {
+    const { world, operate } = await lacking(sysctl, ["app"]);
+    expect([outcomeOf(await operate("sync")), writesIn(world, /^apply-try/)]).toEqual([
+      "canary_failed",
+      ["apply-try m2"],
+    ]);
+  });
+
+  it("that breaks by itself during a change only pauses it", async () => {
+    const scene = await lacking(sysctl, ["app"], (_, { log }) => log.includes("apply-try m2"));
+    expect([outcomeOf(await scene.operate("sync")), outcomeOf(await scene.continue())]).toEqual([
+      "waiting",
+      "succeeded",
+    ]);
+  });
+
+  it("that no node can take any more holds up the next node", async () => {
+    const { world, operate } = await lacking(upgrade);
+    world.work.isTainted = hasChange;
+    world.work.pinApps();
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("may wait for a node that its owner has cordoned", async () => {
+    const { world, operate } = await lacking(upgrade);
+    world.at("m2").cordon = "other";
+    world.work.pinApps();
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
+  });
+
+  it("that is slow after a drain is a line in the report, and no notice", async () => {
+    const { operate } = await lacking(upgrade, ["app"], (_, { log }) => log.includes("reboot m2"));
+    const result = await operate("upgrade m2");
+
+    expect(result?.progress).toMatchObject({ findings: [], notes: [expect.stringContaining("default/app")] });
+    expect(result && eventOf(result.progress, inComment)).toBe("succeeded");
+  });
+});

@@ -1,0 +1,60 @@
+/** A repair ignores the window and may skip the drain. So without a person, damage alone doesn't make one. */
+
+import { expect, it } from "vitest";
+import { type MergeScene, mergeScene } from "../../support/world/merge-scene.ts";
+import type { SceneOptions } from "../../support/world/operate-scene.ts";
+
+const sundays = '    windows: [{ days: [sun], from: "02:00", to: "05:00", timezone: UTC }]\n';
+const solo = ({ settings = "", ...options }: SceneOptions = {}) =>
+  mergeScene({ ...options, settings: `${settings}    acceptDowntime: true\n    approvals: { change: none }\n` });
+const writesIn = ({ world }: MergeScene, kinds: RegExp) => world.log.filter((line) => kinds.test(line));
+
+function freezeKubelet({ world }: MergeScene, name: string): void {
+  world.at(name).kubeletReady = false;
+  world.time.after(90_000, () => {
+    world.at(name).kubeletReady = true;
+    world.log.push("thawed");
+  });
+}
+
+it("an update waits for its window although a kubelet hangs, and asks nobody", async () => {
+  const scene = await solo({ settings: sundays });
+  freezeKubelet(scene, "m3");
+  const push = scene.push({ talos: "v1.13.9" });
+  await scene.run();
+
+  expect([writesIn(scene, /^(cordon|reboot)/), scene.world.record?.pausedFor]).toEqual([[], "outside_window"]);
+  expect(push.notice).toBeUndefined();
+});
+
+it.each(["w1", "m3"])("an update waits for the kubelet of %s, and then drains every node", async (name) => {
+  const scene = await solo();
+  freezeKubelet(scene, name);
+  const push = scene.push({ talos: "v1.13.9" });
+  await scene.run();
+
+  expect([push.outcome, writesIn(scene, /^(thawed|cordon)/)[0]]).toEqual(["succeeded", "thawed"]);
+  expect(writesIn(scene, /^evict/)).toHaveLength(4);
+});
+
+it("a push corrects a change that has failed", async () => {
+  const scene = await solo({ settings: "    operations: { autoRevert: false }\n" });
+  scene.world.defects = ({ config }) => (/count: \D?2/.test(String(config)) ? [{ part: "kubelet" }] : []);
+  const bad = scene.push({ sysctl: 2 });
+  await scene.run();
+  const fix = scene.push({ sysctl: 3 });
+  await scene.run();
+
+  expect([bad.outcome, fix.outcome]).toEqual(["failed", "succeeded"]);
+});
+
+it("an update isn't a repair while Kubernetes is down", async () => {
+  const scene = await solo({ settings: sundays, nodes: [{ name: "m1", role: "controlplane" }] });
+  scene.world.defects = () => [{ part: "kube-apiserver" }];
+  scene.world.follow(scene.world.at("m1"));
+  await scene.world.time.elapse(20_000);
+
+  scene.push({ talos: "v1.13.9" });
+  await scene.run().catch((error: unknown) => expect(error).toMatchObject({ code: "kubernetes_unreachable" }));
+  expect(writesIn(scene, /^(apply|install|reboot)/)).toEqual([]);
+});
