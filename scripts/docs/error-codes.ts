@@ -36,7 +36,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode | Unstarted
   ],
   canary_not_reverted: [
     "A node failed with the change, and the revert didn't repair it.",
-    "Revert the commit, then run `sync`.",
+    "If the report says that the node has the problem without the change too, fix that problem. Otherwise revert the commit. Then run `sync`.",
   ],
   cancelled: ["A person or GitHub stopped the command.", "Run `continue` if nodes are left."],
   cluster_unknown: [

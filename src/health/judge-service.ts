@@ -20,12 +20,14 @@ export interface KnownNodes {
   readonly optional?: readonly string[];
   /** The nodes that still have a change that has failed. */
   readonly harmed?: readonly string[];
+  /** The nodes that have a change, and fail a probe for an unknown reason. */
+  readonly unverified?: readonly string[];
 }
 
 /** Judges the cluster by etcd's quorum, the Kubernetes API and the conditions of its nodes. */
 export function judgeService(
   observation: ClusterObservation,
-  { optional = [], harmed = [] }: KnownNodes = {},
+  { optional = [], harmed = [], unverified = [] }: KnownNodes = {},
 ): Service {
   if (isApiDown(observation)) return { kind: "api-down" };
 
@@ -52,5 +54,6 @@ export function judgeService(
   if (inUse !== undefined) return { kind: "harmed", node: inUse.node.name };
 
   const isAtQuorum = healthy < voters && healthy === quorum;
-  return { kind: "serves", working: nodes.filter(works).length, total: nodes.length, isAtQuorum };
+  const working = nodes.filter((observed) => works(observed) && !unverified.includes(observed.node.name)).length;
+  return { kind: "serves", working, total: nodes.length, isAtQuorum };
 }

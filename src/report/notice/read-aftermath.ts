@@ -39,8 +39,9 @@ export async function readAftermath(result: OperationResult, given: AftermathCon
     readWait(result, context).catch(unlessSilent),
   ]);
 
-  const harmed = result.progress.nodes.filter(isHarmed).map(({ name }) => name);
-  const service: Service = observation ? judgeCluster(observation, cluster, harmed) : { kind: "unknown" };
+  const service: Service = observation
+    ? judgeCluster(observation, cluster, result.progress.nodes)
+    : { kind: "unknown" };
   return { service, changes: listChanges(result.prepared), waitsFor };
 }
 
@@ -65,17 +66,22 @@ async function readWait({ progress }: OperationResult, { access, cluster, clock,
   return record && describeJournal(record, { cluster, now: clock.now(), isRunning: false }).text;
 }
 
-/** Checks whether the node has a change that failed its verification, there or on another node. */
-function isHarmed({ state, steps }: Pick<NodeProgress, "state" | "steps">): boolean {
-  if (state === "keeps-bad-change") return true;
+type ChangedNode = Pick<NodeProgress, "name" | "state" | "steps">;
 
-  const last = steps.findLast(({ name }) => name === "verify" || name === "revert");
-  return state === "failed" && last?.state === "failed";
+function judgeCluster(observation: ClusterObservation, cluster: Cluster, changed: readonly ChangedNode[]): Service {
+  const nodes = observation.nodes.map(({ node }) => node);
+  const harmed = changed.filter(isHarmed).map(({ name }) => name);
+  const unverified = changed.filter(hasFailedVerification).map(({ name }) => name);
+  return judgeService(observation, { optional: listOptional(cluster, nodes), harmed, unverified });
 }
 
-function judgeCluster(observation: ClusterObservation, cluster: Cluster, harmed: readonly string[]): Service {
-  const nodes = observation.nodes.map(({ node }) => node);
-  return judgeService(observation, { optional: listOptional(cluster, nodes), harmed });
+/** Checks whether the node has a change that has failed, there or on another node. */
+function isHarmed(node: ChangedNode): boolean {
+  return node.state === "keeps-bad-change" || (node.state === "failed" && hasFailedVerification(node));
+}
+
+function hasFailedVerification({ steps }: ChangedNode): boolean {
+  return steps.findLast(({ name }) => name === "verify" || name === "revert")?.state === "failed";
 }
 
 /** The settings may name a worker that couldn't be identified, which must not cost the notice. */

@@ -177,7 +177,9 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
       return [
         `The sync didn't finish, and won't be retried. ${reason}`,
         rows.length === 0 ? undefined : tableText(["Node", "State"], rows),
-        advise("Check the cluster with `status`. Then commit a fix or a revert. To try again, comment:"),
+        advise(
+          "Check the cluster with `status`. If the change is the cause, commit a fix or a revert. To try again, comment:",
+        ),
         command,
       ];
     }
