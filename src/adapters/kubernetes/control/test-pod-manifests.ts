@@ -72,10 +72,14 @@ function specOf({ name, nodeName, image, checks }: TestPod): V1PodSpec {
  *
  * BusyBox's nslookup ignores the search domains for a name with a dot, so the script completes the name itself.
  * A Service may send a lookup to a DNS pod that has a problem of its own, so one answer in three is enough.
+ * A lookup is sent again each second, in case a packet was lost.
+ * The kubelet replaces `$$` and `$(VARIABLE)` in a command, so the script must have neither.
  */
 const script = `
+seconds=2
 api=kubernetes.default.$(grep -o ' svc\\.[^ ]*' /etc/resolv.conf | head -n 1 | tr -d ' ')
-ask() { timeout 2 nslookup -type=a "$@" 2>&1; }
+case $KUBERNETES_SERVICE_HOST in *:*) type=aaaa ;; *) type=a ;; esac
+ask() { nslookup -type=$type -timeout=$seconds -retry=$seconds "$@" 2>&1; }
 answers() { said=$(ask "$@") || echo "$said" | grep -q NXDOMAIN; }
 passes() {
   to=\${1#*/}
@@ -85,7 +89,7 @@ passes() {
     upstream/*) answers "$0.example.com" "$to" ;;
     peer/*)
       case $to in *:*) to="[$to]" ;; esac
-      timeout 2 wget -Y off -O /dev/null "http://$to:9" 2>&1 | grep -q refused ;;
+      timeout $seconds wget -Y off -O /dev/null "http://$to:9" 2>&1 | grep -q refused ;;
   esac
 }
 for check; do passes "$check" && echo "$check" >> /dev/termination-log & done
