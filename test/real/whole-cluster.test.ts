@@ -1,9 +1,9 @@
 /**
  * The life of the example cluster, through the built CLI.
  *
- * Real: containerd and a kubelet on each node, their three static pods, etcd's data, helm, helmfile and kubectl.
+ * Real: containerd and a kubelet on each node, their three static pods, etcd's data, CoreDNS, helm, helmfile and kubectl.
  * Simulated: Talos, etcd's membership and the image factory. Every image is busybox.
- * A CNI plugin that only hands out an address stands in for the pod network.
+ * One bridge stands in for the pod network, and a nameserver outside the cluster for the DNS Service.
  * The test stands in for Flux: it writes a ready Kustomization while the last stage waits.
  */
 import { join } from "node:path";
@@ -13,6 +13,7 @@ import { stageNames } from "../../src/chatops/command.ts";
 import type { GateFinding } from "../../src/health/gate.ts";
 import { variablesFile, variablesWith, withoutConfigs } from "../support/terraform-versions.ts";
 import { files, type MachinesScene, startMachinesScene } from "./support/machines/machines-scene.ts";
+import { expectTestPodsExpired, tryTestPods } from "./support/machines/try-test-pods.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-m03"];
 const releases = ["cert-manager", "cilium", "coredns", "external-secrets", "flux-instance", "flux-operator", "spegel"];
@@ -23,11 +24,13 @@ test("the CLI builds, changes, upgrades and restores a cluster with real kubelet
   const scene = await startMachinesScene([oldTalos, newTalos]);
 
   await bootstrap(scene);
+  await tryTestPods(scene);
   await revertCrashingScheduler(scene);
   await startWorkloads(scene);
   await scene.edit(files.template, oldTalos, newTalos);
   await drainNextToKubectl(scene);
   await upgradeTheRest(scene);
+  await expectTestPodsExpired(scene);
   await restoreAfterLosingAll(scene);
 }, 2_400_000);
 

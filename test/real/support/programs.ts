@@ -5,6 +5,7 @@ export const packages = {
   conda: [
     "act=0.2.87",
     "age=1.3.1",
+    "coredns=1.8.4",
     "docker-compose=5.5.1",
     "etcd=3.4.16",
     "go-sops=3.13.1",

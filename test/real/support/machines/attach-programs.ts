@@ -12,6 +12,7 @@ import { kubePrism, type Surroundings } from "./node-files.ts";
 import { RealNode } from "./real-node.ts";
 import { reportToTalos } from "./report-to-talos.ts";
 import { apiPort, startBalancer } from "./start-balancer.ts";
+import { startNameserver } from "./start-nameserver.ts";
 import { startRegistry } from "./start-registry.ts";
 
 /** Nothing here can be stopped: it all ends with the namespaces of this process. */
@@ -25,7 +26,8 @@ export async function attachPrograms(
 
   const etcd = await prepareEtcd(place.folder, "127.0.0.1");
   const { url: registryUrl } = await startRegistry(join(place.folder, "image"));
-  const surroundings = { ...place, authority, tokenKey: createTokenKey(), etcdUrl: etcd.url, registryUrl };
+  const clusterDns = startNameserver(place.serviceSubnet);
+  const surroundings = { ...place, clusterDns, authority, tokenKey: createTokenKey(), etcdUrl: etcd.url, registryUrl };
   const nodes = view.machines.map((machine) => new RealNode(machine, surroundings));
   for (const node of nodes) node.machine.onChange(() => node.follow());
 

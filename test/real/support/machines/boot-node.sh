@@ -7,6 +7,7 @@ mount --bind "$2/etc" /etc
 mount --bind "$2/var" /var
 mount -t tmpfs tmpfs /run
 ln -sfn /run /var/run
+ln -s "$(command -v coredns)" /run/coredns
 mount --make-rshared /
 
 containerd >>/var/log/containerd.log 2>&1 &

@@ -12,4 +12,10 @@ for folder in $(grep ' /sys/fs/cgroup' /proc/self/mounts | cut -d ' ' -f 2); do
 done
 
 busybox ip link set lo up
+
+# The pods of all machines share one bridge. Without a hardware address of its own, it would borrow that of a pod.
+busybox ip link add name pods type bridge
+busybox ip link set pods address 02:00:00:00:00:01
+busybox ip address add 10.42.0.1/16 dev pods
+busybox ip link set pods up
 exec "$@"

@@ -50,7 +50,7 @@ export async function startMachinesScene(versions: readonly string[]) {
     await mkdir(dirname(join(root, path)), { recursive: true });
     await writeFile(join(root, path), text);
   };
-  return { machines, secretValues, edit, read, write, cli: startCli, kubectl: startKubectl };
+  return { machines, secretValues, edit, read, write, start, cli: startCli, kubectl: startKubectl };
 }
 
 /** The command needs no cleanup, because it is one of the machines' processes. */

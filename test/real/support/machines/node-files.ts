@@ -20,6 +20,8 @@ export interface Surroundings {
   /** The address of the cluster's endpoint. */
   readonly endpoint: string;
   readonly serviceSubnet: string;
+  /** The address of the DNS Service. */
+  readonly clusterDns: string;
   readonly etcdUrl: string;
   readonly registryUrl: string;
 }
@@ -45,7 +47,7 @@ export function describeBootFiles(machine: Machine, surroundings: Surroundings):
     "/etc/machine-id": machine.uuid.replaceAll("-", ""),
     "/etc/os-release": `PRETTY_NAME="Talos (${machine.version})"\n`,
     "/etc/containerd/config.toml": configureContainerd(registryUrl),
-    "/etc/kubernetes/kubelet.json": JSON.stringify(configureKubelet(machine)),
+    "/etc/kubernetes/kubelet.json": JSON.stringify(configureKubelet(machine, surroundings)),
     [`${secrets}/kubelet`]: kubeconfig(`system:node:${machine.nodeName}`, ["system:nodes"]),
     [`${secrets}/controller`]: kubeconfig("controller", admins),
     [`${secrets}/ca.crt`]: authority.certificate,
@@ -68,11 +70,11 @@ cni.bin_dir = "/var/lib/cni/bin"
 registry.mirrors."*".endpoint = ["${registryUrl}"]
 containerd.snapshotter = "native"
 containerd.runtimes.runc.runtime_type = "io.containerd.runc.v2"
-containerd.runtimes.runc.options.BinaryName = "${join(import.meta.dirname, "runc-without-groups.sh")}"
+containerd.runtimes.runc.options.BinaryName = "${join(import.meta.dirname, "runc-with-one-user.sh")}"
 `;
 }
 
-function configureKubelet(machine: Machine): object {
+function configureKubelet(machine: Machine, { clusterDns }: Surroundings): object {
   return {
     apiVersion: "kubelet.config.k8s.io/v1beta1",
     kind: "KubeletConfiguration",
@@ -80,6 +82,8 @@ function configureKubelet(machine: Machine): object {
     staticPodPath: "/etc/kubernetes/manifests",
     registerWithTaints: asObject(describeNode(machine)["spec"])["taints"],
     authentication: { x509: { clientCAFile: `${secrets}/ca.crt` } },
+    clusterDNS: [clusterDns],
+    clusterDomain: "cluster.local",
     // The machines share one network.
     address: machine.address,
     readOnlyPort: kubeletStatusPort,

@@ -7,7 +7,11 @@ import { findProgram } from "./find-program.ts";
 
 const manifestType = "application/vnd.oci.image.manifest.v1+json";
 
-/** Starts a registry in which every name and tag is the same image: busybox, which sleeps until it is told to stop. */
+/**
+ * Starts a registry in which every name is the same image: busybox, which sleeps until it is told to stop.
+ *
+ * It has every tag except `missing`.
+ */
 export function startRegistry(folder: string): Promise<HttpService> {
   const blobs = new Map<string, Buffer>();
   const store = (mediaType: string, bytes: Buffer) => {
@@ -29,7 +33,7 @@ export function startRegistry(folder: string): Promise<HttpService> {
   return startHttpService(({ path }) => {
     const digest = /sha256:\w+$/.exec(path)?.[0] ?? manifest.digest;
     const body = blobs.get(digest);
-    if (body === undefined) return { status: 404 };
+    if (body === undefined || path.endsWith("/missing")) return { status: 404 };
 
     const headers = {
       "content-type": manifestType,
@@ -43,8 +47,8 @@ export function startRegistry(folder: string): Promise<HttpService> {
 function packBusybox(folder: string): Buffer {
   const bin = join(folder, "bin");
   cpSync(findProgram("busybox"), join(bin, "busybox"));
-  for (const name of ["cat", "chmod", "mv", "sh", "sleep", "test", "touch", "true"])
-    symlinkSync("busybox", join(bin, name));
+  const commands = execFileSync("busybox", ["--list"], { encoding: "utf8" }).trim().split("\n");
+  for (const name of commands.filter((one) => one !== "busybox")) symlinkSync("busybox", join(bin, name));
 
   // The programs of Kubernetes need no library, but they name the host's loader.
   const loaders = globSync("{lib,lib64}/ld-linux*", { cwd: "/" });

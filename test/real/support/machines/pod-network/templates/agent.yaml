@@ -20,18 +20,14 @@ spec:
           volumeMounts:
             - { name: plugins, mountPath: /plugins }
             - { name: networks, mountPath: /networks }
+          env:
+            - { name: NODE_ADDRESS, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }
+            - { name: PLUGIN, value: {{ .Files.Get "plugin.sh" | b64enc }} }
           command: [sh, -ec]
           args:
             - |
-              cat >/plugins/new <<'END'
-              #!/bin/sh
-              cat >/dev/null
-              [ "$CNI_COMMAND" != ADD ] || echo '{
-                "cniVersion": "0.3.1",
-                "interfaces": [{ "name": "'$CNI_IFNAME'", "sandbox": "'$CNI_NETNS'" }],
-                "ips": [{ "version": "4", "address": "10.42.0.2/16", "interface": 0 }]
-              }'
-              END
+              echo "10.42.${NODE_ADDRESS##*.}" >/plugins/prefix
+              echo "$PLUGIN" | base64 -d >/plugins/new
               chmod +x /plugins/new
               mv /plugins/new /plugins/loopback
               echo '{ "cniVersion": "0.3.1", "name": "pods", "type": "loopback" }' >/networks/pods.conf
