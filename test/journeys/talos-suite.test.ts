@@ -53,7 +53,7 @@ it("every scenario passes", { timeout: 900_000 }, async () => {
   const runs = await Promise.all([
     ...["bad-[a-f]*", "bad-[g-m]*", "bad-[n-z]*"].map((names) => runOn("v1.13.8", names, ...failingSoon)),
     runOn("v1.14.0", "good-*"),
-    runOn("v1.13.8", "!(good-*|bad-*|hidden-*)", "--upgrade-to", "v1.13.9"),
+    runOn("v1.13.8", "!(good-*|bad-*|hidden-*|pods-*)", "--upgrade-to", "v1.13.9"),
   ]);
 
   for (const { code, output } of runs) {
@@ -70,7 +70,8 @@ it("every fault that the other nodes can hide is found", { timeout: 900_000 }, a
     return runSuite(await startFreeCluster({ speed: 10, nodes }), names, "--operations", watching);
   };
 
-  for (const { code, output } of await Promise.all(["hidden-[a-k]*", "hidden-[l-m]*", "hidden-[n-z]*"].map(run))) {
+  const shares = ["hidden-[a-k]*", "hidden-[l-m]*", "hidden-[n-z]*", "pods-*"];
+  for (const { code, output } of await Promise.all(shares.map(run))) {
     expect(output.split("\n").at(-2), output).toMatch(/^\d+ passed, 0 failed, 0 not run$/);
     expect(code).toBe(0);
   }

@@ -68,7 +68,7 @@ const everyone = ["0.0.0.0/0", "::/0"];
 const subnetOf = ({ address }: SuiteNode) => `${address}/${address.includes(":") ? 128 : 32}`;
 
 /** Builds a check that one of a node's resources has these values. */
-function hasResource(path: string, values: Readonly<Record<string, unknown>>) {
+export function hasResource(path: string, values: Readonly<Record<string, unknown>>) {
   return async (node: SuiteNode, cluster: Throwaway) =>
     (await cluster.resources(node, path)).some((resource) =>
       Object.entries(values).every(([key, value]) => valueAt(resource, key) === value),

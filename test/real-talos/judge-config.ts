@@ -4,7 +4,7 @@ import type { CliResult, Removal } from "./create-repository.ts";
 import type { SuiteNode, Throwaway } from "./open-throwaway.ts";
 import { assertOriginalConfigs, assertSucceeded, namesOf, type Scenario, type Scene } from "./scenario.ts";
 
-interface Change extends Pick<Scenario, "role" | "needs"> {
+export interface Change extends Pick<Scenario, "role" | "needs"> {
   patch(node: SuiteNode, cluster: Throwaway): readonly object[];
   readonly removals?: readonly Removal[];
 }
@@ -60,7 +60,7 @@ async function applyGood({ patch, removals, isInEffect, removalFlag = "" }: Good
 }
 
 /** Runs a command that must fail with the change, and leave it on no node. Returns the nodes that had it meanwhile. */
-async function failWith(change: Change, command: string, { cluster, repository, nodes }: Scene) {
+export async function failWith(change: Change, command: string, { cluster, repository, nodes }: Scene) {
   const before = await Promise.all(cluster.nodes.map(cluster.configVersion));
   await repository.patch(nodes, (node) => change.patch(node, cluster), change.removals);
   const result = await repository.run(command);

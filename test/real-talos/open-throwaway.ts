@@ -6,7 +6,7 @@ import { connectTalos, type TalosConnection } from "../../src/adapters/talos/con
 import { parseEndpoint } from "../../src/adapters/talos/talosconfig/parse-talosconfig.ts";
 import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { LiveNode } from "../../src/diff/live-nodes.ts";
-import type { KubernetesProbe, TalosResource } from "../../src/health/probes.ts";
+import type { KubernetesProbe, ManifestObject, ObjectName, TalosResource } from "../../src/health/probes.ts";
 import { ignoreUserError, UserError } from "../../src/shared/errors.ts";
 import { readConfigVersion } from "./read-config-version.ts";
 
@@ -18,6 +18,8 @@ export interface SuiteNode extends Node {
   readonly lacksNameserver: boolean;
   /** How many have a pod on it. */
   readonly daemonSets: number;
+  /** Whether another node has pods. */
+  readonly hasPeers: boolean;
   /** Names of controllers. */
   readonly failedAtStart: readonly string[];
 }
@@ -31,6 +33,9 @@ export interface Throwaway {
   /** @param path namespace and type, such as `k8s/KubeletSpecs.kubernetes.talos.dev` */
   resources(node: Node, path: string): Promise<readonly TalosResource[]>;
   object(query: Parameters<KubernetesProbe["resources"]>[0]): Promise<unknown>;
+  objects(query: Parameters<KubernetesProbe["resources"]>[0]): Promise<readonly unknown[]>;
+  applyObject(object: ManifestObject): Promise<unknown>;
+  removeObject(name: ObjectName): Promise<void>;
   /** The pods that the node's kubelet reports. */
   pods(node: Node): Promise<readonly unknown[]>;
   /** Leaves out the controllers that failed already when the suite started. */
@@ -71,6 +76,9 @@ export async function openThrowaway(talosconfig: string): Promise<Throwaway> {
       return talos.nodes.resources(node, { namespace, type }, unending);
     },
     object: async (query) => (await kubernetes.probe.resources(query, unending))[0],
+    objects: (query) => kubernetes.probe.resources(query, unending),
+    applyObject: (object) => kubernetes.control.applyObject(object, { ...unending, manager: "talos-suite" }),
+    removeObject: (name) => kubernetes.control.removeObject(name, unending),
     pods: async ({ name }) =>
       JSON.parse((await kubernetes.probe.askKubelet(name, "pods", unending)) ?? "{}").items ?? [],
     async failingControllers(node) {
@@ -155,6 +163,7 @@ async function describeNode(
     ...node,
     lacksNameserver: health.has("false") && !health.has("true"),
     daemonSets: pods.filter((pod) => valueAt(pod, "metadata.ownerReferences.0.kind") === "DaemonSet").length,
+    hasPeers: allPods.some((pod) => (valueAt(pod, "spec.nodeName") ?? node.name) !== node.name),
     role: isWorker ? "worker" : "controlplane",
     original,
     hasSpareDisk: writable.length > 1,

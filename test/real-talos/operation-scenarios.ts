@@ -130,12 +130,13 @@ async function killAndContinue({ repository }: Scene, command: string, killAt: R
   assertSucceeded(await repository.run("continue --yes"));
 }
 
-/** Talos creates this resource once in each boot. */
-async function readBoot({ cluster, node }: Scene): Promise<number | undefined> {
+/** Returns a value that changes with each boot. Talos creates this resource once in each boot. */
+export async function readBoot({ cluster, node }: Scene): Promise<number | undefined> {
   return (await cluster.resources(node, "runtime/MachineStatuses.runtime.talos.dev"))[0]?.createdAt;
 }
 
-async function assertInService({ cluster, node }: Scene, expected: string | undefined): Promise<void> {
+/** Checks that the node runs this version, is ready and isn't cordoned. */
+export async function assertInService({ cluster, node }: Scene, expected: string | undefined): Promise<void> {
   const { version } = await cluster.read(node);
   assert(version === expected, `${node.name} runs ${version} instead of ${expected}`);
 

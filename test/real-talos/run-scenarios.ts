@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import type { SuiteNode } from "./open-throwaway.ts";
 import { upgradeOf } from "./operation-scenarios.ts";
-import { assertOriginalConfigs, assertSucceeded, needs, type Scenario, type Scene } from "./scenario.ts";
+import {
+  assertNoTestPods,
+  assertOriginalConfigs,
+  assertSucceeded,
+  needs,
+  type Scenario,
+  type Scene,
+} from "./scenario.ts";
 import { waitUntil } from "./wait-until.ts";
 
 export type Outcome = { readonly name: string } & (
@@ -89,6 +96,8 @@ async function restore(suite: Suite): Promise<void> {
 
   await waitUntilHealthy(suite);
   await assertOriginalConfigs(cluster);
+  // If the CLI was killed or had no API server, its test pod has to expire.
+  await waitUntil("no test pod is left", () => assertNoTestPods(cluster).then(() => true));
 }
 
 function waitUntilHealthy({ cluster, repository }: Suite): Promise<void> {

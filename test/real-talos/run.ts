@@ -9,6 +9,7 @@ import { createRepository } from "./create-repository.ts";
 import { hiddenScenarios } from "./hidden-scenarios.ts";
 import { openThrowaway } from "./open-throwaway.ts";
 import { operationScenarios } from "./operation-scenarios.ts";
+import { podScenarios } from "./pod-scenarios.ts";
 import { type Outcome, runScenarios } from "./run-scenarios.ts";
 import type { Scenario } from "./scenario.ts";
 
@@ -27,7 +28,7 @@ const { values: options, positionals: patterns } = parseArgs({
 
 try {
   const scenarios = takeShard(
-    chooseScenarios([...configScenarios, ...hiddenScenarios, ...operationScenarios]),
+    chooseScenarios([...configScenarios, ...hiddenScenarios, ...podScenarios, ...operationScenarios]),
     options.shard,
   );
   if (options.list) console.log(scenarios.map(({ name }) => name).join("\n"));

@@ -1,6 +1,7 @@
 /** What a scenario is, what it can need from a cluster, and the checks that scenarios share. */
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
+import { testPodPrefix } from "../../src/operations/ports/test-pod-control.ts";
 import { atLeast } from "../../src/talos/images/talos-version.ts";
 import type { Role } from "../../src/talos/role.ts";
 import type { CliResult, Repository } from "./create-repository.ts";
@@ -66,6 +67,8 @@ export const needs = {
       ),
   },
   nameserver: { reason: "no nameserver of the node answers", isMet: ({ lacksNameserver }) => !lacksNameserver },
+  peers: { reason: "no other node has pods", isMet: ({ hasPeers }) => hasPeers },
+  ipv4: { reason: "the node has an IPv6 address", isMet: ({ address }) => !address.includes(":") },
   "daemon-sets": {
     reason: "the node runs too few DaemonSets",
     isMet: ({ role, daemonSets }) => daemonSets >= tightPodLimits[role].daemonSets,
@@ -90,4 +93,13 @@ export async function assertOriginalConfigs(cluster: Throwaway): Promise<void> {
     assert(isOriginal(config), `${node.name} doesn't run its old config`);
     assert(isOriginal(persistentConfig), `${node.name} doesn't have its old config on disk`);
   }
+}
+
+/** Checks that neither a test pod nor the Job that owns it is left. */
+export async function assertNoTestPods(cluster: Throwaway): Promise<void> {
+  const pods = await cluster.objects({ apiVersion: "v1", kind: "Pod" });
+  const jobs = await cluster.objects({ apiVersion: "batch/v1", kind: "Job" });
+  const names = [...pods, ...jobs].map((object) => String(valueAt(object, "metadata.name")));
+  const left = names.find((name) => name.startsWith(testPodPrefix));
+  assert(left === undefined, `${left} is still there`);
 }
