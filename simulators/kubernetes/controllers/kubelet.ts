@@ -1,7 +1,8 @@
 /** A machine's kubelet: registers the node, runs its pods and reports their status. */
+
 import type { ApiState } from "../api/api-state.ts";
 import { createObject } from "../api/create-object.ts";
-import { finishDeletion } from "../api/delete-object.ts";
+import { deleteObject, finishDeletion } from "../api/delete-object.ts";
 import { nodeKind, podKind } from "../objects/built-in-kinds.ts";
 import { asObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
@@ -15,6 +16,7 @@ import { installsCni, isNewCluster } from "./pod-network.ts";
 import type { Programs } from "./programs.ts";
 import { readComponents, versionOfImage } from "./read-components.ts";
 import { StaticPods } from "./static-pods.ts";
+import { isTestPod } from "./test-pods.ts";
 import type { KubernetesTiming } from "./timing.ts";
 import { setStatus, withCondition } from "./write-objects.ts";
 
@@ -31,7 +33,8 @@ export interface KubeletOptions {
   readonly onChange: () => void;
 }
 
-type PodState = "starting" | "ready" | "stopping" | "stopped";
+/** A pod is `crashing` or `without-network` as long as the CNI of its machine is broken. */
+type PodState = "crashing" | "without-network" | "starting" | "ready" | "stopping" | "stopped";
 
 interface LocalPod {
   state: PodState;
@@ -41,6 +44,8 @@ interface LocalPod {
 }
 
 const imageOf = (machine: MachineView): string => machine.kubeletImage ?? readComponents(machine).images.kubelet;
+
+const isOfDaemonSet = ({ metadata }: KubeObject): boolean => metadata.ownerReferences?.[0]?.kind === "DaemonSet";
 
 export class Kubelet {
   readonly machine: MachineView;
@@ -102,12 +107,14 @@ export class Kubelet {
       const assigned = this.#assigned();
       const surplus = this.#findSurplus(assigned);
       for (const object of assigned) {
-        if (surplus.includes(object)) this.#refuse(object);
+        if (surplus.includes(object)) this.#keepPending(object);
+        else if (this.#lacksImage(object)) this.#keepPending(object, "ErrImagePull");
         else this.#syncPod(object);
       }
     } else if (this.#isLeaving && this.machine.stage !== "running") {
       this.#isLeaving = false;
       this.#reportShutdown();
+      this.#endDaemonPods();
     }
   }
 
@@ -146,11 +153,14 @@ export class Kubelet {
     if (isStepTo134) this.static.recreate();
   }
 
-  /** Lists the pods above its limit. Static pods get their room first, then those of DaemonSets. */
+  /**
+   * Lists the pods above its limit. Static pods get their room first, then those of DaemonSets.
+   * In Kubernetes, such a pod fails, and so does each that its owner creates in its place. Here one pod waits for room.
+   */
   #findSurplus(assigned: readonly KubeObject[]): readonly KubeObject[] {
     if (this.#maxPods === undefined) return [];
 
-    const rank = ({ metadata }: KubeObject) => (metadata.ownerReferences?.[0]?.kind === "DaemonSet" ? 0 : 1);
+    const rank = (object: KubeObject) => (isOfDaemonSet(object) ? 0 : 1);
     const active = assigned.filter((object) => {
       const hasEnded = ["Succeeded", "Failed"].includes(viewAs(podSchema, object).status.phase);
       return !hasEnded && object.metadata.deletionTimestamp === undefined;
@@ -158,12 +168,17 @@ export class Kubelet {
     return active.toSorted((a, b) => rank(a) - rank(b)).slice(Math.max(0, this.#maxPods - this.static.count));
   }
 
-  /** In Kubernetes, the pod fails, and so does each that its owner creates in its place. Here one pod waits for room. */
-  #refuse(object: KubeObject): void {
+  /** Only a test pod has to pull its image. */
+  #lacksImage(object: KubeObject): boolean {
+    const image = viewAs(podSchema, object).spec.containers[0]?.image ?? "";
+    return isTestPod(object) && this.machine.pullImage?.(image) === false;
+  }
+
+  #keepPending(object: KubeObject, reason?: string): void {
     const { api } = this.#options;
     this.#pods.get(object.metadata.uid)?.cancel();
     this.#pods.delete(object.metadata.uid);
-    const status = podStatus(api, object, { machine: this.machine, ready: false, restarts: 0 });
+    const status = podStatus(api, object, { machine: this.machine, ready: false, restarts: 0, reason });
     setStatus(api, podKind, object, { ...status, phase: "Pending" }, "kubelet");
   }
 
@@ -221,23 +236,33 @@ export class Kubelet {
     );
   }
 
+  /** A graceful shutdown ends these pods for good, so their DaemonSets replace them. After a power cut, they restart. */
+  #endDaemonPods(): void {
+    for (const object of this.#assigned().filter(isOfDaemonSet)) {
+      deleteObject(this.#options.api, podKind, placeOf(object), { gracePeriodSeconds: 0, dryRun: false });
+    }
+  }
+
   #syncPod(object: KubeObject): void {
     const { api } = this.#options;
     const { metadata, status } = viewAs(podSchema, object);
     if (["Succeeded", "Failed"].includes(status.phase) && metadata.deletionTimestamp === undefined) return;
     const local = this.#pods.get(metadata.uid) ?? this.#start(object);
     if (metadata.deletionTimestamp !== undefined) this.#end(object, local);
+    else if (this.machine.broken?.has("cni")) this.#loseCni(object, local);
+    else if (local.state === "crashing" || local.state === "without-network") this.#startContainers(object, local);
     if (local.state === "stopped") {
       finishDeletion(api, podKind, placeOf(object));
       return;
     }
     const facts = { machine: this.machine, ready: local.state === "ready", restarts: local.restarts };
-    const exitCode = facts.ready ? this.#options.programs.run(object) : undefined;
+    const reason = local.state === "crashing" ? "CrashLoopBackOff" : undefined;
+    const { exitCode, message } = facts.ready ? this.#options.programs.run(object, this.machine) : {};
     setStatus(
       api,
       podKind,
       object,
-      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode }),
+      podStatus(api, object, { ...facts, crashedAt: local.crashedAt, exitCode, message, reason }),
       "kubelet",
     );
   }
@@ -251,12 +276,33 @@ export class Kubelet {
       restarts: wasRunning ? restarts + 1 : restarts,
       cancel: () => undefined,
     };
-    local.cancel = this.#later(this.#options.timing.podStartMs, () => {
+    this.#startContainers(object, local);
+    this.#pods.set(metadata.uid, local);
+    if (this.isHurried && !this.machine.broken?.has("cni")) this.hurry();
+    return local;
+  }
+
+  #startContainers(object: KubeObject, local: LocalPod): void {
+    const { podStartMs, testPodMs } = this.#options.timing;
+    local.state = "starting";
+    local.cancel = this.#later(isTestPod(object) ? testPodMs : podStartMs, () => {
       if (local.state === "starting") local.state = "ready";
     });
-    this.#pods.set(metadata.uid, local);
-    if (this.isHurried) this.hurry();
-    return local;
+  }
+
+  /** A pod that already runs keeps its network. */
+  #loseCni(object: KubeObject, local: LocalPod): void {
+    if (local.state === "crashing") return;
+
+    if (installsCni(object)) {
+      local.cancel();
+      local.state = "crashing";
+      local.restarts += 1;
+      local.crashedAt = this.#options.api.clock.now();
+    } else if (local.state === "starting" && !viewAs(podSchema, object).spec.hostNetwork) {
+      local.cancel();
+      local.state = "without-network";
+    }
   }
 
   #end(object: KubeObject, local: LocalPod): void {
