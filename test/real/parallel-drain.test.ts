@@ -21,6 +21,7 @@ import {
 } from "../adapters/kubernetes/contract/play-kubelets.ts";
 import { editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";
+import { finishTestPods } from "./support/finish-test-pods.ts";
 import { type Moment, recordHistory } from "./support/record-history.ts";
 import { relayKubelets } from "./support/relay-kubelets.ts";
 import { startControlPlane } from "./support/start-control-plane.ts";
@@ -45,14 +46,17 @@ test("talos-chatops drains workers side by side, within the limit, their zone an
   await startApps(scene);
   const readHistory = await recordHistory(controlPlane, scene);
 
+  const tested: string[] = [];
   const running = reboot();
   while (await Promise.race([running.then(() => false), setTimeout(100, true)])) {
     await reportNodes();
+    tested.push(...(await finishTestPods(scene)));
     const pods = await listPods(scene);
     if (!(await isDrainBehind(pods, scene))) await syncPods(scene, pods);
   }
   const { code, stdout, stderr } = await running;
   expect(code, stdout + stderr).toBe(0);
+  expect(new Set(tested)).toEqual(new Set(workers));
 
   const history = await readHistory();
   const outOfService = history.map(({ nodes }) => nodes.filter((node) => isCordoned(node) || !isReady(node)));

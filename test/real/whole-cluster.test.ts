@@ -30,6 +30,7 @@ test("the CLI builds, changes, upgrades and restores a cluster with real kubelet
   await scene.edit(files.template, oldTalos, newTalos);
   await drainNextToKubectl(scene);
   await upgradeTheRest(scene);
+  await expectTestedNodes(scene);
   await expectTestPodsExpired(scene);
   await restoreAfterLosingAll(scene);
 }, 2_400_000);
@@ -192,6 +193,13 @@ async function upgradeWithoutConfigs({ cli, read, write, machines, secretValues 
   // The configs name the same images.
   await write(files.settings, settings);
   await cli("upgrade all --dry-run").exits(0);
+}
+
+/** The log of a DNS pod starts with its node's reboot, and a test pod asks the one on its own node for an outside name. */
+async function expectTestedNodes(scene: MachinesScene): Promise<void> {
+  const pods = await list(scene, "pods -n kube-system -l k8s-app=kube-dns", ".metadata.name");
+  const logs = await Promise.all(pods.map((pod) => scene.kubectl(`logs -n kube-system ${pod}`).exits()));
+  expect(logs).toEqual(names.map(() => expect.stringMatching(/talos-chatops-test-\w+\.example\.com.* NXDOMAIN/)));
 }
 
 async function restoreAfterLosingAll(scene: MachinesScene): Promise<void> {

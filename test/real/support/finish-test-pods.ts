@@ -1,0 +1,28 @@
+import type { V1Pod } from "@kubernetes/client-node";
+import { mergePatch, type Scene } from "../../adapters/kubernetes/contract/open-scene.ts";
+
+const path = "/api/v1/namespaces/talos-chatops/pods";
+
+/**
+ * Stands in for the kubelets: reports that each new test pod has passed all of its checks.
+ *
+ * @returns the nodes of those pods
+ */
+export async function finishTestPods({ succeed, send }: Scene): Promise<readonly string[]> {
+  const { items }: { items: V1Pod[] } = await succeed("GET", path);
+  const pending = items.filter(({ status }) => status?.phase === "Pending");
+
+  for (const { metadata, spec } of pending) {
+    const containerStatuses = spec?.containers.map(({ name, args = [] }) => ({
+      name,
+      state: { terminated: { exitCode: 0, message: args.join("\n") } },
+    }));
+    await send(
+      "PATCH",
+      `${path}/${metadata?.name}/status`,
+      { status: { phase: "Succeeded", containerStatuses } },
+      mergePatch,
+    );
+  }
+  return pending.flatMap(({ spec }) => spec?.nodeName ?? []);
+}
