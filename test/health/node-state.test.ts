@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { describeCluster } from "../../src/health/describe-cluster.ts";
 import type { NodeTarget } from "../../src/health/intent.ts";
-import { hasRebooted, nodeState } from "../../src/health/node-state.ts";
+import { hasRebooted } from "../../src/health/node-state.ts";
 import type { KubernetesNode, NodeFacts, ObservedNode } from "../../src/health/observation.ts";
-import { kubernetesNode, node, nodeFacts, silent } from "../support/observed-cluster.ts";
+import { observedCluster, silent } from "../support/observed-cluster.ts";
 import { stagedUpgrade } from "../support/staged-upgrade.ts";
 
 const newSchematic = "b".repeat(64);
@@ -88,23 +89,18 @@ const cases: readonly Case[] = [
   },
 ];
 
-describe("nodeState()", () => {
-  test.each(cases)("$name", ({ facts, reading, kubernetes, target, states }) => {
-    const observed: ObservedNode = {
-      node: node("talos-m01"),
-      reading: reading ?? { kind: "read", facts: nodeFacts("talos-m01", ["talos-m01"], facts) },
-    };
-    const state = nodeState(observed, kubernetesNode("talos-m01", kubernetes), target);
-    expect(state.all).toEqual(states);
-    expect(state.primary).toBe(states[0]);
-  });
+describe("the states in a report", () => {
+  test.each(cases)("$name", ({ facts = {}, reading, kubernetes = {}, target, states }) => {
+    const name = "talos-m01";
+    const observation = observedCluster([name], {
+      facts: { [name]: facts },
+      readings: reading && { [name]: reading },
+      kubernetesNodes: { [name]: kubernetes },
+    });
+    const targets = new Map(target && [[name, target]]);
 
-  test("uses Talos alone if the Kubernetes node is unknown", () => {
-    const observed: ObservedNode = {
-      node: node("talos-m01"),
-      reading: { kind: "read", facts: nodeFacts("talos-m01", ["talos-m01"]) },
-    };
-    expect(nodeState(observed, undefined).all).toEqual(["ready"]);
+    const { nodes } = describeCluster(observation, { cluster: "home", targets, findings: [], checks: 0 });
+    expect(nodes).toMatchObject([{ state: states[0], states }]);
   });
 });
 

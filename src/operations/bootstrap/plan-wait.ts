@@ -1,9 +1,8 @@
 /** The stage `wait` ends when all nodes stay registered. They can't be Ready before a later stage installs the CNI. */
 
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
-import { staticPodSymptoms } from "../../health/node-symptoms.ts";
+import { findSymptoms } from "../../health/node-conditions.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
-import { withMirrorPods } from "../../health/static-pods.ts";
 import { watchSeconds } from "../steps/verify-node.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import type { Stage, StageSource } from "./stage.ts";
@@ -33,8 +32,7 @@ function areRegistered({ nodes, kubernetes }: ClusterObservation): Condition {
     if (found === undefined || observed.reading.kind === "maintenance") return "not registered";
 
     // Static pods use the host's network, so they need no CNI.
-    const { reading } = withMirrorPods(observed, kubernetes);
-    const [symptom] = reading.kind === "read" ? staticPodSymptoms(reading.facts) : [];
+    const symptom = findSymptoms(observed, kubernetes).find(({ type }) => type === "StaticPodsReady");
     if (symptom !== undefined) return symptom.text;
     if (found.ready) return metStates.ready;
     return found.awaitsCni ? metStates.awaitsCni : "registered, but not Ready";

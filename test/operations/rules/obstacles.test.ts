@@ -10,7 +10,7 @@ import { judgeErrors } from "../../../src/operations/rules/judge-gates.ts";
 import { judgePlan, type Obstacle, type ObstacleName, obstacles } from "../../../src/operations/rules/obstacles.ts";
 import type { Failure, Situation } from "../../../src/operations/rules/rollout.ts";
 import { waitOrPause } from "../../../src/operations/rules/wait-or-pause.ts";
-import { judgeLoss } from "../../../src/operations/rules/whose-fault.ts";
+import { judgeLosses } from "../../../src/operations/rules/whose-fault.ts";
 import { toWork } from "../../../src/operations/rules/work.ts";
 import { intent, nodeIntent, observedCluster } from "../../support/observed-cluster.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
@@ -36,6 +36,7 @@ const symptomRows = {
 const codeRows = {
   check_false: ["check_false check_matches_nothing", "starts, pause at once"],
   drain_blocked: ["drain_blocked", "starts, pause at once"],
+  no_other_host: ["drain_without_target", "starts, pause after 15 min"],
   budget_exhausted: ["budget_blocks_drain", "refused, pause after 15 min"],
   etcd_settling: ["etcd_lag etcd_learner etcd_members_differ", "starts, pause after 15 min"],
   other_upgrader: ["upgrader_at_work", "starts, pause after 15 min"],
@@ -78,7 +79,7 @@ function measureSymptom(kind: Symptom["kind"]): string {
   if (kind !== "elsewhere") return outcome;
 
   const lost = parseAbilities(["names:"]).map((ability) => ({ ...ability, state: "fails" as const }));
-  const [loss] = lost.map((ability) => judgeLoss(ability, { elsewhere: lost, changedAt: 0, settings }));
+  const [loss] = judgeLosses(lost, { elsewhere: lost, changedAt: 0, hasRebooted: false, settings });
   return `${outcome}, after ${(loss?.seconds ?? 0) / 60} min of probes`;
 }
 
