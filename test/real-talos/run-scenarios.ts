@@ -109,6 +109,9 @@ function waitUntilHealthy({ cluster, repository }: Suite): Promise<void> {
 
     // Only the last report is worth showing.
     repository.takeTranscript();
-    return (await repository.run("health")).exitCode === 0;
+    const { exitCode, findings = [] } = await repository.run("health");
+    const errors = findings.filter(({ severity }) => severity === "error");
+    // The record of a failed operation doesn't know that the suite has restored its node.
+    return exitCode === 0 || (errors.length > 0 && errors.every(({ code }) => code === "node_unverified"));
   });
 }
