@@ -68,7 +68,7 @@ const lookAlike = fc.oneof(
   fc.record({ trouble: fc.constant("registry" as const), when: lasting(20, 200, 2000) }),
 );
 
-/** What a test pod meets, whatever the change is. The webhook is tied to the last node, and restarts after each drain. */
+/** What a test pod meets, whatever the change is. The webhook is tied to the last node. */
 const podObstacle = fc.constantFrom("default-deny", "missing-image", "webhook");
 
 const schedule = fc.record({

@@ -38,6 +38,8 @@ export class Troubles {
   #writes = 0;
   /** Set while a node is drained. */
   #degraded: Period | undefined;
+  /** Set while the node of the webhook is drained. */
+  #evicted: Period | undefined;
 
   constructor(world: World, schedule: UntidySchedule) {
     this.#world = world;
@@ -67,7 +69,7 @@ export class Troubles {
   /** Has to be called with each write that has taken effect. */
   afterWrite(what: string): void {
     if (/^(un)?cordon /.test(what)) this.#updateStorage();
-    if (what.startsWith("uncordon ") && this.#schedule.podObstacle === "webhook") this.#add("webhook", 70);
+    if (/^(un)?cordon /.test(what)) this.#updateWebhook();
     if (!/^(acquire|save|release|evict)/.test(what)) this.#writes++;
     this.#beginDue();
   }
@@ -91,12 +93,19 @@ export class Troubles {
     const { podObstacle } = this.#schedule;
     if (skill === "agent") return this.has("daemon-set");
     if (skill === "image") return podObstacle === "missing-image";
-    if (skill === "admission") return podObstacle === "webhook" && (this.has("webhook") || this.#isWebhookEvicted());
+    if (skill === "admission") return this.has("webhook");
     return (skill === "app" || skill === "registry") && this.has(skill);
   }
 
-  #isWebhookEvicted(): boolean {
-    return this.#world.nodes.slice(-1).some(isDrained);
+  #updateWebhook(): void {
+    if (this.#schedule.podObstacle !== "webhook") return;
+
+    if (this.#world.nodes.slice(-1).some(isDrained)) {
+      this.#evicted ??= this.#add("webhook", Number.POSITIVE_INFINITY);
+    } else if (this.#evicted !== undefined) {
+      this.#evicted.until = this.#world.time.now() + 70_000;
+      this.#evicted = undefined;
+    }
   }
 
   #planAll(): void {

@@ -60,7 +60,9 @@ describe("the action", () => {
 
     expect(run.exitCode, run.log).toBe(0);
     expect(issue.comments[1]?.body).toContain("1400");
-    expect(new Set(proxy.targets)).toEqual(new Set(["github.test:80"]));
+    // The plan also asks each API server, at the address that the repository gives its node.
+    const others = proxy.targets.filter((target) => !/^192\.168\.5\.\d+:6443$/.test(target));
+    expect(new Set(others)).toEqual(new Set(["github.test:80"]));
   });
 
   test("names the proxy that refuses it", async () => {

@@ -3,7 +3,7 @@ import type { NodeView } from "../../execution/node-task.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import { describeLate } from "../../rules/changed-nodes.ts";
 import { baselineOf, openChangeOf } from "../../state/operation-record.ts";
-import { watchAbilities } from "../../steps/verify-abilities.ts";
+import { watchChange } from "../../steps/verify-abilities.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
@@ -28,7 +28,7 @@ export async function watchNode(
   const kubernetesName = expectsKubernetes ? expectedName : undefined;
   const watch = { ...execution, node, before, kubernetesName, limits: cluster.operations };
   const probes = {
-    findLosses: watchAbilities(node, before, execution),
+    findLosses: watchChange(node, before, execution),
     findNonLeaders: watchLeaders(node, openChangeOf(entry)?.before, execution),
   };
 
