@@ -92,7 +92,7 @@ function effectTables(): Tables {
 }
 
 function conditionTables(): Tables {
-  const impacts = { down: "the node is down", "no-pods": "the node takes no pods", none: "it is only reported" };
+  const impacts = { down: "the node is down", "no-pods": "the node is unfit for pods", none: "it is only reported" };
   const rows = Object.entries(conditionTypes).map(([type, { holds, impact }]) => [
     `\`${type}\``,
     holds,
@@ -108,7 +108,7 @@ function probeTables(): Tables {
     { always: "error", health: "warning", change: "" }[use],
     consents.map((name) => `\`--allow ${name}\``).join(", "),
   ]);
-  return { probes: [["Probe", "Time without a reboot", "In `health`", "Not asked for with"], ...rows] };
+  return { probes: [["Probe", "Time without a reboot", "In `health`", "Skipped with"], ...rows] };
 }
 
 function obstacleTables(): Tables {

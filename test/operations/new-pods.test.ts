@@ -88,6 +88,27 @@ describe("the test pod", () => {
     expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
   });
 
+  it("waits for a webhook that restarts just before the change", async () => {
+    const { world, operate } = await lacking(sysctl);
+    const backAt = world.time.now() + 10_000;
+    world.work.lacks = (one, skill) =>
+      skill === "admission" ? world.time.now() < backAt : skill === "cluster-dns" && hasChange(one);
+    expect(outcomeOf(await operate("apply m2"))).toBe("canary_failed");
+  });
+
+  it("runs on another node if the changed one has every pod", async () => {
+    const { world, operate } = await lacking({ ...sysctl, nodes: nodesNamed("m1", "w1") }, ["pod-network"]);
+    world.at("m1").pods = [];
+    world.testPods.dnsHosts = () => [world.at("w1")];
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
+  });
+
+  it("asks the DNS pods that a drain has moved to a changed node", async () => {
+    const { world, operate } = await lacking(upgrade, ["forwarding"]);
+    world.testPods.dnsHosts = () => [world.at("m1"), world.at(world.log.includes("cordon m3") ? "m2" : "m3")];
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2", "m3"]]);
+  });
+
   it("proves nothing once its image is gone", async () => {
     const scene = await lacking(upgrade, ["image"]);
     expect([outcomeOf(await scene.operate("sync")), changedIn(scene.world)]).toEqual(["waiting", ["m2"]]);
@@ -119,6 +140,11 @@ describe("whose fault it is", () => {
     const witnesses = world.testPods.requested.filter(({ nodeName }) => nodeName !== "m1");
     expect(new Set(witnesses.map(({ server }) => server?.name))).toEqual(new Set(["m2"]));
     expect(witnesses.flatMap(({ checks }) => checks).join()).not.toContain("@m1");
+  });
+
+  it("is the change's although one witness was broken before", async () => {
+    const { world, operate } = await lacking(upgrade, ["new-pods"], (one) => hasChange(one) || one.node.name === "m3");
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
   });
 
   it("is the change's if only the DNS pod on its node has lost its upstream", async () => {
@@ -269,6 +295,13 @@ describe("a drain", () => {
 });
 
 describe("an app", () => {
+  /** Gives each node an app that comes back after a drain. */
+  function crashApps({ work }: World, crashes: (one: WorldNode) => boolean): void {
+    const podsOn = work.podsOn.bind(work);
+    const crashing = { ready: false, trouble: "crashes" } as const;
+    work.podsOn = (one) => [...podsOn(one), { ...pod(one.node.name, "storage"), ...(crashes(one) && crashing) }];
+  }
+
   it("that goes down with a config stops it at the first node", async () => {
     const { world, operate } = await lacking(sysctl, ["app"]);
     expect([outcomeOf(await operate("sync")), writesIn(world, /^apply-try/)]).toEqual([
@@ -283,6 +316,32 @@ describe("an app", () => {
       "waiting",
       "succeeded",
     ]);
+  });
+
+  it("that is still in the kubelet's back-off after the revert proves the harm", async () => {
+    const { world, operate } = await lacking(sysctl);
+    let crashesUntil = 0;
+    crashApps(world, (one) => {
+      if (hasChange(one)) crashesUntil = world.time.now() + 280_000;
+      return one.node.name === "m2" && world.time.now() < crashesUntil;
+    });
+    expect(outcomeOf(await operate("sync"))).toBe("canary_failed");
+  });
+
+  it("that keeps crashing on an upgraded node holds up the next node", async () => {
+    const { world, operate } = await lacking(upgrade);
+    crashApps(world, hasChange);
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("that has paused a change doesn't hold up its revert", async () => {
+    const options = { ...sysctl, settings: "    operations: { autoRevert: false }\n" };
+    const { world, operate } = await operateScene(options);
+    world.work.lacks = (_, skill) => skill === "app" && writesIn(world, /^apply/).length > 0;
+    expect(outcomeOf(await operate("sync"))).toBe("waiting");
+
+    options.desired = options.config;
+    expect(outcomeOf(await operate("sync"))).toBe("succeeded");
   });
 
   it("that no node can take any more holds up the next node", async () => {

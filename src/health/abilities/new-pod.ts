@@ -7,7 +7,7 @@
  */
 
 import type { KubernetesPod } from "../observation.ts";
-import { type Outcome, type Probe, toOutcome } from "./ability.ts";
+import { type AbilitySource, type Outcome, type Probe, toOutcome } from "./ability.ts";
 import type { PodTargets } from "./pod-targets.ts";
 import type { PodCheck, TestPodResult } from "./test-pod.ts";
 
@@ -16,7 +16,7 @@ const startOutcomes: Readonly<Record<TestPodResult["kind"], Outcome>> = {
   "not-started": { state: "fails" },
   refused: { state: "fails", text: "the API server refuses a new pod", isByApiServer: true },
   // The kubelet pulls an image only after the pod has got its network. The probe of the registries judges the pull.
-  "lacks-image": { state: "unknown", text: "the image of the test pod can't be pulled" },
+  "lacks-image": { state: "unknown", text: "the image in the setting operations.testPod can't be pulled" },
 };
 
 export const podStart: Probe = {
@@ -28,16 +28,30 @@ export const podStart: Probe = {
   test: async (_source, _subject, runPod) => startOutcomes[(await runPod()).result.kind],
 };
 
+const wayOut = inTestPod(
+  ({ farDns, peers }) => [...toChecks("dns", farDns), ...toChecks("peer", peers)],
+  (passed) => toOutcome(passed.includes(true)),
+);
+
 export const podNetwork: Probe = {
   seen: "A new pod reaches a pod on another node, by its address",
   use: "change",
   isSlow: true,
   describeLoss: () => "a new pod there can't reach the pods on other nodes",
-  ...inTestPod(
-    ({ farDns, peers }) => [...toChecks("dns", farDns), ...toChecks("peer", peers)],
-    (passed) => toOutcome(passed.includes(true)),
-  ),
+  podChecks: wayOut.podChecks,
+  test: async (source, subject, runPod) => {
+    const outcome = await wayOut.test(source, subject, runPod);
+    return outcome.state === "gone" ? testWayIn(source, (await runPod()).targets) : outcome;
+  },
 };
+
+/** Tests the route from its other end. In a small cluster, one node may have every pod. */
+async function testWayIn({ runTestPod, server }: AbilitySource, { neighbor, ownDns }: PodTargets): Promise<Outcome> {
+  if (neighbor === undefined || ownDns.length === 0) return { state: "gone" };
+
+  const result = await runTestPod?.({ nodeName: neighbor, server, checks: toChecks("dns", ownDns) });
+  return result?.kind === "ran" ? toOutcome(result.passed.length > 0) : { state: "unknown" };
+}
 
 export const clusterNames: Probe = {
   seen: "A new pod resolves `kubernetes.default`",
@@ -57,7 +71,7 @@ export const clusterNames: Probe = {
   ),
 };
 
-/** A DNS pod forwards through its own node, so each of the node's own has to work. Without one, any other will do. */
+/** A DNS pod forwards through its own node, and a drain may have moved it to a node that has changed. So each is asked. */
 export const outsideNames: Probe = {
   seen: "The DNS pods resolve a name outside the cluster for a new pod",
   use: "change",
@@ -65,12 +79,11 @@ export const outsideNames: Probe = {
   needsOtherHost: true,
   describeLoss: () => "a new pod there can't resolve names outside the cluster",
   ...inTestPod(
-    ({ ownDns, farDns }) => toChecks("upstream", ownDns.length > 0 ? ownDns : farDns),
-    (passed, { ownDns }) => {
-      if (ownDns.length > 0) return toOutcome(!passed.includes(false));
-      return passed.includes(true)
-        ? { state: "works" }
-        : { state: "fails", otherCause: "through DNS pods on other nodes" };
+    ({ ownDns, farDns }) => toChecks("upstream", [...ownDns, ...farDns]),
+    (passed, { ownDns, farDns }) => {
+      const failing = [...ownDns, ...farDns][passed.indexOf(false)];
+      if (failing === undefined || ownDns.includes(failing)) return toOutcome(failing === undefined);
+      return { state: "fails", otherCause: `through the DNS pod on ${failing.node}` };
     },
   ),
 };

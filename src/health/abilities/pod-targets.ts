@@ -16,6 +16,8 @@ export interface PodTargets {
   readonly farDns: readonly KubernetesPod[];
   /** Any pods on the other nodes, if no DNS pod is there. Network policies rarely close a DNS pod, but often these. */
   readonly peers: readonly KubernetesPod[];
+  /** Set with `peers`: the name of another Node that is Ready, if there is one. */
+  readonly neighbor?: string;
 }
 
 interface TargetSearch extends Abortable {
@@ -34,24 +36,33 @@ const dnsApps = ["kube-dns", "coredns"];
  * @throws UserError `kubernetes_unreachable`
  */
 export async function findPodTargets(nodeName: string, search: TargetSearch): Promise<PodTargets> {
-  const placeOf = ({ node = "" }: KubernetesPod) => {
-    if (node === nodeName) return "own";
-    return search.suspects?.includes(node) ? "suspect" : "far";
+  const placeOf = (name = "") => {
+    if (name === nodeName) return "own";
+    return search.suspects?.includes(name) ? "suspect" : "far";
   };
 
-  const dns = await readReachable({ node: nodeName, podsOn: [], systemApps: dnsApps }, search);
-  const { own = [], suspect = [], far = [] } = Object.groupBy(dns, placeOf);
-  const others = far.length > 0 ? [] : await readReachable({ node: nodeName }, search);
-  const peers = others.filter((pod) => placeOf(pod) === "far").sort((one, other) => rank(one) - rank(other));
-  return { ownDns: own, suspectDns: suspect, farDns: far.slice(0, maxTargets), peers: peers.slice(0, maxTargets) };
+  const dns = await read({ node: nodeName, podsOn: [], systemApps: dnsApps }, search);
+  const { own = [], suspect = [], far = [] } = Object.groupBy(dns.pods.filter(isTarget), ({ node }) => placeOf(node));
+  const targets = { ownDns: own, suspectDns: suspect, farDns: far.slice(0, maxTargets), peers: [] };
+  if (far.length > 0) return targets;
+
+  const { nodes, pods } = await read({}, search);
+  const peers = pods.filter((pod) => isTarget(pod) && placeOf(pod.node) === "far");
+  return {
+    ...targets,
+    peers: peers.sort((one, other) => rank(one) - rank(other)).slice(0, maxTargets),
+    neighbor: nodes.find(({ name, ready }) => ready && placeOf(name) === "far")?.name,
+  };
 }
 
-async function readReachable(scope: KubernetesScope, { kubernetes, signal }: TargetSearch) {
+async function read(scope: KubernetesScope, { kubernetes, signal }: TargetSearch) {
   const reading = await observeTwice(kubernetes, { ...scope, signal });
   if (reading.kind === "problem") throw new UserError(reading.problem.message, { code: "kubernetes_unreachable" });
-  return reading.facts.pods.filter(
-    ({ ready, address, hostNetwork, deleting }) => ready && address && !hostNetwork && !deleting,
-  );
+  return reading.facts;
+}
+
+function isTarget({ ready, address, hostNetwork, deleting }: KubernetesPod): boolean {
+  return ready && address !== undefined && !hostNetwork && !deleting;
 }
 
 /** DaemonSets stay where they are, and the pods of the system rarely have a network policy. */

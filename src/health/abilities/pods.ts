@@ -55,11 +55,12 @@ const maxNames = 5;
 /**
  * An app has reasons of its own to fail, so a loss never proves harm.
  *
- * Without a reboot nothing has disturbed the apps, so they have to stay ready. After a reboot they may be slow, and
- * only need a node. The subject lists the workloads that were well, as hashes, because the journal has little room.
+ * Without a reboot nothing has disturbed the apps, so they have to stay ready. After a reboot they may be slow, but
+ * need a node and must not keep crashing.
+ * The subject lists the workloads that were well, as hashes, because the journal has little room.
  */
 export const apps: Probe = {
-  seen: "The other workloads stay ready. After a reboot, their pods only have to find a node",
+  seen: "The other workloads stay ready. After a reboot, their pods only have to find a node, and stop crashing",
   use: "change",
   isSlow: true,
   subjects: (source) => {
@@ -77,8 +78,8 @@ export const apps: Probe = {
 
     const names = shortList([...new Set(lost.map(workloadOf))].sort(), maxNames);
     const lacksNode = lost.every(({ trouble }) => trouble === "no-node");
-    const text = lacksNode ? `no node can take the pods of ${names}` : `its pods of ${names} are no longer ready`;
-    return { state: "fails", pod, text, otherCause: "which may have another cause" };
+    const text = lacksNode ? `no node can take the pods of ${names}` : `its pods of ${names} aren't ready`;
+    return { state: "fails", pod, text, otherCause: "although they worked before the change" };
   },
 };
 
@@ -96,6 +97,9 @@ export function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): b
 
 function isLost(pod: KubernetesPod, { hasRebooted, steadySince, known }: AbilitySource): boolean {
   if (!hasRebooted) return !isSteady(pod, steadySince);
+  if (pod.trouble === "crashes") return true;
+  // Between two crashes, a container runs.
+  if (pod.recoveredAt !== undefined && !isSteady(pod, steadySince)) return true;
   // If its owner keeps the node cordoned, the pods that are tied to the node are meant to wait.
   return pod.trouble === "no-node" && !known?.unschedulable;
 }

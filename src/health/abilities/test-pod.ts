@@ -6,8 +6,8 @@ import type { Node } from "../../desired/cluster/cluster.ts";
  * One thing that a test pod tries. All but the first go to a pod's own address, so that no Service chooses the target.
  *
  * - `service`: resolve `kubernetes.default` with the nameserver that the kubelet has given the pod.
- * - `dns/10.244.1.5`: get any answer for that name from this DNS pod.
- * - `upstream/10.244.1.5`: get an answer from this DNS pod for a new name outside the cluster. "No such name" counts.
+ * - `dns/10.244.1.5`: get an answer for that name from this DNS pod. "No such name" counts.
+ * - `upstream/10.244.1.5`: the same for a new name outside the cluster.
  * - `peer/10.244.2.7`: get any answer from a closed port of this pod. A refusal shows that packets pass both ways.
  */
 export type PodCheck = "service" | `${"dns" | "upstream" | "peer"}/${string}`;

@@ -32,7 +32,8 @@ export function gateDrainTarget(
   if (evidence.length === 0) return [];
 
   const message = `No other node can take the pods of ${name}`;
-  const hint = "Fix one of the other nodes first. To stop the pods with their node, run `<command> --no-drain`.";
+  const hint =
+    "Fix or uncordon one of the other nodes first. To stop the pods with their node, run `<command> --no-drain`.";
   return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
 }
 

@@ -24,6 +24,7 @@ import {
   wasCordoned,
 } from "../state/operation-record.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
+import { awaitRecovery } from "./await-recovery.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type {
   OperateOptions,
@@ -264,7 +265,7 @@ function recordOf(context: OperationContext, found: OperationRecord | undefined)
 /** Changes the cluster, releases the lock and builds the result. Only then does it throw an internal error. */
 async function executeAndClose(context: OperationContext, execution: Execution): Promise<OperationResult> {
   const { plan, progress } = context;
-  const changed = unlessStopped(await changeCluster(plan, execution), execution);
+  const changed = unlessStopped(await runAfterJobs(await changeNodes(context, execution), execution), execution);
   const isSync = plan.prepared.command.name === "sync";
   const result = await recordBadChanges(changed, { lock: context.ports.write.lock, isSync }, execution);
   // A pause leaves no cordon.
@@ -303,13 +304,11 @@ async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan
   );
 }
 
-async function changeCluster(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
-  return runAfterJobs(await changeNodes(plan, execution), execution);
-}
-
-async function changeNodes(plan: ExecutablePlan, execution: Execution): Promise<ExecutionResult> {
+async function changeNodes({ plan, ports }: OperationContext, execution: Execution): Promise<ExecutionResult> {
   try {
     await execution.journal.open(execution);
+    // A repair of the API has waited for the lock already.
+    if (ports.isUnattended && !repairsApi(plan)) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");

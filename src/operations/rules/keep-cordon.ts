@@ -33,8 +33,8 @@ export function keepsCordon({ kind, pod, probe }: Loss, { waiting, hasWaited }: 
   const hasCauseOnNode = kind === "ability" && pod?.trouble !== "lacks-image";
   if (!hasCauseOnNode) return !hasWaited;
 
-  const stopsPods = pod === undefined || isNetworkAgent(pod);
-  return !waiting.some((other) => !stopsPods || mayServeNetwork(other));
+  if (pod === undefined) return true;
+  return isNetworkAgent(pod) ? !waiting.some(mayServeNetwork) : waiting.length === 0;
 }
 
 /** A pod such as Cilium's operator starts without the pod network, and the network's agent may be waiting for it. */

@@ -113,10 +113,14 @@ function judgeLoss(lost: TestedAbility, comparison: Comparison): Loss {
 
 function findOtherCause({ key, probe, isByApiServer }: TestedAbility, { elsewhere, changedAt }: Comparison) {
   const same = elsewhere.filter((other) => other.key === key);
+  const worksElsewhere = same.some(({ state }) => state === "works");
+  // A witness may have been broken for days, and a test pod can't tell. If the cluster were broken, none would pass.
+  if (worksElsewhere && probe.podChecks && !probe.needsOtherHost) return undefined;
+
   const isNewlyBroken = ({ state, since = changedAt }: TestedAbility) => state === "fails" && since >= changedAt;
   if (same.some(isNewlyBroken)) return "and other nodes have the same problem";
 
-  const isAlone = (probe.needsOtherHost || isByApiServer) && !same.some(({ state }) => state === "works");
+  const isAlone = (probe.needsOtherHost || isByApiServer) && !worksElsewhere;
   return isAlone ? "and no other node shows that the cause is on this node" : undefined;
 }
 

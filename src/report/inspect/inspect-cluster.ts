@@ -175,7 +175,7 @@ function findUnverified(stored: LockReading | undefined): readonly GateFinding[]
   const { nodes, command } = stored.record;
   const hasChange = (entry: NodeRecord) =>
     hasRebootedFor(entry) || hasStarted(entry, "apply", "kubelet", "static-pods");
-  const hint = "Run `continue` to check the node again.";
+  const hint = "Run `continue` to check the node again. If you have undone the change by hand, run `abort`.";
   return nodes
     .filter((entry) => openChangeOf(entry)?.before !== undefined && hasChange(entry))
     .map(({ name }) => {

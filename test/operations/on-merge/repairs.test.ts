@@ -58,3 +58,26 @@ it("an update isn't a repair while Kubernetes is down", async () => {
   await scene.run().catch((error: unknown) => expect(error).toMatchObject({ code: "kubernetes_unreachable" }));
   expect(writesIn(scene, /^(apply|install|reboot)/)).toEqual([]);
 });
+
+it("a revert gets in if the node fails after the sync has ended", async () => {
+  const scene = await solo();
+  const { world } = scene;
+  scene.push({ sysctl: 2 });
+  await scene.run();
+  world.defects = ({ config }) => (/count: \D?2/.test(String(config)) ? [{ part: "kubelet" }] : []);
+  world.follow(world.at("w1"));
+  await world.time.elapse(60_000);
+
+  const revert = scene.push({ sysctl: 1 });
+  await scene.run();
+  expect([revert.outcome, world.at("w1").broken.size]).toEqual(["succeeded", 0]);
+});
+
+it("a config waits for a kubelet that hangs", async () => {
+  const scene = await solo();
+  freezeKubelet(scene, "m3");
+  const push = scene.push({ sysctl: 2 });
+  await scene.run();
+
+  expect([push.outcome, writesIn(scene, /^(thawed|apply)/)[0]]).toEqual(["succeeded", "thawed"]);
+});

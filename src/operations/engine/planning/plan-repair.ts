@@ -35,17 +35,23 @@ export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs
 }
 
 /**
- * Checks whether a change has failed on the node.
+ * Checks whether the plan may be the answer to a change that has failed on the node.
  *
- * The journal shows that, unless Kubernetes is down. A revert has to get in then, so only a plain update is ruled out.
- * `operate` makes sure that such an outage lasts, because it waits for the lock and reads the nodes again.
+ * The journal shows that. There is none to read if Kubernetes is down, or if the node has failed after its operation
+ * had ended. A revert has to get in then too. So the operation first waits, to see that the damage lasts.
  */
 function followsFailure(name: string, { unfinished, bound }: RepairInputs): boolean {
   if (unfinished === "unknown") return !isPlainUpdate(bound.diffs.get(name));
 
   const entry = unfinished?.nodes.find((node) => node.name === name);
   const hasFailedLater = unfinished?.state === "failed" && changedNodes(unfinished.nodes).has(name);
-  return openChangeOf(entry)?.before !== undefined || hasFailedLater;
+  return openChangeOf(entry)?.before !== undefined || hasFailedLater || needsNoWindow(bound.diffs.get(name));
+}
+
+/** Such a config gains neither a window nor a skipped drain by being a repair. */
+function needsNoWindow(diff: NodeDiff | undefined): boolean {
+  if (diff?.kind !== "changed") return false;
+  return diff.reboot.kind === "none" && (diff.image?.upgrade ?? "none") === "none" && !diff.kubernetes?.length;
 }
 
 /** Checks that a diff changes nothing but images, and that Talos or Kubernetes gets newer and neither gets older. */

@@ -3,6 +3,8 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
+import { apps } from "../../../health/abilities/pods.ts";
+import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
@@ -55,6 +57,8 @@ export async function readBaseline(
   const keepsExtensions =
     isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
   const leaders = isFirst ? await readCandidates(task, live, execution) : [];
+  // An app may have broken by itself, and must not hold up the revert of a change that it has paused.
+  const owed = parseAbilities(earlier?.abilities?.keys ?? []).filter(({ probe }) => isAsBefore || probe !== apps);
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
     system,
@@ -65,7 +69,7 @@ export async function readBaseline(
     passedChecks,
     // With this consent, a change may close the route to it.
     servedApi: servesApi && !execution.intent.consents.allow?.includes("control-plane"),
-    abilities: { ...abilities, keys: [...new Set([...(earlier?.abilities?.keys ?? []), ...abilities.keys])] },
+    abilities: { ...abilities, keys: [...new Set([...owed.map(({ key }) => key), ...abilities.keys])] },
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
     effects,

@@ -6,7 +6,7 @@ import { listAbilities, type TestedAbility, testAbilities } from "../../../healt
 import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
-import { readUntilSure } from "../../execution/poll.ts";
+import { readUntilSure, sampleMs } from "../../execution/poll.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
 
 /** A pod that has crashed this recently may crash again by itself. */
@@ -20,10 +20,12 @@ const steadySeconds = 600;
 export async function readAbilities(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
   const { node, reading, observation } = view;
   const at = execution.clock.now();
+  // If the change was taken off this node, its pods may have crashed because of it.
+  const isSecondAttempt = execution.journal.entry(node.name)?.wasInDoubt;
   const subject = {
     node,
     facts: factsOf(node, reading),
-    steadySince: at - steadySeconds * 1000,
+    steadySince: isSecondAttempt ? at : at - steadySeconds * 1000,
     server: servesApi ? node : undefined,
     runTestPod: concernsPods(task) && canDrain(observation, node.name) ? openTestPods(execution) : undefined,
   };
@@ -38,13 +40,27 @@ export async function readAbilities(task: NodeTask, view: NodeView, servesApi: b
   const lacksAnswer = (all: readonly TestedAbility[]) =>
     observation.kubernetes.kind === "read" && all.some(isUnanswered);
 
-  const tested = (await readUntilSure(read, lacksAnswer, execution)).flat();
+  const tested = (await readUntilSure(() => outlastRefusal(read, execution), lacksAnswer, execution)).flat();
   const keys = tested.flatMap(({ key, state }) => (state === "works" ? [key] : []));
   noteUnchecked(
     tested.filter(({ key, state }) => state !== "gone" && !keys.includes(key)),
     execution,
   );
   return { keys, at };
+}
+
+const webhookMs = 20_000;
+
+/** Reads again while a webhook may only be restarting. A policy refuses the pod for good, so only the canary waits. */
+async function outlastRefusal(read: () => Promise<readonly TestedAbility[]>, { clock, journal, signal }: Execution) {
+  const isCanary = !journal.nodes().some(({ verified }) => verified);
+  const endsAt = clock.now() + (isCanary ? webhookMs : 0);
+  for (;;) {
+    const tested = await read();
+    const isRefused = tested.findLast(({ probe }) => probe === podStart)?.isByApiServer;
+    if (!isRefused || clock.now() >= endsAt) return tested;
+    await clock.sleep(sampleMs, signal);
+  }
 }
 
 /** A test pod names its node and has no controller, so a new scheduler or controller manager can't affect it. */
@@ -65,7 +81,7 @@ function noteUnchecked(lacking: readonly TestedAbility[], { progress, cluster }:
   const { lockNamespace } = cluster.operations;
   const note =
     first.probe === podStart
-      ? `New pods weren't checked on every node, because ${first.text ?? "the test pod doesn't run"} even without the change. See the setting \`operations.testPod\`.`
+      ? `New pods weren't checked on every node, because ${first.text ?? "the test pod doesn't run"}, even without the change.`
       : `The network and DNS of new pods weren't fully checked, because the test pod lacked some of that before the change too. A network policy in the namespace ${lockNamespace} can cause this.`;
   progress.note(note);
 }

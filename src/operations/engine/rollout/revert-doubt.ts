@@ -15,6 +15,8 @@ import { notReverted } from "./revert-node.ts";
 
 /** How long the other nodes get to recover. With more time, more problems would end by chance. */
 const healSeconds = 60;
+/** The kubelet waits up to this long before it starts a crashed container again. */
+const backOffSeconds = 300;
 
 /**
  * Takes the config off, and returns the error that ends the operation.
@@ -62,15 +64,19 @@ async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | und
 
 async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
   const findLosses = watchAbilities(view.node, before, execution);
+  let isBackingOff = false;
   const hasAllBack = async () => {
     const reading = await execution.ports.probes.nodes.observe(view.node, execution);
-    return reading.kind === "read" && (await findLosses(reading.facts)).length === 0 ? true : undefined;
+    const losses = reading.kind === "read" ? await findLosses(reading.facts) : undefined;
+    isBackingOff ||= losses?.some(({ pod }) => pod?.trouble === "crashes") === true;
+    return losses?.length === 0 ? true : undefined;
   };
 
   try {
     await verifyRevert(task, execution);
     await createNodeContext(task, view, {}, execution).gate(healSeconds);
-    return (await poll(hasAllBack, execution, healSeconds)) ?? false;
+    if (await poll(hasAllBack, execution, healSeconds)) return true;
+    return isBackingOff && (await poll(hasAllBack, execution, backOffSeconds)) === true;
   } catch (error) {
     if (error instanceof UserError) return false;
     throw error;
