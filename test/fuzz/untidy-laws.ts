@@ -179,7 +179,7 @@ export class UntidyLaws {
     const others: Cause[] = [
       { trouble: "budget", words: /default\/app/, seconds: limits.drain },
       { trouble: "app", words: /default\/app/, seconds: limits.restart },
-      { trouble: "webhook", words: /refuses a new pod/, seconds: limits.reboot },
+      { trouble: "webhook", words: /new pod/, seconds: limits.reboot },
       { trouble: "registry", words: /can't pull images/, seconds: limits.restart },
       ...workers.map((name): Cause => ({ trouble: `off ${name}`, words: RegExp(name), seconds: limits.reboot })),
     ];

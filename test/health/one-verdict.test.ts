@@ -86,11 +86,12 @@ it("status, health, the dashboard, the plan and the phone agree on any faults", 
     fc.pre(world.hasApi);
 
     const faulty = names.filter((name) => chosen.some((one) => one.name === name));
+    const isOnlyWorkerCordoned = world.at("w1").cordon !== undefined;
     const isWell = faulty.length === 0;
     expect(await askViews(scene)).toEqual({
       faulty: { status: faulty, health: faulty, plan: faulty },
       saysHealthy: { status: isWell, health: isWell, dashboard: isWell },
-      phoneSaysAllWork: !chosen.some(({ fault }) => faults[fault]?.stopsWork),
+      phoneSaysAllWork: !isOnlyWorkerCordoned && !chosen.some(({ fault }) => faults[fault]?.stopsWork),
     });
   });
   await fc.assert(property, { numRuns: 80 });

@@ -66,7 +66,10 @@ function checksOf(kinds: Kinds, address: string): PodCheck[] {
 }
 
 function commandOf(checks: readonly PodCheck[]): string[] {
-  const { spec } = describeTestPod({ namespace: "tests", name: "one", nodeName: "a", image: "busybox", checks }, "");
+  const { spec } = describeTestPod(
+    { namespace: "tests", name: "one", nodeName: "a", lifeSeconds: 60, image: "busybox", checks },
+    "",
+  );
   return spec?.containers.flatMap(({ command = [], args = [] }) => [...command, ...args]) ?? [];
 }
 

@@ -49,6 +49,7 @@ describe("readSettings()", () => {
             restartSeconds: 300,
             stabilizationSeconds: 30,
             autoRevert: true,
+            testPodImage: "registry.k8s.io/e2e-test-images/busybox:1.36.1-1",
             rebootMode: "default",
             installSeconds: 900,
           },
