@@ -21,7 +21,7 @@ import { observeInKubernetes } from "../../health/observe-cluster.ts";
 import type { LogSource } from "../../health/probes.ts";
 import { unknownPods, withMirrorPods } from "../../health/static-pods.ts";
 import { UserError } from "../../shared/errors.ts";
-import { shortList } from "../../shared/plain-text.ts";
+import { durationText, shortList } from "../../shared/plain-text.ts";
 import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll, sampleMs } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
@@ -244,10 +244,15 @@ function watchLosses(
     const idleMs = now - Math.max(...firstSeen.values());
     const overdue = losses.filter(({ seconds }) => idleMs >= seconds * 1000 || now >= Math.max(endsAt, stableAt));
     const [shown] = now >= stableAt ? [...overdue, ...losses] : overdue;
-    if (shown !== undefined) detail(shown.text);
+    if (shown !== undefined) detail(overdue.length === 0 ? describeWaitFor(shown, shown.seconds) : shown.text);
     if (overdue.length === 0) return losses;
     throw unhealthy(node, overdue, overdue[0]?.limit);
   };
+}
+
+/** Says what a step waits for. A node that fails a probe looks idle, so the reader learns how long that may last. */
+export function describeWaitFor(symptom: Symptom, seconds: number): string {
+  return isLoss(symptom) ? `${symptom.text} (limit: ${durationText(seconds * 1000)})` : symptom.text;
 }
 
 type HealthSample =

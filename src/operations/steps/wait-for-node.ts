@@ -13,7 +13,7 @@ import type { BasicNodeContext } from "../execution/node-task.ts";
 import { type NoteState, poll } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
-import { readSymptoms, unhealthy, unhealthyHint, watchForFinal } from "./verify-node.ts";
+import { describeWaitFor, readSymptoms, unhealthy, unhealthyHint, watchForFinal } from "./verify-node.ts";
 
 export interface BackOptions {
   /** Unix seconds. If set, the node must have rebooted since. */
@@ -44,7 +44,7 @@ export async function waitUntilBack(context: BasicNodeContext, options: BackOpti
     if (deadEnd)
       throw new UnhealthyNodeError(deadEnd.message, { code: "node_timeout", hint: deadEnd.hint, node, symptoms });
 
-    if (symptoms[0] !== undefined) options.detail(symptoms[0].text);
+    if (symptoms[0] !== undefined) options.detail(describeWaitFor(symptoms[0], seconds));
     return symptoms.length === 0 && reading.kind === "read" ? reading.facts : undefined;
   };
 

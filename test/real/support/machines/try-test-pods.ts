@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { defaultTestPodImage } from "../../../../src/desired/cluster/settings-schema.ts";
 import type { PodCheck } from "../../../../src/health/abilities/test-pod.ts";
-import { type TestPod, testPodPrefix } from "../../../../src/operations/ports/test-pod-control.ts";
+import { type TestPod, testPodPrefix, testPodSeconds } from "../../../../src/operations/ports/test-pod-control.ts";
 import type { MachinesScene } from "./machines-scene.ts";
 
 /** The cluster's endpoint leads to the first node, and not to this one. */
@@ -79,7 +79,16 @@ async function abandonPod(scene: MachinesScene): Promise<void> {
 
 async function runPod({ start }: MachinesScene, fields: Partial<TestPod>, afterwards: "delete" | "keep" = "delete") {
   const name = testPodPrefix + randomUUID();
-  const pod = { name, namespace, nodeName: node.name, server: node, image: defaultTestPodImage, checks: [], ...fields };
+  const pod: TestPod = {
+    name,
+    namespace,
+    nodeName: node.name,
+    server: node,
+    image: defaultTestPodImage,
+    lifeSeconds: testPodSeconds,
+    checks: [],
+    ...fields,
+  };
   const driver = join(import.meta.dirname, "drive-test-pod.ts");
   return JSON.parse(await start(process.execPath, driver, afterwards, JSON.stringify(pod)).exits());
 }
