@@ -11385,7 +11385,7 @@ function optional2(schema11, description) {
 function defaultSecretOf(type) {
   return `TALOS_${type.toUpperCase()}_URL`;
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration3, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name2, reserved, usableName, nodeName, addressPattern, addressRule, address2, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts2, url2, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration3, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, defaultTestPodImage, testPodRule, operations, time5, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster2, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/desired/cluster/settings-schema.ts"() {
     "use strict";
@@ -11651,8 +11651,10 @@ var init_settings_schema = __esm({
       "must be the key of a label, such as topology.kubernetes.io/zone"
     );
     podSelectors = array(matching2(labelSelector, "must be a label selector such as app=postgres"));
+    defaultTestPodImage = "registry.k8s.io/e2e-test-images/busybox:1.36.1-1";
+    testPodRule = "must be the name of an image with BusyBox, or false";
     operations = strictObject({
-      lockNamespace: optional2(name2, "Namespace of the lock's Lease (default: talos-chatops)."),
+      lockNamespace: optional2(name2, "Namespace of the lock's Lease and of the test pods (default: talos-chatops)."),
       drain: optional2(
         boolean2(),
         "Evict the pods before a node goes down. Turn it off for a single node (default: true)."
@@ -11689,6 +11691,10 @@ var init_settings_schema = __esm({
         "How long a changed node has to stay healthy before the next node starts (default: 30s)."
       ),
       autoRevert: optional2(boolean2(), "Revert the change on a node if the node fails after the change (default: true)."),
+      testPod: optional2(
+        union([matching2(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), literal(false)], testPodRule),
+        `The BusyBox image of the pod that tests a node before and after its change, or false for no such pod (default: ${defaultTestPodImage}).`
+      ),
       maxUnavailable: optional2(
         workerLimit,
         "How many workers may change or be down at once: a number, or a percentage such as 25% (default: 1)."
@@ -44516,6 +44522,7 @@ function toOperations(raw) {
     installSeconds: seconds(raw?.installTimeout, 900),
     stabilizationSeconds: seconds(raw?.stabilization, 30),
     autoRevert: raw?.autoRevert ?? true,
+    testPodImage: (raw?.testPod ?? defaultTestPodImage) || void 0,
     maxUnavailable: raw?.maxUnavailable,
     topologyKey: raw?.topologyKey
   };
@@ -52575,6 +52582,955 @@ async function withdraw(repo, request3, dispatcher) {
 // src/bot/requests/dispatcher.ts
 var import_bottleneck = __toESM(require_lib(), 1);
 
+// src/health/gate-codes/bootstrap-codes.ts
+var bootstrapCodes = {
+  helm_unusable: {
+    areas: [],
+    text: "helm or helmfile is missing or too old",
+    severity: "error",
+    when: "helm or helmfile is missing or too old",
+    fix: "[Install them](../guides/bootstrap-apps.md#install-helm-and-helmfile)."
+  },
+  kustomize_missing: {
+    areas: [],
+    text: "neither kustomize nor kubectl is installed",
+    severity: "error",
+    when: "a resource is a kustomization, and neither kustomize nor kubectl is installed",
+    fix: "Install one of them."
+  },
+  bootstrap_variable_unset: {
+    areas: [],
+    text: "a helmfile uses a variable that isn't set",
+    severity: "warning",
+    when: "a helmfile reads an environment variable that has no value and no default",
+    fix: "Add it to `bootstrap.variables`."
+  },
+  bootstrap_file_unused: {
+    areas: [],
+    text: "no stage uses a file in the bootstrap folder",
+    severity: "warning",
+    when: "no stage uses an object, a kustomization or a helmfile in the bootstrap folder",
+    fix: "Add it to the [settings](settings.md#bootstrap), or apply it yourself."
+  },
+  bootstrap_step_missing: {
+    areas: [],
+    text: "a recipe has a step that bootstrap doesn't do",
+    severity: "warning",
+    when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap-apps.md#what-bootstrap-leaves-out)",
+    fix: "Run that step yourself."
+  },
+  other_base: {
+    areas: [],
+    text: "the pull request isn't for the default branch",
+    severity: "warning",
+    when: "the pull request is based on another branch than the default branch",
+    fix: "Read the plan's diff. The pull request's files don't show the changes of that branch."
+  },
+  default_branch_used: {
+    areas: [],
+    text: "the bootstrap files come from the default branch",
+    severity: "warning",
+    when: "the command is in a pull request, whose configs, addresses, resources and helmfiles are ignored",
+    fix: "Merge changes to them first."
+  },
+  namespace_incomplete: {
+    areas: [],
+    text: "a namespace may be missing or incomplete",
+    severity: "warning",
+    when: "a folder has no Namespace, or it needs a kustomize feature that isn't supported",
+    fix: "If it is needed before Flux runs, add it to the [resources](../guides/bootstrap-apps.md#resources)."
+  }
+};
+
+// src/health/gate-codes/check-codes.ts
+var checkCodes = {
+  check_false: {
+    areas: ["checks"],
+    text: "a health check failed",
+    severity: "error in `health`; an operation [waits](../guides/checks.md)",
+    when: "the expression is false for an object",
+    fix: "Repair the object. The message shows its values."
+  },
+  check_error: {
+    areas: ["checks"],
+    text: "a health check can't be evaluated",
+    severity: "error in `health`; an operation [waits](../guides/checks.md)",
+    when: "the expression can't be evaluated",
+    fix: "Use `has(\u2026)` for a field that may be missing."
+  },
+  check_matches_nothing: {
+    areas: ["checks"],
+    text: "a health check matches no objects",
+    severity: "error in `health`; an operation [waits](../guides/checks.md)",
+    when: "no object matches",
+    fix: "Compare the kind, name, namespace and labels with the cluster. If no object is fine, set `allowEmpty`."
+  },
+  check_not_run: {
+    areas: ["checks"],
+    text: "a check Job hasn't run",
+    severity: "warning in `health`; an operation [waits](../guides/jobs.md#check-with-a-job)",
+    when: "a check Job has no result. `health` only reads, so it never runs one",
+    fix: "If an operation pauses, fix what keeps the pod from starting."
+  },
+  check_still_false: {
+    areas: ["checks"],
+    text: "a check was false after the last node",
+    severity: "warning at the end of an operation",
+    when: "a check has turned false, and [no node is left](../guides/checks.md#after-the-last-node)",
+    fix: "Repair the object. If a commit is the cause, revert it and run `sync`."
+  },
+  job_due: {
+    areas: ["checks"],
+    text: "the Jobs after an operation have yet to run",
+    severity: "error in `health`; a warning while the operation runs",
+    when: "the `after` Jobs have yet to run",
+    fix: "Run `continue`."
+  },
+  job_invalid: {
+    areas: [],
+    text: "the manifest of a Job can't be used",
+    severity: "error",
+    when: "a Job's file is missing, or isn't one `batch/v1` Job with a name and a namespace",
+    fix: "Fix the file on the default branch."
+  },
+  job_skipped: {
+    areas: [],
+    text: "the operation doesn't run a Job",
+    severity: "warning",
+    when: "`--allow no-hooks` or `--allow failing-checks` leaves out a Job, or the operation drops an `after` Job that is still due",
+    fix: "Do the Job's work yourself if you need it."
+  }
+};
+
+// src/health/gate-codes/config-codes.ts
+var configCodes = {
+  change_not_verified: {
+    areas: [],
+    text: "a change can't be verified",
+    severity: "warning",
+    when: "Talos [doesn't show](effects.md) whether a changed field works, such as a logging destination",
+    fix: "Test the change yourself."
+  },
+  config_not_in_effect: {
+    areas: ["nodes"],
+    text: "a node's config isn't in effect",
+    severity: "warning",
+    when: "a node doesn't run its stored config. A plan reports it if the node may not come back from its reboot, or if the change depends on the failing controller",
+    fix: "Fix the config, and run `sync`."
+  },
+  effect_unreadable: {
+    areas: ["nodes"],
+    text: "a node doesn't show whether its config is in effect",
+    severity: "warning",
+    when: "a node doesn't show whether its config is in effect",
+    fix: "Run the command again."
+  },
+  dangerous_change: {
+    areas: [],
+    text: "a dangerous change needs --allow",
+    severity: "error",
+    when: "the plan has a [dangerous change](../guides/dangerous-changes.md)",
+    fix: "Revert it, or add the `--allow` that the error names."
+  },
+  grants_access: {
+    areas: [],
+    text: "a change grants access",
+    severity: "warning",
+    when: "a change [grants access](consents.md#changes-that-grant-access) to another host or person",
+    fix: "Check the host or the secret before you approve."
+  },
+  config_invalid: {
+    areas: [],
+    text: "a machine config is invalid",
+    severity: "error",
+    when: "a node's config is invalid, or its role or address is unknown",
+    fix: "Run `talos-chatops validate`."
+  },
+  reboot_needed: {
+    areas: [],
+    text: "the change needs a reboot, but the mode doesn't allow one",
+    severity: "error; warning from Talos 1.14",
+    when: "the change needs a reboot, but the mode is `no-reboot` or `try`",
+    fix: "Use `--mode auto`."
+  },
+  staged_config: {
+    areas: [],
+    text: "a node has a staged config",
+    severity: "warning",
+    when: "the reboot would activate a staged config",
+    fix: "Run `diff` first.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "`apply --mode try` or `upgrade-k8s` finds a staged config, or a config in Talos' try mode",
+        fix: "Wait until Talos restores the previous config, or run a plain `apply`."
+      },
+      {
+        severity: "error",
+        when: "`sync` would change a node with a staged config, and Git has only versions",
+        fix: "Run `reboot` for that node first."
+      }
+    ]
+  }
+};
+
+// src/health/gate-codes/credential-codes.ts
+var credentialCodes = {
+  credential_role: {
+    areas: ["access"],
+    text: "the talosconfig lacks the required role",
+    severity: "error",
+    when: "the talosconfig lacks the role that the command needs",
+    fix: "Use a talosconfig with that role."
+  },
+  credential_expiring: {
+    areas: ["access"],
+    text: "the talosconfig's certificate is about to expire",
+    severity: "warning",
+    when: "its certificate expires in less than 30 days",
+    fix: "[Renew it](../guides/renew.md)."
+  },
+  virtual_ip_endpoint: {
+    areas: ["access"],
+    text: "the talosconfig's endpoint moves between nodes",
+    severity: "warning",
+    when: "one of its endpoints is the cluster's virtual IP",
+    fix: "Use the addresses of the control plane nodes."
+  }
+};
+
+// src/health/gate-codes/etcd-codes.ts
+var etcdCodes = {
+  etcd_quorum: {
+    areas: ["etcd"],
+    text: "etcd would lose its quorum",
+    severity: "error",
+    when: "too few voting members are healthy, now or without this node",
+    fix: "Bring the other members back.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "the members left after a `reset` can't survive a failure",
+        fix: "Replace the node soon."
+      }
+    ]
+  },
+  etcd_two_members: {
+    areas: ["etcd"],
+    text: "etcd has two members and needs both for quorum",
+    severity: "error",
+    when: "etcd has two voting members, and one would go down",
+    fix: "Add a third control plane node."
+  },
+  downtime_not_accepted: {
+    areas: [],
+    text: "taking down the only control plane node needs --accept-downtime",
+    severity: "error",
+    when: "the only control plane node would go down",
+    fix: "Add `--accept-downtime`."
+  },
+  etcd_degraded: {
+    areas: ["etcd"],
+    text: "an etcd member is unhealthy",
+    severity: "error, only in reports such as `health`",
+    when: "a member is unhealthy, but the quorum holds",
+    fix: "Repair or replace it before you change another control plane node."
+  },
+  etcd_quorum_lost: {
+    areas: ["etcd"],
+    text: "etcd has lost its quorum",
+    severity: "error",
+    when: "etcd has lost its quorum",
+    fix: "Run `etcd snapshot` **before you restart a surviving node**."
+  },
+  etcd_no_leader: {
+    areas: ["etcd"],
+    text: "etcd has no leader",
+    severity: "error",
+    when: "enough members run, but none leads",
+    fix: "Try again, then check the network between them."
+  },
+  etcd_not_bootstrapped: {
+    areas: ["etcd"],
+    text: "etcd is not bootstrapped",
+    severity: "error",
+    when: "the control plane nodes wait for a bootstrap",
+    fix: "For a new cluster, run `bootstrap`. For an old one, run `restore`."
+  },
+  etcd_split: {
+    areas: ["etcd"],
+    text: "the nodes run separate etcd clusters",
+    severity: "error",
+    when: "the nodes run separate etcd clusters",
+    fix: "Choose the cluster to keep. Wipe `EPHEMERAL` on the other nodes."
+  },
+  etcd_foreign_member: {
+    areas: ["etcd"],
+    text: "a node is a member of another etcd cluster",
+    severity: "error",
+    when: "a node has another cluster's data, or was removed from this one",
+    fix: "Check that the other members have your data. Wipe `EPHEMERAL` on that node."
+  },
+  etcd_members_differ: {
+    areas: ["etcd"],
+    text: "the etcd members report different member lists",
+    severity: "error",
+    when: "the nodes disagree about the members or the leader",
+    fix: "Try again in a few seconds."
+  },
+  etcd_members_unexpected: {
+    areas: ["etcd"],
+    text: "the etcd members don't match the control plane nodes",
+    severity: "error",
+    when: "the members don't match the control plane nodes",
+    fix: "Wait for new nodes to join. Remove members whose nodes no longer exist."
+  },
+  etcd_learner: {
+    areas: ["etcd"],
+    text: "a node is still joining etcd",
+    severity: "error",
+    when: "a member is joining and doesn't vote yet",
+    fix: "Wait until Talos promotes it."
+  },
+  etcd_alarm: {
+    areas: ["etcd"],
+    text: "etcd has an active alarm",
+    severity: "error",
+    when: "etcd has raised an alarm",
+    fix: "`NOSPACE`: [defragment etcd](../guides/defrag.md#if-etcd-is-out-of-space). `CORRUPT`: replace the member.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "`etcd defrag` finds the `NOSPACE` alarm",
+        fix: "Nothing. The operation disarms it at the end."
+      }
+    ]
+  },
+  etcd_fragmented: {
+    areas: ["etcd"],
+    text: "etcd is due for a defragmentation",
+    severity: "warning, only in reports such as `health`",
+    when: "much of a member's database is unused",
+    fix: "[Defragment etcd](../guides/defrag.md)."
+  },
+  etcd_lag: {
+    areas: ["etcd"],
+    text: "an etcd member is lagging",
+    severity: "error",
+    when: "a member is over 5,000 entries behind, or has over 1,000 left to apply",
+    fix: "Wait. If it doesn't catch up, check for a slow disk."
+  },
+  snapshot_refused: {
+    areas: [],
+    text: "the etcd snapshot can't be stored there",
+    severity: "error; warning if the approved job may get the missing secret",
+    when: "the plan's snapshot would be unencrypted in a public repository, a key is missing, or the snapshot to restore is damaged",
+    fix: "See [Snapshots](../guides/snapshots.md)."
+  },
+  snapshot_outdated: {
+    areas: [],
+    text: "newer backups may be missing",
+    severity: "warning",
+    when: "`latest` is more than 30 hours old, or skips newer files without a valid signature",
+    fix: "Look for a newer snapshot, and give its name."
+  },
+  snapshot_unsigned: {
+    areas: [],
+    text: "the snapshot has no signature",
+    severity: "warning",
+    when: "the snapshot to restore has no [signature](snapshot-storage.md#signatures) of this cluster",
+    fix: "Check where it comes from."
+  },
+  etcd_unreadable: {
+    areas: ["etcd"],
+    text: "etcd can't be read",
+    severity: "error",
+    when: "etcd's state can't be read",
+    fix: "Check the connection to the control plane nodes, and `talosctl logs etcd`."
+  }
+};
+
+// src/health/gate-codes/image-codes.ts
+var imageCodes = {
+  version_path: {
+    areas: [],
+    text: "unsupported Talos upgrade path",
+    severity: "error",
+    when: "the upgrade skips a minor Talos version, or the installer would refuse the node",
+    fix: "Install each minor version in turn.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "the desired version is older than the live one",
+        fix: "If Git is behind, commit the running version. To go back, check that the older version supports your config, and add `--allow downgrade`."
+      }
+    ]
+  },
+  image_missing: {
+    areas: [],
+    text: "the installer image doesn't exist",
+    severity: "error",
+    when: "the registry doesn't have the image and can't build it",
+    fix: "Check the version and the schematic."
+  },
+  schematic_new: {
+    areas: [],
+    text: "the Image Factory doesn't know the schematic yet",
+    severity: "warning",
+    when: "the Image Factory lacks the image of a schematic that no node runs yet",
+    fix: "Check that the schematic holds no secret. The approved operation submits it."
+  },
+  version_unchecked: {
+    areas: [],
+    text: "a version is newer than talos-chatops knows",
+    severity: "warning",
+    when: "Talos or Kubernetes is [newer than talos-chatops](../internals/operations.md#newer-versions), or the versions of a left-out worker are unknown",
+    fix: "Make the named check yourself, or update talos-chatops."
+  },
+  image_unverified: {
+    areas: [],
+    text: "the installer image couldn't be verified",
+    severity: "warning",
+    when: "the registry doesn't answer or is asked only after the approval, or a [custom installer](../internals/operations.md#custom-installers) can't be checked in advance",
+    fix: "Check that the nodes can pull the image."
+  },
+  schematic_drops_extensions: {
+    areas: [],
+    text: "the new image lacks extensions that a node runs",
+    severity: "error",
+    when: "the new image lacks extensions that the node runs, or its extensions are unknown. If the repository has only the id of the schematic, the Image Factory in the settings is asked for them",
+    fix: "Add them to the schematic. To drop them, add `--allow extensions`."
+  },
+  staged_upgrade: {
+    areas: [],
+    text: "a node has a staged upgrade",
+    severity: "warning",
+    when: "the reboot would start a staged upgrade. It is an error if `--stage` would install a second time",
+    fix: "Run `sync`. It [verifies or discards](../internals/operations.md#boot-entries) the upgrade."
+  },
+  change_not_active: {
+    areas: [],
+    text: "a change isn't active yet",
+    severity: "warning",
+    when: "the config is applied, but a change [needs more](sync-rules.md#when-a-change-takes-effect) to take effect",
+    fix: "Follow the hint."
+  },
+  version_kept: {
+    areas: [],
+    text: "a machine keeps its installed Talos version",
+    severity: "warning",
+    when: "a machine joins with an installed Talos that isn't the desired version",
+    fix: "Run `sync` when it has joined."
+  },
+  rollback_unsafe: {
+    areas: [],
+    text: "a node's other boot entry isn't safe to start",
+    severity: "error",
+    when: "the other boot entry failed, was rolled back, is unfinished, or can't read the config or etcd's data",
+    fix: "Run `upgrade` or `sync` with the version that you need."
+  },
+  meta_full: {
+    areas: [],
+    text: "a node has no free META key",
+    severity: "error",
+    when: "other tools use the META keys `0x0c` to `0x0e`, so an install can't be recorded",
+    fix: "Free one with `talosctl meta delete`."
+  },
+  fallback_lost: {
+    areas: [],
+    text: "an install would delete the last Talos that worked",
+    severity: "error",
+    when: "the node hasn't been ready since its last upgrade, and an install would delete the Talos before it",
+    fix: "Run `rollback` first, or add `--allow lose-fallback`."
+  },
+  secure_boot_installer: {
+    areas: [],
+    text: "the installer doesn't match a node's Secure Boot state",
+    severity: "error; warning if the node already runs a custom installer",
+    when: "only one of the node and the installer uses Secure Boot, or the signature is unknown",
+    fix: "Use the matching installer, or add `--allow hardware`."
+  }
+};
+
+// src/health/gate-codes/kubernetes-codes.ts
+var kubernetesCodes = {
+  kubernetes_unreadable: {
+    areas: ["Kubernetes"],
+    text: "Kubernetes can't be read",
+    severity: "error",
+    when: "the API doesn't answer",
+    fix: "Restore the API, or [revert the change](../internals/operations.md#repair-a-bad-change) that broke it."
+  },
+  leader_election: {
+    areas: [],
+    text: "the operation starts leader elections",
+    severity: "warning",
+    when: "a changed controller manager or scheduler [has to lead once](probes.md#a-controller-manager-or-scheduler-has-to-lead)",
+    fix: "Expect a few pauses of 15 seconds in their work."
+  },
+  kubernetes_api_restart: {
+    areas: ["Kubernetes"],
+    text: "the only API server restarts",
+    severity: "warning",
+    when: "a config or a Kubernetes upgrade restarts the only API server. A change of the scheduler does that too",
+    fix: "Expect some minutes without the API."
+  },
+  budget_blocks_drain: {
+    areas: ["Kubernetes"],
+    text: "a PodDisruptionBudget blocks the drain",
+    severity: "warning",
+    when: "a PodDisruptionBudget allows no eviction, and no known operator will lift it",
+    fix: "Add a replica, allow one disruption, or [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "a pod has several budgets, so it can never be evicted",
+        fix: "Keep one budget, or add `--drain-delete`."
+      },
+      {
+        severity: "error",
+        when: "a budget blocks the drain of the only node",
+        fix: "Add `--drain-delete`, or [skip the drain](../internals/operations.md#get-past-a-budget)."
+      }
+    ]
+  },
+  kubernetes_version: {
+    areas: ["Kubernetes"],
+    text: "unsupported Kubernetes upgrade path",
+    severity: "error",
+    when: "Talos doesn't support the version, or `upgrade-k8s` would skip or go back a minor version",
+    fix: "Upgrade in steps that both support."
+  },
+  drain_deletes_pods: {
+    areas: [],
+    text: "the drain may delete pods regardless of their budgets",
+    severity: "warning",
+    when: "pods match `--drain-delete` or `operations.drainDelete`",
+    fix: "Check that these pods may be down until they start again."
+  },
+  drain_loses_data: {
+    areas: [],
+    text: "the drain deletes pods or their data",
+    severity: "warning",
+    when: "the drain evicts pods that have no controller, or an `emptyDir`",
+    fix: "Save what you need first."
+  },
+  drain_without_target: {
+    areas: [],
+    text: "no other node can take a node's pods",
+    severity: "error; an operation [waits](obstacles.md)",
+    when: "the other nodes that would take the node's pods are unhealthy or cordoned, or this operation has tainted them",
+    fix: "Fix those nodes, or add `--no-drain`."
+  },
+  drain_skipped: {
+    areas: [],
+    text: "pods go down with their node",
+    severity: "warning",
+    when: "pods go down with their node, because of a flag or a setting",
+    fix: "See [The drain](../internals/operations.md#the-drain)."
+  },
+  manifest_kept: {
+    areas: [],
+    text: "kube-proxy can't be updated",
+    severity: "error or warning",
+    when: "an object differs from the bootstrap manifests, but isn't written; an error if kube-proxy would stay old",
+    fix: "See [Bootstrap manifests](../internals/operations.md#bootstrap-manifests)."
+  },
+  kubernetes_change: {
+    areas: ["Kubernetes"],
+    text: "the config changes a Kubernetes version",
+    severity: "error or warning",
+    when: "`apply` would change a Kubernetes version, or `sync` on some nodes leaves it unchanged",
+    fix: "See [Kubernetes versions](../internals/operations.md#kubernetes-versions)."
+  },
+  kubernetes_skew: {
+    areas: ["nodes", "Kubernetes"],
+    text: "the cluster has an unsupported version skew",
+    severity: "error",
+    when: "in a report, a component breaks the [version skew policy](https://kubernetes.io/releases/version-skew-policy/); in a plan, a left-out worker would",
+    fix: "Run `upgrade-k8s`, or sync that worker first."
+  },
+  kubernetes_nodes_differ: {
+    areas: ["Kubernetes"],
+    text: "the Kubernetes nodes don't match the settings",
+    severity: "error; warning for workers",
+    when: "`upgrade-k8s` finds different nodes in Kubernetes and in the settings",
+    fix: "Update the settings, or remove the node."
+  },
+  kubernetes_removed_feature: {
+    areas: ["Kubernetes"],
+    text: "the config uses a feature that this Kubernetes version removed",
+    severity: "error",
+    when: "the new version removes or locks a flag, feature gate, admission plugin or API that you use",
+    fix: "Remove or migrate it."
+  },
+  repository_behind: {
+    areas: [],
+    text: "a node runs a newer version than the repository names",
+    severity: "warning",
+    when: "`upgrade-k8s` finds the old version in the repository",
+    fix: "Commit the lines that the result shows."
+  }
+};
+
+// src/health/gate-codes/machine-codes.ts
+var machineCodes = {
+  machine_not_found: {
+    areas: [],
+    text: "a machine isn't in maintenance mode",
+    severity: "error",
+    when: "no machine answers for a node, or it has the config of another cluster",
+    fix: "Boot it from the Talos ISO. Set `maintenanceAddresses` if DHCP gave it another address."
+  },
+  machine_unverified: {
+    areas: [],
+    text: "a machine can't prove who it is",
+    severity: "warning",
+    when: "a machine in maintenance mode will get the cluster's secrets",
+    fix: "Compare the address and the fingerprint with its console."
+  },
+  disk_not_found: {
+    areas: [],
+    text: "a config selects no disk",
+    severity: "error",
+    when: "the config selects none of the machine's disks, or Talos hasn't read the disk yet",
+    fix: "Select one of the listed disks in `machine.install`."
+  },
+  disk_ambiguous: {
+    areas: [],
+    text: "a config selects several disks",
+    severity: "warning",
+    when: "the config selects several disks",
+    fix: "Select the disk by its serial number."
+  },
+  disk_not_empty: {
+    areas: [],
+    text: "an install disk has partitions",
+    severity: "error",
+    when: "`join` finds partitions on the install disk. It is a warning if old etcd data may be left there",
+    fix: "Add `--confirm <node>`, or wipe the disk."
+  },
+  node_still_running: {
+    areas: ["nodes"],
+    text: "the old machine still runs",
+    severity: "error",
+    when: "the machine to replace still answers, or Kubernetes reports it as Ready",
+    fix: "Power it off and wait a minute, or use `reset`."
+  },
+  etcd_old_member: {
+    areas: ["etcd"],
+    text: "etcd still has a member for the old machine",
+    severity: "error",
+    when: "`join` finds an etcd member of an earlier machine",
+    fix: "Use `replace`."
+  },
+  etcd_has_quorum: {
+    areas: ["etcd"],
+    text: "etcd still has a quorum",
+    severity: "error",
+    when: "`restore` finds a working etcd",
+    fix: "Use `replace` for a dead node. See [Recovery](../guides/recovery.md)."
+  },
+  runner_in_cluster: {
+    areas: [],
+    text: "the runner is on a node that would be wiped",
+    severity: "error",
+    when: "`restore` or `reset-cluster` would wipe the runner's node. It is a warning if another command would take down the only node, with the runner on it",
+    fix: "Use a terminal, or a runner outside the cluster."
+  }
+};
+
+// src/health/gate-codes/node-codes.ts
+var nodeCodes = {
+  node_unreachable: {
+    areas: ["nodes"],
+    text: "a node cannot be reached",
+    severity: "error",
+    when: "a node doesn't answer, or is in maintenance mode",
+    fix: "Check its power, address and config, or [leave the worker out](../guides/fleets.md#leave-a-worker-out)."
+  },
+  node_off: {
+    areas: ["nodes"],
+    text: "a worker is off",
+    severity: "warning",
+    when: "a worker in `operations.mayBeOff` is off, and is left out",
+    fix: "Sync when it is on."
+  },
+  node_keeps_bad_change: {
+    areas: ["nodes"],
+    text: "a node has a change that has failed on another one",
+    severity: "error in `health`; warning in a `sync` that leaves the node as it is",
+    when: "the node has a change that has [failed on another node](../troubleshooting.md#a-change-was-reverted)",
+    fix: "Revert the commit, and run `sync`."
+  },
+  node_left_out: {
+    areas: ["nodes"],
+    text: "a worker is left out",
+    severity: "warning",
+    when: "a worker is excluded, or is new and in maintenance mode",
+    fix: "Sync it later, or run `join`."
+  },
+  workers_unavailable: {
+    areas: [],
+    text: "too many workers are down",
+    severity: "error",
+    when: "a worker would exceed [`maxUnavailable`](../guides/fleets.md#change-several-workers-at-once), or a worker in another zone is down",
+    fix: "Bring the other workers back, or leave them out."
+  },
+  topology_key_unknown: {
+    areas: [],
+    text: "no Node has the topology label",
+    severity: "warning",
+    when: "no Node has the label that `operations.topologyKey` names, so the workers go one by one",
+    fix: "Correct the setting, or label the Nodes."
+  },
+  node_not_ready: {
+    areas: ["nodes"],
+    text: "a node is not ready",
+    severity: "error",
+    when: "Talos or Kubernetes reports that a node isn't ready",
+    fix: "Wait for it, or repair it first."
+  },
+  node_pressure: {
+    areas: ["nodes"],
+    text: "a node is short of memory, disk space or process ids",
+    severity: "warning in `status` and `health`",
+    when: "a node is short of memory, disk space or process ids",
+    fix: "See what it lacks with `kubectl describe node`."
+  },
+  node_degraded: {
+    areas: ["nodes"],
+    text: "a DaemonSet's pod on a node is not ready",
+    severity: "warning",
+    when: "a DaemonSet's pod on the node is not ready. This stops no operation",
+    fix: "Look at the pod with `kubectl describe pod`."
+  },
+  pod_network_down: {
+    areas: ["nodes"],
+    text: "a node's network agent is not ready",
+    severity: "error in `health`; warning in a plan",
+    when: "the pod of the node's network agent, such as Cilium, Flannel or kube-proxy, is not ready, so new pods can't work on the node",
+    fix: "Read that pod's log. If a change broke the agent, revert the commit and run `sync`."
+  },
+  node_unverified: {
+    areas: ["nodes"],
+    text: "a node hasn't been verified since an operation stopped on it",
+    severity: "error in `health`",
+    when: "an operation has failed or paused on the node, and the node hasn't passed its verification since",
+    fix: "Run `continue`, or revert the commit and run `sync`."
+  },
+  probe_failed: {
+    areas: ["nodes"],
+    text: "a node fails a probe",
+    severity: "error or warning in `health`",
+    when: "a node runs, but fails a [probe](probes.md)",
+    fix: "Repair what the message names, or revert the change that broke it."
+  },
+  pod_status_unreadable: {
+    areas: ["nodes"],
+    text: "Talos can't read the status of the static pods",
+    severity: "warning",
+    when: "Talos can't ask the kubelet about the static pods, so their mirror pods in Kubernetes decide",
+    fix: "Approve the kubelet's serving certificate: see `kubectl get csr`."
+  },
+  services_unhealthy: {
+    areas: ["nodes"],
+    text: "a node has unhealthy services",
+    severity: "error",
+    when: "an essential Talos service is unhealthy; other services give a warning",
+    fix: "Read `talosctl logs <service>`."
+  },
+  node_damaged: {
+    areas: ["nodes"],
+    text: "another node is unhealthy",
+    severity: "error",
+    when: "`sync` or `apply` would change healthy nodes, while an unhealthy node stays as it is",
+    fix: "Revert the change that broke it. If it has another cause, add `--allow unhealthy-nodes`.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "the operation is a [repair](../internals/operations.md#repair-a-bad-change)",
+        fix: "Check which nodes reboot without a drain."
+      }
+    ]
+  },
+  partition_unknown: {
+    areas: [],
+    text: "the node has no such partition",
+    severity: "error",
+    when: "a partition to wipe isn't on the node",
+    fix: "Use a label that the plan lists."
+  },
+  node_identity: {
+    areas: ["nodes"],
+    text: "a different node answers at a configured address",
+    severity: "error",
+    when: "another machine answers at the node's address, the address is the virtual IP, or a new machine would get another node's hostname",
+    fix: "Correct the address or the hostname."
+  },
+  node_role: {
+    areas: ["nodes"],
+    text: "a live node doesn't have the role that the repository gives it",
+    severity: "error",
+    when: "the live node doesn't report the role that the repository gives it",
+    fix: "Correct the role or the address."
+  },
+  config_owner: {
+    areas: [],
+    text: "another tool owns the configs",
+    severity: "warning",
+    when: "an upgrade or a reset changes a cluster whose configs another tool owns",
+    fix: "Give that tool [the same versions](../guides/versions.md#what-your-other-tool-sees)."
+  },
+  cordoned_by_other: {
+    areas: ["nodes"],
+    text: "someone else cordoned a node",
+    severity: "warning",
+    when: "a node is already cordoned",
+    fix: "Run `continue` if an interrupted operation cordoned it."
+  },
+  platform_unsupported: {
+    areas: [],
+    text: "Talos can't do this in a container",
+    severity: "error",
+    when: "a node in a container would be rebooted, shut down, upgraded or reset",
+    fix: "Restart or replace the container."
+  },
+  powercycle_unsupported: {
+    areas: [],
+    text: "Talos has no power cycle option for this command",
+    severity: "warning",
+    when: "you chose `powercycle`, but Talos may use kexec",
+    fix: "[Turn kexec off](../internals/operations.md#reboot-mode)."
+  },
+  runner_place_unknown: {
+    areas: [],
+    text: "the runner's node is unknown",
+    severity: "error; warning if only one node goes down",
+    when: "the runner is on an unknown node of the cluster",
+    fix: "[Set `NODE_NAME`](../guides/runners.md#if-the-runner-is-on-a-node-of-the-cluster)."
+  },
+  canary_unusable: {
+    areas: [],
+    text: "the chosen node can't be changed first",
+    severity: "error",
+    when: "the node that `--canary` names doesn't change, or its change can't be undone",
+    fix: "Choose [another first node](../guides/sync.md#try-one-node-first), or leave out the flag."
+  },
+  order_skipped: {
+    areas: [],
+    text: "an earlier cluster hasn't been healthy with this commit yet",
+    severity: "warning",
+    when: "a command applies a commit that the clusters under [`after`](../guides/fleets.md#staging-before-production) haven't passed",
+    fix: "Let the merge sync it, unless it is urgent."
+  },
+  outside_window: {
+    areas: [],
+    text: "no maintenance window is open",
+    severity: "warning",
+    when: "`sync` has to wait for a [maintenance window](../guides/sync.md#maintenance-windows)",
+    fix: "Run `continue` in the window, or `sync --now`."
+  },
+  lock_held: {
+    areas: [],
+    text: "the cluster is locked",
+    severity: "error",
+    when: "a person has locked the cluster",
+    fix: "Ask them, or run `unlock`.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "`etcd defrag --without-lock` finds a person's lock and the `NOSPACE` alarm",
+        fix: "Ask them first. The operation runs, because nobody can unlock until it has."
+      }
+    ]
+  },
+  lock_unavailable: {
+    areas: [],
+    text: "the cluster lock can't be reached",
+    severity: "error; warning for a repair",
+    when: "the Kubernetes API, which stores the lock, doesn't answer, or etcd is [out of space](../guides/defrag.md#if-etcd-is-out-of-space)",
+    fix: "Check the connection. See [Repair](../internals/operations.md#repair-a-bad-change)."
+  },
+  journal_invalid: {
+    areas: [],
+    text: "the stored progress of the last operation is invalid",
+    severity: "warning",
+    when: "the operation's progress, which is stored in the lock's Lease, [fails verification](../internals/security.md#the-journal), and is ignored",
+    fix: "Run the original command again. Find out who wrote to the Lease."
+  },
+  journal_too_large: {
+    areas: [],
+    text: "the operation has too many nodes to store its progress",
+    severity: "error",
+    when: "the operation's progress may not fit into the lock's Lease, which holds about a thousand nodes",
+    fix: "Select fewer nodes at a time."
+  },
+  operation_unfinished: {
+    areas: [],
+    text: "an earlier operation is unfinished",
+    severity: "error or warning",
+    when: "an earlier operation is unfinished",
+    fix: "Run `continue`, or [take over](../internals/operations.md#start-another-operation)."
+  }
+};
+
+// src/health/gate-codes/tool-codes.ts
+var toolCodes = {
+  upgrader_at_work: {
+    areas: ["Kubernetes"],
+    text: "another tool is upgrading a node",
+    severity: "warning; an operation [waits](obstacles.md), unless it is a repair or a recovery",
+    when: "tuppr or system-upgrade-controller is at work on any node",
+    fix: "Let it finish. If it is stuck, [turn it off](../guides/from-tuppr.md#keep-both-for-a-while)."
+  },
+  upgrader_conflict: {
+    areas: ["Kubernetes"],
+    text: "another tool also upgrades the nodes",
+    severity: "warning for a command; error for a merge or a scheduled run",
+    when: "one of these tools is active, selects a node, and manages the version that the plan changes there",
+    fix: "Suspend or remove its object."
+  },
+  upgrader_unreadable: {
+    areas: ["Kubernetes"],
+    text: "the objects of other upgraders can't be read",
+    severity: "error; warning in `health`, for a repair or a recovery, and with `--without-lock`",
+    when: "Kubernetes answers, but not for the objects, Deployments or Jobs of these tools",
+    fix: "Fix what Kubernetes reports."
+  },
+  omni_managed: {
+    areas: [],
+    text: "Omni manages the cluster",
+    severity: "error",
+    when: "a node is connected to a SideroLink server, such as Omni, which would undo the change. Read-only commands and `etcd snapshot` still work",
+    fix: "Make the change in Omni.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "a node has SideroLink, but isn't connected",
+        fix: "If you have left Omni, remove `siderolink.api` from the schematic, and any `SideroLinkConfig`."
+      }
+    ]
+  }
+};
+
+// src/health/gate-codes/gate-table.ts
+var gateSubjects = {
+  etcd: etcdCodes,
+  node: nodeCodes,
+  machine: machineCodes,
+  config: configCodes,
+  kubernetes: kubernetesCodes,
+  image: imageCodes,
+  tool: toolCodes,
+  credential: credentialCodes,
+  bootstrap: bootstrapCodes,
+  check: checkCodes
+};
+var gateTable = new Map(
+  Object.values(gateSubjects).flatMap((rows) => Object.entries(rows))
+);
+
 // src/report/request/reason-text.ts
 var plan2 = "See the plan comment for details.";
 var answer = "See the reply on the pull request for details.";
@@ -52652,122 +53608,8 @@ var reasons = {
   unreachable: { text: "the runner can't reach the nodes", next: log },
   workflow_outdated: { text: "the workflow doesn't fit this version of talos-chatops", next: answer }
 };
-var gateTexts = {
-  bootstrap_file_unused: "no stage uses a file in the bootstrap folder",
-  bootstrap_step_missing: "a recipe has a step that bootstrap doesn't do",
-  bootstrap_variable_unset: "a helmfile uses a variable that isn't set",
-  budget_blocks_drain: "a PodDisruptionBudget blocks the drain",
-  canary_unusable: "the chosen node can't be changed first",
-  check_error: "a health check can't be evaluated",
-  check_false: "a health check failed",
-  check_matches_nothing: "a health check matches no objects",
-  check_not_run: "a check Job hasn't run",
-  check_still_false: "a check was false after the last node",
-  job_due: "the Jobs after an operation have yet to run",
-  job_invalid: "the manifest of a Job can't be used",
-  job_skipped: "the operation doesn't run a Job",
-  config_owner: "another tool owns the configs",
-  cordoned_by_other: "someone else cordoned a node",
-  credential_expiring: "the talosconfig's certificate is about to expire",
-  credential_role: "the talosconfig lacks the required role",
-  default_branch_used: "the bootstrap files come from the default branch",
-  disk_ambiguous: "a config selects several disks",
-  disk_not_empty: "an install disk has partitions",
-  disk_not_found: "a config selects no disk",
-  grants_access: "a change grants access",
-  other_base: "the pull request isn't for the default branch",
-  dangerous_change: "a dangerous change needs --allow",
-  downtime_not_accepted: "taking down the only control plane node needs --accept-downtime",
-  drain_deletes_pods: "the drain may delete pods regardless of their budgets",
-  drain_loses_data: "the drain deletes pods or their data",
-  drain_skipped: "pods go down with their node",
-  etcd_alarm: "etcd has an active alarm",
-  etcd_degraded: "an etcd member is unhealthy",
-  etcd_foreign_member: "a node is a member of another etcd cluster",
-  etcd_fragmented: "etcd is due for a defragmentation",
-  etcd_has_quorum: "etcd still has a quorum",
-  etcd_lag: "an etcd member is lagging",
-  etcd_learner: "a node is still joining etcd",
-  etcd_members_differ: "the etcd members report different member lists",
-  etcd_members_unexpected: "the etcd members don't match the control plane nodes",
-  etcd_no_leader: "etcd has no leader",
-  etcd_not_bootstrapped: "etcd is not bootstrapped",
-  etcd_old_member: "etcd still has a member for the old machine",
-  etcd_quorum: "etcd would lose its quorum",
-  etcd_quorum_lost: "etcd has lost its quorum",
-  etcd_split: "the nodes run separate etcd clusters",
-  etcd_two_members: "etcd has two members and needs both for quorum",
-  etcd_unreadable: "etcd can't be read",
-  helm_unusable: "helm or helmfile is missing or too old",
-  image_missing: "the installer image doesn't exist",
-  image_unverified: "the installer image couldn't be verified",
-  journal_invalid: "the stored progress of the last operation is invalid",
-  journal_too_large: "the operation has too many nodes to store its progress",
-  kubernetes_api_restart: "the only API server restarts",
-  kubernetes_change: "the config changes a Kubernetes version",
-  kubernetes_nodes_differ: "the Kubernetes nodes don't match the settings",
-  kubernetes_removed_feature: "the config uses a feature that this Kubernetes version removed",
-  kubernetes_unreadable: "Kubernetes can't be read",
-  kubernetes_skew: "the cluster has an unsupported version skew",
-  kubernetes_version: "unsupported Kubernetes upgrade path",
-  kustomize_missing: "neither kustomize nor kubectl is installed",
-  namespace_incomplete: "a namespace may be missing or incomplete",
-  lock_unavailable: "the cluster lock can't be reached",
-  machine_not_found: "a machine isn't in maintenance mode",
-  machine_unverified: "a machine can't prove who it is",
-  node_damaged: "another node is unhealthy",
-  manifest_kept: "kube-proxy can't be updated",
-  node_identity: "a different node answers at a configured address",
-  node_role: "a live node doesn't have the role that the repository gives it",
-  node_keeps_bad_change: "a node has a change that has failed on another one",
-  node_left_out: "a worker is left out",
-  node_off: "a worker is off",
-  node_not_ready: "a node is not ready",
-  node_still_running: "the old machine still runs",
-  node_unreachable: "a node cannot be reached",
-  omni_managed: "Omni manages the cluster",
-  operation_unfinished: "an earlier operation is unfinished",
-  order_skipped: "an earlier cluster hasn't been healthy with this commit yet",
-  outside_window: "no maintenance window is open",
-  partition_unknown: "the node has no such partition",
-  platform_unsupported: "Talos can't do this in a container",
-  pod_status_unreadable: "Talos can't read the status of the static pods",
-  powercycle_unsupported: "Talos has no power cycle option for this command",
-  reboot_needed: "the change needs a reboot, but the mode doesn't allow one",
-  repository_behind: "a node runs a newer version than the repository names",
-  runner_in_cluster: "the runner is on a node that would be wiped",
-  snapshot_outdated: "newer backups may be missing",
-  snapshot_unsigned: "the snapshot has no signature",
-  runner_place_unknown: "the runner's node is unknown",
-  schematic_drops_extensions: "the new image lacks extensions that a node runs",
-  schematic_new: "the Image Factory doesn't know the schematic yet",
-  secure_boot_installer: "the installer doesn't match a node's Secure Boot state",
-  services_unhealthy: "a node has unhealthy services",
-  staged_config: "a node has a staged config",
-  rollback_unsafe: "a node's other boot entry isn't safe to start",
-  meta_full: "a node has no free META key",
-  fallback_lost: "an install would delete the last Talos that worked",
-  change_not_active: "a change isn't active yet",
-  change_not_verified: "a change can't be verified",
-  config_not_in_effect: "a node's config isn't in effect",
-  effect_unreadable: "a node doesn't show whether its config is in effect",
-  upgrader_at_work: "another tool is upgrading a node",
-  upgrader_conflict: "another tool also upgrades the nodes",
-  upgrader_unreadable: "the objects of other upgraders can't be read",
-  version_kept: "a machine keeps its installed Talos version",
-  staged_upgrade: "a node has a staged upgrade",
-  version_unchecked: "a version is newer than talos-chatops knows",
-  version_path: "unsupported Talos upgrade path",
-  topology_key_unknown: "no Node has the topology label",
-  workers_unavailable: "too many workers are down",
-  workloads_not_ready: "workloads aren't ready after the change",
-  node_pressure: "a node is short of memory, disk space or process ids",
-  probe_failed: "a node fails a probe",
-  leader_election: "the operation starts leader elections",
-  virtual_ip_endpoint: "the talosconfig's endpoint moves between nodes"
-};
 var byCode = new Map([
-  ...Object.entries(gateTexts).map(([code2, text3]) => [code2, { text: text3, next: gate }]),
+  ...[...gateTable].map(([code2, { text: text3 }]) => [code2, { text: text3, next: gate }]),
   ...Object.entries(reasons)
 ]);
 function reasonText(code2) {
