@@ -1,18 +1,17 @@
 import { findDamaged } from "../../health/repair.ts";
 import type { Execution } from "../execution/execution.ts";
 import { waitWhile } from "../execution/poll.ts";
-import { baselineOf } from "../state/operation-record.ts";
 
 const recoverySeconds = 120;
 
 /**
- * Lets the nodes of an unattended repair recover by themselves, unless the journal shows why they are damaged.
+ * Lets the nodes of an unattended repair recover by themselves, so that no repair rests on one reading.
  *
- * A node that recovers is no longer repaired: it passes the same gates and checks as any other node.
+ * A node that recovers is no longer repaired: it waits for the same window, gates and checks as any other node.
  */
 export async function awaitRecovery(execution: Execution): Promise<void> {
-  const { intent, journal, observer, progress, cluster } = execution;
-  const names = intent.repairs?.filter((name) => baselineOf(journal.entry(name)) === undefined) ?? [];
+  const { intent, observer, progress, cluster } = execution;
+  const names = intent.repairs ?? [];
   if (names.length === 0) return;
 
   const findProblem = async () => {

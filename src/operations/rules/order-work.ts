@@ -78,6 +78,11 @@ function priorityOf({ name, entry, work, observed, isDrained }: Member, board: B
   return work?.unchanged ? "unverified" : "interrupted";
 }
 
+/** Checks whether the node's work has to wait for a maintenance window. A node that has recovered is no longer repaired. */
+export function needsWindow({ isDisruptive, priority }: Candidate): boolean {
+  return isDisruptive && priority !== "repair";
+}
+
 /** Reads the limits from the observation. */
 export function capacityOf({ plan, journal, seen: { cluster } }: Board<Glance>): Capacity {
   const { kubernetes } = cluster;

@@ -13,7 +13,6 @@ export interface Work {
   readonly revertible: boolean;
   /** Every check has to pass before it. Other work only needs the checks to be no worse than they were. */
   readonly isDisruptive: boolean;
-  readonly needsWindow: boolean;
   readonly goesAlone: boolean;
   /** Another run has to do it. */
   readonly takesRunnerDown: boolean;
@@ -34,7 +33,6 @@ export function toWork(task: PlannedTask, { repairs = [] }: OperationIntent, run
     unchanged,
     revertible,
     isDisruptive,
-    needsWindow: isDisruptive && !repairs.includes(name),
     goesAlone: role !== "worker" || staysAway || name === runnerNode || repairs.includes(name),
     takesRunnerDown: name === runnerNode && disrupts && !unchanged,
   };

@@ -37,6 +37,21 @@ it.each(["w1", "m3"])("an update waits for the kubelet of %s, and then drains ev
   expect(writesIn(scene, /^evict/)).toHaveLength(4);
 });
 
+it("an update waits for its window although a kubelet hangs on a node that an earlier sync has changed", async () => {
+  const scene = await solo({ settings: `${sundays}    operations: { autoRevert: false }\n` });
+  const { world } = scene;
+  world.work.lacks = (_, skill) => skill === "app" && writesIn(scene, /^apply/).length > 0;
+  scene.push({ sysctl: 2 });
+  await scene.run();
+  expect(world.record?.pausedFor).toBe("waiting");
+
+  world.work.lacks = () => false;
+  freezeKubelet(scene, "w1");
+  scene.push({ sysctl: 2, talos: "v1.13.9" });
+  await scene.run();
+  expect([writesIn(scene, /^(cordon|reboot)/), world.record?.pausedFor]).toEqual([[], "outside_window"]);
+});
+
 it("a push corrects a change that has failed", async () => {
   const scene = await solo({ settings: "    operations: { autoRevert: false }\n" });
   scene.world.defects = ({ config }) => (/count: \D?2/.test(String(config)) ? [{ part: "kubelet" }] : []);

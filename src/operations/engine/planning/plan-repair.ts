@@ -38,10 +38,10 @@ export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs
  * Checks whether the plan may be the answer to a change that has failed on the node.
  *
  * The journal shows that. There is none to read if Kubernetes is down, or if the node has failed after its operation
- * had ended. A revert has to get in then too. So the operation first waits, to see that the damage lasts.
+ * had ended. A revert has to get in then too. In each case, the operation first waits to see that the damage lasts.
  */
-function followsFailure(name: string, { unfinished, bound }: RepairInputs): boolean {
-  if (unfinished === "unknown") return !isPlainUpdate(bound.diffs.get(name));
+function followsFailure(name: string, { unfinished, observation, bound }: RepairInputs): boolean {
+  if (unfinished === "unknown") return isApiDown(observation) && !isPlainUpdate(bound.diffs.get(name));
 
   const entry = unfinished?.nodes.find((node) => node.name === name);
   const hasFailedLater = unfinished?.state === "failed" && changedNodes(unfinished.nodes).has(name);

@@ -10,7 +10,7 @@ import { type NodeTask, unplanned, viewOf } from "../../execution/node-task.ts";
 import { type Board, type Glance, toBoard } from "../../rules/board.ts";
 import { canRunChecks } from "../../rules/judge-checks.ts";
 import { acceptsAll } from "../../rules/obstacles.ts";
-import { type Candidate, findNext } from "../../rules/order-work.ts";
+import { type Candidate, findNext, needsWindow } from "../../rules/order-work.ts";
 import type { FailedCheck, Rollout, Situation } from "../../rules/rollout.ts";
 import type { Reason } from "../../state/operation.ts";
 import { hasRebootedFor, isFinished } from "../../state/operation-record.ts";
@@ -134,7 +134,7 @@ function createHoldReader({ reasonToPause, clock }: Execution) {
 
   return async (next: readonly Candidate[], running: ReadonlySet<string>) => {
     const isRecent = running.size > 0 && clock.now() - clearedAt < holdValidMs;
-    const disrupts = next.some(({ needsWindow }) => needsWindow);
+    const disrupts = next.some(needsWindow);
     const reason = await reasonToPause?.({ disrupts, trustsCommit: isRecent });
     if (reason !== undefined) clearedAt = Number.NEGATIVE_INFINITY;
     else if (!isRecent) clearedAt = clock.now();
