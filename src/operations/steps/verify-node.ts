@@ -379,9 +379,13 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
     return [`Reported by ${node.name}:`, ...lines].join("\n");
   }
 
-  for (const source of listLogSources(context, symptoms)) {
+  const agents = listAgentLogs(context, symptoms);
+  for (const source of [...agents, ...listSystemLogs(context, symptoms)]) {
     try {
-      const lines = await ports.redactLog(node, await ports.components.logTail(node, source, { signal }), { signal });
+      const log = await ports.components.logTail(node, source, { signal });
+      const lines = await (agents.includes(source)
+        ? redactPodLog(log, context)
+        : ports.redactLog(node, log, { signal }));
       if (lines.length > 0) return [`Last log lines of ${source.name} on ${node.name}:`, ...lines].join("\n");
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
@@ -390,16 +394,23 @@ export async function readFailureLog(context: NodeWatch, symptoms: readonly Symp
   return undefined;
 }
 
-function listLogSources(
-  { node, kubernetesName = node.name, isPublished }: NodeWatch,
+/** A rollback replaces the pod and its log. But the log may hold secrets that no config has, so it is never published. */
+function listAgentLogs({ isPublished }: NodeWatch, [first]: readonly Symptom[]): readonly LogSource[] {
+  const pod = first?.pod;
+  if (pod === undefined || !isNetworkAgent(pod) || isPublished !== false) return [];
+  return Object.keys(pod.images).map((name) => ({ name, pod: podTitle(pod) }));
+}
+
+/** Like a Job, a pod can print the secrets of any node. */
+async function redactPodLog(log: readonly string[], { ports, signal }: NodeWatch): Promise<readonly string[]> {
+  const text = await ports.redactJobText(log, { signal });
+  return text.kind === "redacted" ? text.lines.filter((line) => line.trim() !== "") : [];
+}
+
+function listSystemLogs(
+  { node, kubernetesName = node.name }: NodeWatch,
   symptoms: readonly Symptom[],
 ): readonly LogSource[] {
-  // A rollback replaces the pod and its log. But the log may hold secrets that no config has taught the redactor.
-  const pod = symptoms[0]?.pod;
-  if (pod !== undefined && isNetworkAgent(pod) && isPublished === false) {
-    return Object.keys(pod.images).map((name) => ({ name, pod: podTitle(pod) }));
-  }
-
   const failed = symptoms.find(({ name, kind }) => name !== undefined || kind === "node");
   if (failed === undefined) return [];
 

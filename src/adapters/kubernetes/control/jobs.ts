@@ -27,16 +27,19 @@ export function createJobControl(call: CallApi): JobControl {
     readJob: (job, abortable) => about("read", job, () => readJob(call, job, abortable)),
     readJobLog: (job, options) => about("read the log of", job, () => readLog(call, job, options)),
     hasJob: (job, abortable) => about("look for", job, () => hasJob(call, job, abortable)),
-    deleteJob: (job, abortable) =>
-      about("delete", job, async () => {
-        // By default, the pods of a deleted Job keep running.
-        const body = { propagationPolicy: "Background" };
-        await requestJson(call, { method: "DELETE", path: pathOf(job), body }, abortable).catch(ignoreNotFound);
-      }),
+    deleteJob: (job, abortable) => about("delete", job, () => deleteJob(call, job, abortable)),
   };
 }
 
-const jobsIn = ({ namespace }: JobName) => `/apis/batch/v1/namespaces/${encodeURIComponent(namespace)}/jobs`;
+/** Deletes a Job with its pods, if it exists. @throws ApiRefusal */
+export async function deleteJob(call: CallApi, job: JobName, abortable: Abortable): Promise<void> {
+  // By default, the pods of a deleted Job keep running.
+  const body = { propagationPolicy: "Background" };
+  await requestJson(call, { method: "DELETE", path: pathOf(job), body }, abortable).catch(ignoreNotFound);
+}
+
+/** Returns the API's path for the Jobs in this Job's namespace. */
+export const jobsIn = ({ namespace }: JobName) => `/apis/batch/v1/namespaces/${encodeURIComponent(namespace)}/jobs`;
 const pathOf = (job: JobName) => `${jobsIn(job)}/${encodeURIComponent(job.name)}`;
 const coreIn = ({ namespace }: JobName) => `/api/v1/namespaces/${encodeURIComponent(namespace)}`;
 

@@ -8,6 +8,7 @@ import type { CallApi } from "../connection/call-api.ts";
 import { fieldManager, requestJson } from "../connection/rest.ts";
 import type { CallVia } from "../reading/ask-one-server.ts";
 import { readTrouble } from "../reading/create-probe.ts";
+import { deleteJob, jobsIn } from "./jobs.ts";
 import { describeOwner, describeTestPod, testContainer } from "./test-pod-manifests.ts";
 
 /** Creates the calls for test pods. */
@@ -20,7 +21,6 @@ export function createTestPodControl(via: CallVia): TestPodControl {
 }
 
 const podsIn = ({ namespace }: TestPod) => `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods`;
-const jobsIn = ({ namespace }: TestPod) => `/apis/batch/v1/namespaces/${encodeURIComponent(namespace)}/jobs`;
 
 /** The API server waits up to 30 seconds for an admission webhook, which is longer than a call may usually take. */
 const webhookMs = 20_000;
@@ -58,9 +58,6 @@ async function read(call: CallApi, pod: TestPod, abortable: Abortable): Promise<
 }
 
 async function remove(call: CallApi, pod: TestPod, abortable: Abortable): Promise<void> {
-  const body = { propagationPolicy: "Background" };
-  for (const collection of [podsIn(pod), jobsIn(pod)]) {
-    const request = { method: "DELETE", path: `${collection}/${pod.name}`, body } as const;
-    await requestJson(call, request, abortable).catch(ignoreNotFound);
-  }
+  await requestJson(call, { method: "DELETE", path: `${podsIn(pod)}/${pod.name}` }, abortable).catch(ignoreNotFound);
+  await deleteJob(call, pod, abortable);
 }
