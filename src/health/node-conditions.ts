@@ -74,7 +74,7 @@ export function nodeConditions(
 }
 
 /** Checks whether failing a condition has this impact. */
-export const hasImpact = ({ type }: Condition, impact: Impact) => conditionTypes[type].impact === impact;
+const hasImpact = ({ type }: Condition, impact: Impact) => conditionTypes[type].impact === impact;
 
 /** Leaves out the conditions about which nothing is known. */
 export const faultsIn = (conditions: readonly Condition[]) => conditions.filter(({ isUnknown }) => !isUnknown);

@@ -20,7 +20,7 @@ function tolerates({ tolerations = [] }: KubernetesPod, taint: Taint): boolean {
 }
 
 /** Checks whether the pod could get to this node now, and would work there. */
-export function canHost(observed: ObservedNode, { kubernetes }: ClusterObservation, pod?: KubernetesPod): boolean {
+function canHost(observed: ObservedNode, { kubernetes }: ClusterObservation, pod?: KubernetesPod): boolean {
   const known = findKubernetesNode(observed, kubernetes);
   return known !== undefined && admits(known, pod) && whyNoPods(observed, kubernetes).length === 0;
 }

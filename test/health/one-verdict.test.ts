@@ -19,6 +19,8 @@ interface Fault {
   /** Pods can't work on the node with it. */
   readonly stopsWork?: boolean;
   readonly isOfControlPlane?: boolean;
+  /** It may have another cause than the change, so it only pauses an operation. */
+  readonly isDoubtful?: boolean;
 }
 
 function lack(skill: Skill): Fault["cause"] {
@@ -35,6 +37,7 @@ const faults: Readonly<Record<string, Fault>> = {
   unregistered: { cause: (one) => Object.assign(one, { registered: false }), stopsWork: true },
   "network agent": { cause: lack("cni"), stopsWork: true },
   "log shipper": { cause: lack("agent") },
+  "memory pressure": { cause: lack("memory"), stopsWork: true, isDoubtful: true },
   cordon: { cause: (one) => Object.assign(one, { cordon: "other" }) },
   authorizer: { cause: lack("api-clients"), isOfControlPlane: true },
   etcd: { cause: ({ broken }) => broken.follow([{ part: "etcd" }]), stopsWork: true, isOfControlPlane: true },
@@ -106,6 +109,6 @@ it.each(Object.keys(faults).filter((fault) => fault !== "cordon"))(
     const afterWrite = (what: string) => what === "uncordon m2" && faults[fault]?.cause(world.at("m2"), world);
 
     const result = await operate("reboot m2", { process: { ...world.process("job"), afterWrite } });
-    expect(result?.progress.state).toBe("failed");
+    expect(result?.progress.state).toBe(faults[fault]?.isDoubtful ? "paused" : "failed");
   },
 );

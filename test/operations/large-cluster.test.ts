@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { describe, expect, it } from "vitest";
+import { assert, describe, expect, it } from "vitest";
 import { sha256 } from "../../src/diff/digest-plan.ts";
 import { errorsOf } from "../../src/health/gate.ts";
 import { gateJournalSize } from "../../src/operations/engine/gates/gate-journal-size.ts";
@@ -7,7 +7,7 @@ import { sampleCases } from "../support/sample-in-fast-run.ts";
 import { countingProcess, nodesOf } from "../support/world/large-cluster.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
-import type { World } from "../support/world/world.ts";
+import { pod, type World } from "../support/world/world.ts";
 
 const changedBy = ({ world }: Scene, write: string) =>
   world.log.flatMap((line) => (line.startsWith(`${write} `) ? line.slice(write.length + 1) : []));
@@ -110,6 +110,20 @@ describe("the journal of an operation", () => {
     scene.world.at("w1").hostname = `w1.${randomBytes(200_000).toString("hex")}`;
 
     expect(errorsOf((await scene.prepare("reboot w1")).findings)).toMatchObject([{ code: "journal_too_large" }]);
+  });
+
+  it("needs room for the workloads of its nodes", async () => {
+    const prepared = await (await operateScene()).prepare("reboot w1");
+    const pods = Array.from({ length: 80_000 }, (_, index) => pod("w1", `app-${index}`));
+    const seen = prepared.observation.kubernetes;
+    assert(seen.kind === "read");
+    const kubernetes = { ...seen, facts: { ...seen.facts, pods } };
+
+    const findings = gateJournalSize({
+      prepared: { ...prepared, observation: { ...prepared.observation, kubernetes } },
+      intent: { nodes: prepared.nodes.map(({ node }) => ({ node, disrupts: true, drains: true, leavesEtcd: false })) },
+    });
+    expect(findings).toMatchObject([{ code: "journal_too_large" }]);
   });
 
   it.each([

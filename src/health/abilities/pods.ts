@@ -5,6 +5,7 @@ import { sha256 } from "../../diff/digest-plan.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { causesFirst, describeDaemon, findFailedDaemons, isDaemon } from "../daemon-pods.ts";
 import { noNode, podsOn, workloadOf } from "../kubernetes-objects.ts";
+import { conditionTypes, nodeConditions } from "../node-conditions.ts";
 import type { KubernetesPod } from "../observation.ts";
 import type { AbilitySource, Outcome, Probe } from "./ability.ts";
 
@@ -50,6 +51,22 @@ async function judgeMissing({ kubernetes, signal }: AbilitySource, workload: str
   return { state: status && status.currentNumberScheduled < status.desiredNumberScheduled ? "fails" : "gone" };
 }
 
+/** A kubelet under pressure evicts pods. A new eviction limit can cause that, but so can an app, so it never proves harm. */
+export const resources: Probe = {
+  seen: conditionTypes.ResourcesAvailable.holds,
+  use: "change",
+  isSlow: true,
+  describeLoss: () => "it is short of disk, memory or processes",
+  test: async ({ node, facts, reading }) => {
+    if (reading.kind !== "read") return { state: "unknown" };
+
+    const conditions = nodeConditions({ node, reading: { kind: "read", facts } }, reading);
+    const pressure = conditions.find(({ type }) => type === "ResourcesAvailable");
+    if (pressure === undefined) return { state: "works" };
+    return { state: "fails", text: pressure.text, otherCause: "although it didn't before the change" };
+  },
+};
+
 const maxNames = 5;
 
 /**
@@ -65,8 +82,8 @@ export const apps: Probe = {
   isSlow: true,
   subjects: (source) => {
     const unwell = new Set(listApps(source).flatMap((pod) => (isSteady(pod, source.steadySince) ? [] : hashOf(pod))));
-    const well = [...new Set(listApps(source).map(hashOf))].filter((hash) => !unwell.has(hash));
-    return well.length === 0 ? [] : [well.sort().join()];
+    const well = listApps(source).filter((pod) => !unwell.has(hashOf(pod)));
+    return well.length === 0 ? [] : [hashWorkloads(well)];
   },
   describeLoss: () => "its workloads are down",
   test: async (source, subject) => {
@@ -82,6 +99,11 @@ export const apps: Probe = {
     return { state: "fails", pod, text, otherCause: "although they worked before the change" };
   },
 };
+
+/** Writes the subject of the probe `apps` for these pods. */
+export function hashWorkloads(pods: readonly KubernetesPod[]): string {
+  return [...new Set(pods.map(hashOf))].sort().join();
+}
 
 const hashOf = (pod: KubernetesPod) => sha256(workloadOf(pod)).slice(0, 6);
 

@@ -6,7 +6,7 @@ import { apiClients, kubeletRoute } from "./api-server.ts";
 import { endpoint, virtualIpHolder, virtualIpLink } from "./endpoint.ts";
 import { clusterNames, outsideNames, podNetwork, podStart } from "./new-pod.ts";
 import { findPodTargets } from "./pod-targets.ts";
-import { apps, daemonSets } from "./pods.ts";
+import { apps, daemonSets, resources } from "./pods.ts";
 import { names, registries, time } from "./way-out.ts";
 
 /** Causes come before their effects. */
@@ -19,6 +19,7 @@ export const probes: ReadonlyMap<string, Probe> = new Map([
   ["virtual-ip-holder", virtualIpHolder],
   ["endpoint", endpoint],
   ["kubelet-route", kubeletRoute],
+  ["resources", resources],
   ["daemon-set", daemonSets],
   ["pod-start", podStart],
   ["pod-network", podNetwork],

@@ -3,7 +3,7 @@ import { whyRemaining } from "../drained-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import type { OperationIntent } from "../intent.ts";
 import { findKubernetesNode, podsOn } from "../kubernetes-objects.ts";
-import { whyNoPods } from "../node-conditions.ts";
+import { type ConditionType, whyNoPods } from "../node-conditions.ts";
 import type { ClusterObservation, KubernetesPod, ObservedNode } from "../observation.ts";
 import { admits, hasOtherHost } from "../pod-hosts.ts";
 
@@ -37,10 +37,13 @@ export function gateDrainTarget(
   return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
 }
 
+/** The pods that a node has already keep working without these. */
+const aboutNewPods: readonly ConditionType[] = ["ResourcesAvailable", "Schedulable"];
+
 /** Lists the ready pods that the drain evicts. If the node is broken too, they lose nothing, and its change may be the fix. */
 function listWorkingPods({ kubernetes }: ClusterObservation, observed: ObservedNode, { consents }: OperationIntent) {
   const known = findKubernetesNode(observed, kubernetes);
-  const isBroken = whyNoPods(observed, kubernetes).some(({ type }) => type !== "Schedulable");
+  const isBroken = whyNoPods(observed, kubernetes).some(({ type }) => !aboutNewPods.includes(type));
   if (known === undefined || isBroken || consents.drain?.skip) return [];
 
   return podsOn(known.name, kubernetes).filter(

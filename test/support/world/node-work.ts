@@ -16,6 +16,7 @@ export type Skill =
   | "cni"
   | "forwarding"
   | "image"
+  | "memory"
   | "names"
   | "new-pods"
   | "pod-network"

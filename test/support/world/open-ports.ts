@@ -324,6 +324,7 @@ function observeKubernetes(world: World, { node: only, podsOn, systemApps }: Kub
             taints: world.work.isTainted(world.at(node.name))
               ? [{ key: "dedicated", effect: "NoSchedule" }]
               : undefined,
+            pressure: world.work.lacks(world.at(node.name), "memory") ? ["MemoryPressure"] : undefined,
             unschedulable: cordon !== undefined,
             ...(cordon !== undefined && cordon !== "other" && { cordon }),
             kubeletVersion: runningVersion(components.get("kubelet")) ?? "v1.34.1",

@@ -1,9 +1,11 @@
 /** Refuses a plan whose journal could outgrow the Lease, so that no operation stops halfway for that reason. */
 
 import { sha256 } from "../../../diff/digest-plan.ts";
+import { hashWorkloads, isApp } from "../../../health/abilities/pods.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
-import type { NodeFacts } from "../../../health/observation.ts";
+import { podsOn } from "../../../health/kubernetes-objects.ts";
+import type { KubernetesPod, NodeFacts } from "../../../health/observation.ts";
 import { maxJournalBytes, maxPlainBytes, maxUnpackedBytes, packJournal } from "../../../shared/pack-journal.ts";
 import { bootedSystem } from "../../execution/node-task.ts";
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
@@ -39,7 +41,9 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
   const nodes = intent.nodes.map((planned, index): NodeRecord => {
     const reading = readings.get(planned.node.name);
-    const entry = fullestEntry(planned, reading?.kind === "read" ? reading.facts : undefined, rounds.length);
+    const facts = reading?.kind === "read" ? reading.facts : undefined;
+    const pods = podsOn(facts?.kubernetesName ?? planned.node.name, prepared.observation.kubernetes);
+    const entry = fullestEntry(planned, facts, pods, rounds.length);
     // One more node may be under way than are done, so only half of them have a baseline at once.
     return index % 2 === 0 ? entry : { ...entry, phase: { kind: "done" } };
   });
@@ -47,7 +51,12 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
 }
 
 /** Fills a node's entry with values that compress no better than the real ones. */
-function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined, rounds: number): NodeRecord {
+function fullestEntry(
+  { node, target }: NodeIntent,
+  facts: NodeFacts | undefined,
+  pods: readonly KubernetesPod[],
+  rounds: number,
+): NodeRecord {
   const { name } = node;
   const hash = (purpose: string) => sha256(`${purpose} ${name}`);
   const time = (purpose: string) => Number.parseInt(hash(purpose).slice(0, 9), 16);
@@ -76,9 +85,10 @@ function fullestEntry({ node, target }: NodeIntent, facts: NodeFacts | undefined
         extensions: facts?.extensions.map((extension) => extension.name),
         symptoms: [],
         passedChecks: true,
-        abilities: { keys: typicalHashes, at: time("disrupted") },
+        abilities: { keys: [...typicalHashes, hashWorkloads(pods.filter(isApp))], at: time("disrupted") },
       },
     },
     verified: true,
+    wasUntainted: true,
   };
 }

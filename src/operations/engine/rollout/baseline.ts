@@ -3,7 +3,7 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
-import { apps } from "../../../health/abilities/pods.ts";
+import { apps, resources } from "../../../health/abilities/pods.ts";
 import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
@@ -57,8 +57,10 @@ export async function readBaseline(
   const keepsExtensions =
     isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
   const leaders = isFirst ? await readCandidates(task, live, execution) : [];
-  // An app may have broken by itself, and must not hold up the revert of a change that it has paused.
-  const owed = parseAbilities(earlier?.abilities?.keys ?? []).filter(({ probe }) => isAsBefore || probe !== apps);
+  // An app may have broken or filled the node by itself, and must not hold up the revert of a change that it has paused.
+  const owed = parseAbilities(earlier?.abilities?.keys ?? []).filter(
+    ({ probe }) => isAsBefore || ![apps, resources].includes(probe),
+  );
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
     system,
