@@ -82,6 +82,18 @@ describe("the test pod", () => {
     },
   );
 
+  it("can't run before the repair of a kubelet, and the report says so", async () => {
+    const { world, operate } = await lacking(sysctl);
+    world.defects = ({ config }) => (String(config).includes("max_map") ? [] : [{ part: "kubelet" }]);
+    world.follow(world.at("m2"));
+    await world.time.elapse(60_000);
+
+    expect((await operate("apply m2"))?.progress).toMatchObject({
+      state: "succeeded",
+      notes: [expect.stringContaining("weren't checked")],
+    });
+  });
+
   it("still has to start under a default-deny policy", async () => {
     const { world, operate } = await lacking(upgrade, ["new-pods"]);
     world.testPods.isDenied = true;
@@ -242,6 +254,32 @@ describe("a rebooted node", () => {
   });
 });
 
+describe("a node that an earlier operation has left cordoned", () => {
+  async function leftCordoned(...args: Parameters<typeof lacking>) {
+    const scene = await lacking(...args);
+    scene.world.at("m2").cordon = { operation: "earlier", at: new Date(0).toISOString() };
+    return scene;
+  }
+
+  it.each(["app", "image"] as const)("doesn't pass on a config that takes %s from it", async (skill) => {
+    const { world, operate } = await leftCordoned(sysctl, [skill]);
+    await operate("sync");
+    expect([writesIn(world, /^apply-try/), changedIn(world)]).toEqual([["apply-try m2"], []]);
+  });
+
+  it("is uncordoned once, before the probes that need its pods", async () => {
+    const needsItsPods = (one: WorldNode) => hasChange(one) && one.cordon !== undefined;
+    const { world, operate } = await leftCordoned(sysctl, ["cluster-dns"], needsItsPods);
+    expect([outcomeOf(await operate("sync")), writesIn(world, /^uncordon/)]).toEqual(["succeeded", ["uncordon m2"]]);
+  });
+
+  it("keeps the cordon while it has a config with which no pod starts", async () => {
+    const { world, operate } = await leftCordoned(sysctl, ["new-pods"]);
+    await operate("sync");
+    expect(writesIn(world, /^(apply-|uncordon)/)).toEqual(["apply-try m2", "apply-no-reboot m2", "uncordon m2"]);
+  });
+});
+
 describe("a drain", () => {
   const elsewhere = ({ node }: WorldNode) => node.name !== "m1";
 
@@ -253,6 +291,12 @@ describe("a drain", () => {
 
     scene.world.work.lacks = () => false;
     expect(outcomeOf(await scene.continue())).toBe("succeeded");
+  });
+
+  it("waits although its own node is short of memory, because the pods there still work", async () => {
+    const { world, operate } = await lacking(upgrade);
+    world.work.lacks = (one, skill) => skill === (elsewhere(one) ? "cni" : "memory");
+    expect([outcomeOf(await operate("upgrade m1")), writesIn(world, /^cordon/)]).toEqual(["waiting", []]);
   });
 
   it("waits in a large cluster too", async () => {

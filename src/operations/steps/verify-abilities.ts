@@ -2,8 +2,6 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { openSource, type ProbeSubject } from "../../health/abilities/open-source.ts";
 import { type Ability, parseAbilities, type TestedAbility, testAbilities } from "../../health/abilities/probe-node.ts";
-import { hasOurCordon } from "../../health/absent-workers.ts";
-import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import type { Execution } from "../execution/execution.ts";
@@ -49,27 +47,6 @@ export function watchAbilities(
     const elsewhere = await testOnWitnesses(node, facts, withoutEffects(lost).filter(needsWitness), execution);
     return judgeLosses(lost, { elsewhere, changedAt, hasRebooted, settings: cluster.operations });
   });
-}
-
-/**
- * As `watchAbilities`, for the verification of a change.
- *
- * An earlier operation may have left the node cordoned, and that cordon ends only after the verification. What it may
- * explain can't count, or the repair of a single node would wait for a DNS pod that has no node to run on.
- */
-export function watchChange(node: Node, before: Baseline | undefined, execution: Execution): FindLosses {
-  const { ports, signal } = execution;
-  const findLosses = watchAbilities(node, before, execution);
-
-  return async (facts) => {
-    const losses = await findLosses(facts);
-    const own = losses.filter(({ kind }) => kind !== "elsewhere");
-    if (own.length === losses.length) return losses;
-
-    const kubernetes = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [] });
-    const known = findKubernetesNode({ node, reading: { kind: "read", facts } }, kubernetes);
-    return known && hasOurCordon(known) ? own : losses;
-  };
 }
 
 const maxPauseMs = 30_000;

@@ -118,7 +118,8 @@ async function runAndVerify(context: NodeContext, { status }: NodeChange, execut
     if (status !== "done") await task.run(context);
     // A repair that has brought the Kubernetes API back acquires the lock.
     if (observation.kubernetes.kind !== "read") await journal.open(execution);
-    if (status === "done" || journal.entry(node.name)?.step !== "uncordon") await returnToService(context, execution);
+    const hasUncordoned = status !== "done" && journal.entry(node.name)?.step === "uncordon";
+    if (!hasUncordoned && !context.isVerifying()) await returnToService(context, execution);
     if (before === undefined || !takesEffect(task)) return false;
 
     await context.verify();

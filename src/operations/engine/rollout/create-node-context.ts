@@ -19,10 +19,10 @@ import type { StepName } from "../../state/operation.ts";
 import { baselineOf, type NodeRecord } from "../../state/operation-record.ts";
 import type { TaskStatus } from "../../state/planned-task.ts";
 import { snapshotOnce } from "../../steps/take-snapshot.ts";
-import { watchChange } from "../../steps/verify-abilities.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { watchNewPods } from "../../steps/verify-new-pods.ts";
+import { watchInService } from "./watch-in-service.ts";
 
 const disruptive: ReadonlySet<StepName> = new Set(["reboot", "reset", "rollback", "shutdown", "upgrade"]);
 
@@ -133,7 +133,7 @@ function verifyChange(context: NodeContext, options: Verification | undefined, i
   const stabilizationSeconds = isWatchedMeanwhile(task, isFirst) ? 0 : limits.stabilizationSeconds;
   return verifyNode(
     { ...context, limits: { ...limits, stabilizationSeconds } },
-    { ...options, findNonLeaders, findLosses: watchChange(node, before, execution) },
+    { ...options, findNonLeaders, findLosses: watchInService(context, before, execution) },
   );
 }
 

@@ -1,65 +1,79 @@
 /** Finds out what a node can do before its change. Only that is asked of it afterwards. */
 
 import { podStart } from "../../../health/abilities/new-pod.ts";
-import { openSource } from "../../../health/abilities/open-source.ts";
-import { listAbilities, type TestedAbility, testAbilities } from "../../../health/abilities/probe-node.ts";
+import { openSource, type ProbeSubject } from "../../../health/abilities/open-source.ts";
+import {
+  type Ability,
+  listAbilities,
+  type TestedAbility,
+  testAbilities,
+} from "../../../health/abilities/probe-node.ts";
+import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain } from "../../../health/repair.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task.ts";
-import { readUntilSure, sampleMs } from "../../execution/poll.ts";
+import { sampleMs } from "../../execution/poll.ts";
+import { baselineOf } from "../../state/operation-record.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
 
 /** A pod that has crashed this recently may crash again by itself. */
 const steadySeconds = 600;
+/** How long an admission webhook may take to restart. */
+const webhookMs = 20_000;
+
+const downNote =
+  "New pods weren't checked on every node, because the kubelet or Kubernetes was down before the change.";
 
 /**
- * Lists the probes that the node passes. The others are tried again, so that one lost answer leaves nothing unguarded.
+ * Lists the probes that the node passes.
  *
  * @param servesApi the node's own API server answers the runner
  */
 export async function readAbilities(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
   const { node, reading, observation } = view;
   const at = execution.clock.now();
-  // If the change was taken off this node, its pods may have crashed because of it.
-  const isSecondAttempt = execution.journal.entry(node.name)?.wasInDoubt;
+  const entry = execution.journal.entry(node.name);
+  const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
+  const canRunPods = canDrain(observation, node.name);
   const subject = {
     node,
     facts: factsOf(node, reading),
-    steadySince: isSecondAttempt ? at : at - steadySeconds * 1000,
+    // If the change was taken off this node, its pods may have crashed because of it.
+    steadySince: entry?.wasInDoubt ? at : at - steadySeconds * 1000,
     server: servesApi ? node : undefined,
-    runTestPod: concernsPods(task) && canDrain(observation, node.name) ? openTestPods(execution) : undefined,
+    runTestPod: canRunPods ? runTestPod : undefined,
   };
 
-  const read = async () => {
-    const source = await openSource(subject, execution);
-    const abilities = listAbilities(source).filter(({ probe }) => servesApi || !probe.needsRoute);
-    const tested = await testAbilities(source, abilities);
-    const again = tested.filter(({ state, probe }) => state === "fails" || (state === "unknown" && probe.podChecks));
-    return [...tested, ...(await testAbilities(source, again))];
-  };
-  const lacksAnswer = (all: readonly TestedAbility[]) =>
-    observation.kubernetes.kind === "read" && all.some(isUnanswered);
-
-  const tested = (await readUntilSure(() => outlastRefusal(read, execution), lacksAnswer, execution)).flat();
-  const keys = tested.flatMap(({ key, state }) => (state === "works" ? [key] : []));
-  noteUnchecked(
-    tested.filter(({ key, state }) => state !== "gone" && !keys.includes(key)),
-    execution,
-  );
+  const { keys, lacking } = await testUntilSure(subject, observation, execution);
+  noteUnchecked(lacking, execution);
+  // A node with an earlier baseline has to pass the test pod of that one.
+  if (runTestPod && !canRunPods && baselineOf(entry) === undefined) execution.progress.note(downNote);
   return { keys, at };
 }
 
-const webhookMs = 20_000;
-
-/** Reads again while a webhook may only be restarting. A policy refuses the pod for good, so only the canary waits. */
-async function outlastRefusal(read: () => Promise<readonly TestedAbility[]>, { clock, journal, signal }: Execution) {
+/** Repeats the probes that the node doesn't pass, so that one lost answer leaves nothing unguarded. */
+async function testUntilSure(subject: ProbeSubject, { kubernetes }: ClusterObservation, execution: Execution) {
+  const { journal, clock, signal } = execution;
   const isCanary = !journal.nodes().some(({ verified }) => verified);
-  const endsAt = clock.now() + (isCanary ? webhookMs : 0);
-  for (;;) {
-    const tested = await read();
-    const isRefused = tested.findLast(({ probe }) => probe === podStart)?.isByApiServer;
-    if (!isRefused || clock.now() >= endsAt) return tested;
-    await clock.sleep(sampleMs, signal);
+  const keys: string[] = [];
+  const isOpen = ({ key, probe }: Ability) =>
+    !keys.includes(key) && (subject.server !== undefined || !probe.needsRoute);
+  const webhookBackAt = clock.now() + webhookMs;
+
+  const needsAnother = (one: TestedAbility, attempts: number) => {
+    // A policy refuses the pod for good, so only the canary waits for a webhook.
+    if (one.probe === podStart && one.isByApiServer && isCanary) return clock.now() < webhookBackAt;
+    return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
+  };
+
+  for (let attempts = 1; ; attempts++) {
+    const source = await openSource(subject, execution);
+    const tested = await testAbilities(source, listAbilities(source).filter(isOpen));
+    keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
+
+    const lacking = tested.filter(({ state }) => state === "fails" || state === "unknown");
+    if (!lacking.some((one) => needsAnother(one, attempts))) return { keys, lacking };
+    if (attempts > 1) await clock.sleep(sampleMs, signal);
   }
 }
 

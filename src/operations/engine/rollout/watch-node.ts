@@ -3,23 +3,20 @@ import type { NodeView } from "../../execution/node-task.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import { describeLate } from "../../rules/changed-nodes.ts";
 import { baselineOf, openChangeOf } from "../../state/operation-record.ts";
-import { watchChange } from "../../steps/verify-abilities.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { readFailureLog, waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
 import type { Achievement } from "./change-node.ts";
+import { watchInService } from "./watch-in-service.ts";
 
 /**
- * Waits until a changed node is stable: again, or for the first time after an interruption. It changes no node.
+ * Waits until a changed node is stable: again, or for the first time after an interruption.
  *
  * @param hasTask the rollout still has work for the node
  * @throws UnhealthyNodeError `node_failed`
  */
-export async function watchNode(
-  { node, reading, observation }: NodeView,
-  hasTask: boolean,
-  execution: Execution,
-): Promise<Achievement> {
+export async function watchNode(view: NodeView, hasTask: boolean, execution: Execution): Promise<Achievement> {
+  const { node, reading, observation } = view;
   const { journal, progress, cluster, intent, observer } = execution;
   const entry = journal.entry(node.name);
   const before = baselineOf(entry);
@@ -28,7 +25,7 @@ export async function watchNode(
   const kubernetesName = expectsKubernetes ? expectedName : undefined;
   const watch = { ...execution, node, before, kubernetesName, limits: cluster.operations };
   const probes = {
-    findLosses: watchChange(node, before, execution),
+    findLosses: watchInService(view, before, execution),
     findNonLeaders: watchLeaders(node, openChangeOf(entry)?.before, execution),
   };
 

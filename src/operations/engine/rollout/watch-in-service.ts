@@ -1,0 +1,33 @@
+import type { Execution } from "../../execution/execution.ts";
+import { type NodeView, viewOf } from "../../execution/node-task.ts";
+import { hasOurCordon } from "../../rules/board.ts";
+import type { Baseline } from "../../state/operation-record.ts";
+import { type FindLosses, watchAbilities } from "../../steps/verify-abilities.ts";
+import { watchNewPods } from "../../steps/verify-new-pods.ts";
+import { uncordonNode } from "./hand-over.ts";
+
+/**
+ * As `watchAbilities`, but it first removes a cordon that an earlier run has left, once a new pod can start on the node.
+ *
+ * A cordoned node can't show all that it can do. For example, the only node of a cluster resolves no names until it is
+ * uncordoned, because the DNS pods have nowhere to run.
+ */
+export function watchInService(view: NodeView, before: Baseline | undefined, execution: Execution): FindLosses {
+  const { node, observation, started } = view;
+  const findLosses = watchAbilities(node, before, execution);
+  const mayBeCordoned = observation.kubernetes.kind !== "read" || hasOurCordon(view, observation);
+  if (!mayBeCordoned || !execution.owned.has(node.name)) return findLosses;
+
+  let whyCordoned: FindLosses | undefined;
+  return async (facts) => {
+    const current = viewOf(node.name, await execution.observer.around([node]), started);
+    if (!hasOurCordon(current, current.observation)) return findLosses(facts);
+
+    whyCordoned ??= watchNewPods(current, execution);
+    const reasons = await whyCordoned(facts);
+    if (reasons.length > 0) return reasons;
+
+    await uncordonNode(current, execution);
+    return findLosses(facts);
+  };
+}
