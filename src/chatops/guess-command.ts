@@ -20,7 +20,7 @@ const maxEdits = 2;
 export function guessCommand(word: string, commands: readonly KnownCommand[]): string | undefined {
   const typed = word.toLowerCase();
   const isPlausible = (name: string) =>
-    name.startsWith(typed) || editDistance(typed, name, maxEdits + 1) <= maxEdits || spellsSubcommand(typed, name);
+    name.startsWith(typed) || isTypoOf(typed, name) || spellsSubcommand(typed, name);
   const candidates = commands.flatMap((command) =>
     [command.name, ...(command.aliases ?? [])].filter(isPlausible).map((name) => ({ name, reach: reachOf(command) })),
   );
@@ -28,6 +28,12 @@ export function guessCommand(word: string, commands: readonly KnownCommand[]): s
   const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
   const names = candidates.filter(({ reach }) => reach === least).map(({ name }) => name);
   return nearestName(typed, names) ?? names.find((name) => spellsSubcommand(typed, name));
+}
+
+/** Callers pass only the first word of an unknown command, so `locd` may be from `etcd status` as well as `lock`. */
+function isTypoOf(typed: string, name: string): boolean {
+  const [firstWord = name] = name.split(" ");
+  return [name, firstWord].some((meant) => editDistance(typed, meant, maxEdits + 1) <= maxEdits);
 }
 
 /** `defrag`, `defragment` and `etcd defragment` all spell `etcd defrag`. */

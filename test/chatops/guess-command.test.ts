@@ -91,6 +91,10 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
     );
   });
 
+  test.each(["locd", "ltck", "eock", "rejtcd", "retecd"])("is harmless for %s, two typos from etcd", (typed) => {
+    expect(isHarmful(`${typed} status`, "etcd status")).toBe(false);
+  });
+
   test.each([
     ["upgarde", "upgrade"],
     ["rebot", "reboot"],
