@@ -33,6 +33,24 @@ export async function forwardToOne(call: ForwardedCall, { backend }: Target): Pr
   const upstream = await openStream(call, backend);
   if (upstream instanceof ConnectError) return endWithError(response, upstream);
   request.pipe(upstream);
+  passResponse(upstream, response);
+
+  const outcome = await finish(upstream, backend);
+  if (response.stream.writableEnded || response.stream.destroyed) return;
+  if (outcome instanceof ConnectError) return endWithError(response, outcome);
+  if (!response.headersSent) return endWithError(response, endedEarly());
+  response.addTrailers(outcome);
+  response.end();
+}
+
+/**
+ * Passes on the headers, then the body.
+ *
+ * Node emits `response` on the next tick but `data` at once, so on a busy connection the data can come first.
+ * Writing that data would send default headers, which lack gRPC's content type.
+ */
+function passResponse(upstream: ClientHttp2Stream, response: Http2ServerResponse): void {
+  const earlyChunks: Buffer[] = [];
   upstream.on("response", (headers, flags) => {
     // it can arrive after the call was cancelled
     if (response.stream.destroyed || response.headersSent) return;
@@ -40,17 +58,17 @@ export async function forwardToOne(call: ForwardedCall, { backend }: Target): Pr
     const endStream = 0x1;
     if ((flags & endStream) !== 0) endWithHeaders(response, rest as OutgoingHttpHeaders);
     else response.writeHead(Number(status), rest as OutgoingHttpHeaders);
+    for (const chunk of earlyChunks.splice(0)) response.write(chunk);
   });
   upstream.on("data", (chunk: Buffer) => {
+    if (!response.headersSent) {
+      earlyChunks.push(chunk);
+      return;
+    }
     if (response.write(chunk)) return;
     upstream.pause();
     response.once("drain", () => upstream.resume());
   });
-  const outcome = await finish(upstream, backend);
-  if (response.stream.writableEnded || response.stream.destroyed) return;
-  if (outcome instanceof ConnectError) return endWithError(response, outcome);
-  response.addTrailers(outcome);
-  response.end();
 }
 
 /**
@@ -136,16 +154,12 @@ async function finish(upstream: ClientHttp2Stream, backend: Backend): Promise<Ou
       ended = true;
     });
     upstream.on("error", () => undefined);
-    upstream.on("close", () =>
-      resolve(
-        ended && upstream.rstCode === 0
-          ? trailers
-          : new ConnectError("error reading from server: EOF", Code.Unavailable),
-      ),
-    );
+    upstream.on("close", () => resolve(ended && upstream.rstCode === 0 ? trailers : endedEarly()));
   });
   return backend.silence() ?? outcome;
 }
+
+const endedEarly = () => new ConnectError("error reading from server: EOF", Code.Unavailable);
 
 async function readAll(request: Http2ServerRequest): Promise<Buffer> {
   const chunks: Buffer[] = [];
