@@ -63,9 +63,9 @@ async function openStream(sessions: Sessions, path: string, options: DataCallOpt
  */
 function watchStatus(stream: ClientHttp2Stream): () => void {
   let trailers: IncomingHttpHeaders = {};
-  let isGrpc = false;
+  let isOtherProtocol = false;
   stream.on("response", (headers) => {
-    isGrpc = headers["content-type"]?.startsWith("application/grpc") === true;
+    isOtherProtocol = !headers["content-type"]?.startsWith("application/grpc");
     trailers = { ...headers, ...trailers };
   });
   stream.on("trailers", (received) => {
@@ -74,7 +74,8 @@ function watchStatus(stream: ClientHttp2Stream): () => void {
 
   return () => {
     const status = trailers["grpc-status"];
-    if (status === undefined) throw new ConnectError(isGrpc ? "no status" : "HTTP 1", Code.Unknown);
+    if (status === undefined)
+      throw new ConnectError(isOtherProtocol ? "unsupported content type" : "no status", Code.Unknown);
     if (status !== "0") throw statusError(String(status), String(trailers["grpc-message"] ?? ""));
   };
 }
