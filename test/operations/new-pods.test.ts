@@ -6,8 +6,8 @@ import { inComment } from "../../src/report/complete-hint.ts";
 import { eventOf } from "../../src/report/notice/describe-ending.ts";
 import { inspect } from "../support/world/inspect-scene.ts";
 import type { Skill } from "../support/world/node-work.ts";
-import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
-import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
+import { operateScene, type Scene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing, versionedConfig } from "../support/world/sync-configs.ts";
 import { pod, type World, type WorldNode } from "../support/world/world.ts";
 
 const nodesNamed = (...names: readonly string[]) =>
@@ -28,10 +28,20 @@ async function lacking(
   when: (one: WorldNode, world: World) => boolean = hasChange,
 ) {
   const settings = `    acceptDowntime: true\n${options.settings ?? ""}`;
-  const scene = await operateScene({ nodes: nodesNamed("m1", "m2", "m3"), ...options, settings });
+  const current = { nodes: nodesNamed("m1", "m2", "m3"), ...options, settings };
+  const scene = await operateScene(current);
   scene.world.work.addNetworkAgent();
   scene.world.work.lacks = (one, asked) => skills.includes(asked) && when(one, scene.world);
-  return scene;
+  const commit = (...state: Parameters<typeof versionedConfig>) =>
+    Object.assign(current, { desired: versionedConfig(...state) });
+  return { ...scene, commit };
+}
+
+async function killAtReboot({ world, operate }: Scene): Promise<void> {
+  const process = world.process("killed");
+  process.afterWrite = (what) => Object.assign(process, { dead: what === "reboot m2" });
+  await operate("sync", { process });
+  await world.time.elapse(120_000);
 }
 
 describe("the test pod", () => {
@@ -108,6 +118,25 @@ describe("the test pod", () => {
     expect(outcomeOf(await operate("apply m2"))).toBe("canary_failed");
   });
 
+  it("waits for a pod network that hiccups just before the change", async () => {
+    const { world, operate } = await lacking(upgrade);
+    const backAt = world.time.now() + 10_000;
+    world.work.lacks = (one, skill) => skill === "pod-network" && (world.time.now() < backAt || hasChange(one));
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
+  });
+
+  it.each(["admission", "cluster-dns"] as const)(
+    "holds up the next node if all lose %s after the first",
+    async (skill) => {
+      const scene = await lacking(sysctl, [skill], (_, { log }) => log.includes("apply-no-reboot m2"));
+      const outcomes = [outcomeOf(await scene.operate("sync")), outcomeOf(await scene.continue())];
+      expect([outcomes, changedIn(scene.world)]).toEqual([["waiting", "waiting"], ["m2"]]);
+
+      scene.world.work.lacks = () => false;
+      expect(outcomeOf(await scene.continue())).toBe("succeeded");
+    },
+  );
+
   it("runs on another node if the changed one has every pod", async () => {
     const { world, operate } = await lacking({ ...sysctl, nodes: nodesNamed("m1", "w1") }, ["pod-network"]);
     world.at("m1").pods = [];
@@ -157,6 +186,13 @@ describe("whose fault it is", () => {
   it("is the change's although one witness was broken before", async () => {
     const { world, operate } = await lacking(upgrade, ["new-pods"], (one) => hasChange(one) || one.node.name === "m3");
     expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
+  });
+
+  it("isn't the change's if a node without a pod network had one lucky lookup", async () => {
+    const { world, operate } = await lacking(upgrade, ["pod-network"], ({ node }) => node.name === "m3");
+    world.testPods.dnsHosts = () => [world.at("m3"), world.at("m1")];
+    await operate("sync");
+    expect(writesIn(world, /^rollback/)).toEqual([]);
   });
 
   it("is the change's if only the DNS pod on its node has lost its upstream", async () => {
@@ -214,12 +250,17 @@ describe("a rebooted node", () => {
     },
   );
 
+  it("stays cordoned while a webhook's outage hides for a moment that no pod starts there", async () => {
+    const { world, operate } = await lacking(upgrade);
+    const isInOutage = () => Math.abs(world.time.now() / 1000 - world.at("m2").bootTime - 300) < 45;
+    world.work.lacks = (one, skill) => (skill === "new-pods" ? hasChange(one) : skill === "admission" && isInOutage());
+    await operate("sync");
+    expect(writesIn(world, cordonWrites)).toEqual(["reboot m2", "rollback m2", "uncordon m2"]);
+  });
+
   it("stays cordoned in the run that follows a kill", async () => {
     const scene = await lacking(upgrade, ["new-pods"]);
-    const process = scene.world.process("killed");
-    process.afterWrite = (what) => Object.assign(process, { dead: what === "reboot m2" });
-    await scene.operate("sync", { process });
-    await scene.world.time.elapse(120_000);
+    await killAtReboot(scene);
 
     await scene.continue();
     expect(writesIn(scene.world, cordonWrites)).toEqual(["reboot m2", "rollback m2", "uncordon m2"]);
@@ -280,6 +321,39 @@ describe("a node that an earlier operation has left cordoned", () => {
   });
 });
 
+describe("an operation that takes over an unverified upgrade", () => {
+  it.each([{ kubernetes: "v1.34.2" }, { machine: "  certSANs: [a]\n" }])("doesn't clear it with %o", async (more) => {
+    const { world, operate, commit } = await lacking(upgrade, ["memory"]);
+    await operate("sync");
+    commit({ talos: "v1.13.9", ...more });
+    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+  });
+
+  it("keeps the cordon of a node on which no pod starts", async () => {
+    const scene = await lacking(upgrade, ["new-pods"]);
+    await killAtReboot(scene);
+    scene.commit({ talos: "v1.13.9", kubernetes: "v1.34.2" });
+    await scene.operate("sync");
+    expect(writesIn(scene.world, /^(reboot|uncordon)/)).toEqual(["reboot m2"]);
+  });
+
+  it("gives the probes the time for a reboot", async () => {
+    const scene = await lacking(upgrade, ["names"], (one, { time }) => time.now() / 1000 - one.bootTime < 520);
+    await killAtReboot(scene);
+    expect(outcomeOf(await scene.operate("sync"))).toBe("succeeded");
+  });
+
+  it.each(["rollback m2", "sync --allow downgrade"])(
+    "takes it back with `%s`, although a pressure stays",
+    async (command) => {
+      const { world, operate, commit } = await lacking(upgrade, ["memory"], hasRebooted);
+      await operate("sync");
+      commit({});
+      expect([outcomeOf(await operate(command)), changedIn(world)]).toEqual(["succeeded", []]);
+    },
+  );
+});
+
 describe("a drain", () => {
   const elsewhere = ({ node }: WorldNode) => node.name !== "m1";
 
@@ -322,7 +396,7 @@ describe("a drain", () => {
     scene.world.work.isTainted = hasChange;
 
     expect([outcomeOf(await scene.operate("sync")), outcomeOf(await scene.continue())]).toEqual(["waiting", "waiting"]);
-    expect(changedIn(scene.world)).toEqual(["m2", "m3"]);
+    expect([outcomeOf(await scene.operate("sync")), changedIn(scene.world)]).toEqual(["waiting", ["m2", "m3"]]);
   });
 
   it("leaves the only worker to its runner, and the plan warns of that", async () => {
@@ -360,6 +434,13 @@ describe("an app", () => {
       "waiting",
       "succeeded",
     ]);
+  });
+
+  it.each(["continue", "sync"])("that stays down proves the harm on a second node, after `%s`", async (command) => {
+    const scene = await lacking(sysctl, ["app"], ({ node }, { log }) => log.includes(`apply-try ${node.name}`));
+    await scene.operate("sync");
+    const second = await (command === "sync" ? scene.operate("sync") : scene.continue());
+    expect([outcomeOf(second), changedIn(scene.world)]).toEqual(["canary_failed", []]);
   });
 
   it("that is still in the kubelet's back-off after the revert proves the harm", async () => {

@@ -26,12 +26,10 @@ export const formRules: readonly ConfigRule[] = [
   },
   {
     consent: "control-plane",
-    change: "A default changes the control plane's label or taint",
+    change: "A move changes the control plane's label or taint",
     reason: "Running pods stay, so it shows only when one has to be scheduled. A KubeNodeConfig has to list both.",
     isControlPlaneOnly: true,
-    find: inMove(
-      ({ id, path, isImplicit }) => isImplicit && id.kind === "KubeNodeConfig" && path[1] === controlPlaneRole,
-    ),
+    find: inMove(({ id, path }) => id.kind === "KubeNodeConfig" && path[1] === controlPlaneRole),
   },
 ];
 

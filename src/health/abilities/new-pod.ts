@@ -59,9 +59,11 @@ export const clusterNames: Probe = {
   isSlow: true,
   describeLoss: () => "a new pod there can't resolve the names of Services",
   ...inTestPod(
-    ({ suspectDns }) => ["service", ...toChecks("dns", suspectDns)],
-    ([resolves, ...reachesSuspects], { ownDns, farDns, suspectDns }) => {
-      if (resolves) return { state: "works" };
+    ({ farDns, suspectDns }) => ["service", ...toChecks("dns", [...farDns, ...suspectDns])],
+    ([resolves, ...reaches], { ownDns, farDns, suspectDns }) => {
+      const [reachesFar, reachesSuspects] = [reaches.slice(0, farDns.length), reaches.slice(farDns.length)];
+      const isLuck = farDns.length > 0 && !reachesFar.includes(true) && ownDns.length > 0;
+      if (resolves) return { state: isLuck ? "unknown" : "works" };
       // The Service may have sent this node's lookups to the changed node.
       if (reachesSuspects.includes(false)) return { state: "unknown" };
 

@@ -82,7 +82,7 @@ async function runPod(source: AbilitySource, abilities: readonly Ability[]): Pro
 
   const nodeName = facts.kubernetesName ?? node.name;
   const targets = await findPodTargets(nodeName, source);
-  const checks = abilities.flatMap(({ probe }) => probe.podChecks?.(targets) ?? []);
+  const checks = [...new Set(abilities.flatMap(({ probe }) => probe.podChecks?.(targets) ?? []))];
   return { targets, result: await runTestPod({ nodeName, server, checks }) };
 }
 

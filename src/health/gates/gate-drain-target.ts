@@ -33,7 +33,7 @@ export function gateDrainTarget(
 
   const message = `No other node can take the pods of ${name}`;
   const hint =
-    "Fix or uncordon one of the other nodes first. To stop the pods with their node, run `<command> --no-drain`.";
+    "Fix one of the other nodes first, or remove its cordon or new taint. To stop the pods with their node, run `<command> --no-drain`.";
   return [{ code: "drain_without_target", severity: "error", message, evidence, hint, node: name }];
 }
 

@@ -307,8 +307,7 @@ async function discardTemporary({ state }: ExecutionResult, plan: ExecutablePlan
 async function changeNodes({ plan, ports }: OperationContext, execution: Execution): Promise<ExecutionResult> {
   try {
     await execution.journal.open(execution);
-    // A repair of the API has waited for the lock already.
-    if (ports.isUnattended && !repairsApi(plan)) await awaitRecovery(execution);
+    if (ports.isUnattended) await awaitRecovery(execution);
     return await plan.changeNodes(execution);
   } catch (error) {
     for (const { node } of plan.intent.nodes) execution.progress.node(node.name, "not-started");

@@ -33,6 +33,10 @@ export interface Journal {
   write(node: string, change: Partial<NodeRecord>, abortable: Abortable): Promise<void>;
   /** Updates a node's entry in memory. The next `write` or `close` stores it. */
   note(node: string, change: Partial<NodeRecord>): void;
+  /** Notes a node that takes pods before its change. */
+  noteHost(node: string): void;
+  /** Notes that a node's try has ended without showing whose fault the problem was. */
+  noteDoubt(node: string): void;
   /** Counts a node that was verified with this kind of change. The next `write` or `close` stores it. */
   countVerified(kind: string): void;
   /** Notes that the checks have passed with these nodes, apart from the known failures. */
@@ -223,6 +227,12 @@ export function openJournal(
       await releasing;
     },
     note,
+    noteHost: (node) => {
+      record = { ...record, formerHosts: [...new Set([...(record.formerHosts ?? []), node])] };
+    },
+    noteDoubt: (node) => {
+      record = { ...record, doubts: [...(record.doubts ?? []), { node, at: clock.now() }] };
+    },
     countVerified: (kind) => {
       const { verifiedKinds = {} } = record;
       record = { ...record, verifiedKinds: { ...verifiedKinds, [kind]: (verifiedKinds[kind] ?? 0) + 1 } };
@@ -292,7 +302,7 @@ function forNextRound({
   sent,
   fields,
   changedEarlier,
-  wasUntainted,
+  podKeys,
 }: NodeRecord): NodeRecord {
   return {
     name,
@@ -303,7 +313,7 @@ function forNextRound({
     verified,
     verifiedBoot,
     restarted,
-    wasUntainted,
+    podKeys,
   };
 }
 

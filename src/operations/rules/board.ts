@@ -9,7 +9,7 @@ import type { Work } from "./work.ts";
 
 export type Journaled = Pick<
   OperationRecord,
-  "nodes" | "rounds" | "verifiedKinds" | "knownFailures" | "undone" | "firstRestartAt"
+  "nodes" | "rounds" | "verifiedKinds" | "knownFailures" | "undone" | "firstRestartAt" | "formerHosts"
 >;
 
 /** One node of the journal. */

@@ -99,6 +99,7 @@ export function canRevert(member: Member, failure: Failure, board: Board): boole
 function plansRevert({ entry, work }: Member): boolean {
   if (work === undefined || !work.revertible || work.takesRunnerDown) return false;
 
-  const isFromAnotherOperation = work.unchanged && entry.step === undefined;
+  const isFromAnotherOperation =
+    work.unchanged && (entry.steps ?? []).every((step) => step === "cordon" || step === "uncordon");
   return !isFromAnotherOperation;
 }

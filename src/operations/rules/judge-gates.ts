@@ -23,16 +23,17 @@ export interface GateInputs {
   readonly settings: OperationSettings;
   /** The nodes that are changing. Their own steps watch them. */
   readonly underWay: readonly string[];
-  /** What the journal has on all nodes. */
-  readonly journal: readonly NodeRecord[];
+  readonly formerHosts: OperationIntent["formerHosts"];
   /** What the journal has on the node. */
   readonly entries: readonly (NodeRecord | undefined)[];
 }
 
 /** Judges the work on one node, before it starts and again right before the node goes down. */
-export function judgeGates(node: Node, { cluster, intent, settings, underWay, journal, entries }: GateInputs): Verdict {
+export function judgeGates(
+  node: Node,
+  { cluster, intent, settings, underWay, formerHosts, entries }: GateInputs,
+): Verdict {
   const removedMember = entries.some((entry) => hasStarted(entry, "leave-etcd")) ? node.name : undefined;
-  const formerHosts = journal.filter(({ wasUntainted }) => wasUntainted).map(({ name }) => name);
   const current = { ...intent, workerLimit: settings, underWay, removedMember, formerHosts };
   return judgeErrors(errorsOf(runGates(cluster, node, current)));
 }

@@ -1,11 +1,12 @@
 /** Says whether a rebooted node stays cordoned. The cordon keeps pods from a node on which they wouldn't work. */
 
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { podNetwork, podStart } from "../../health/abilities/new-pod.ts";
 import { daemonSets } from "../../health/abilities/pods.ts";
 import type { Ability } from "../../health/abilities/probe-node.ts";
 import { isNetworkAgent } from "../../health/daemon-pods.ts";
 import type { KubernetesPod } from "../../health/observation.ts";
-import type { Loss } from "./whose-fault.ts";
+import { type Loss, quickSeconds } from "./whose-fault.ts";
 
 /** Checks whether an ability is tested before the uncordon. Names aren't, because the DNS server may need the node. */
 export function guardsCordon({ probe }: Ability): boolean {
@@ -35,6 +36,16 @@ export function keepsCordon({ kind, pod, probe }: Loss, { waiting, hasWaited }: 
 
   if (pod === undefined) return true;
   return isNetworkAgent(pod) ? !waiting.some(mayServeNetwork) : waiting.length === 0;
+}
+
+/**
+ * Returns how long the cordon outlasts the last sign of a cause on the node.
+ *
+ * If no pod has started there for five minutes, a webhook that is down for one minute must not end the cordon.
+ * @param sureMs for how long there were such signs
+ */
+export function graceMs(sureMs: number, { rebootSeconds }: OperationSettings): number {
+  return Math.min(Math.max(quickSeconds * 1000, sureMs), (rebootSeconds * 1000) / 2);
 }
 
 /** A pod such as Cilium's operator starts without the pod network, and the network's agent may be waiting for it. */

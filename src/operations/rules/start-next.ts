@@ -86,7 +86,7 @@ function judgeStart(candidate: Candidate, beside: readonly Candidate[], board: B
     ...plan,
     cluster: seen.cluster,
     underWay,
-    journal: board.journal.nodes,
+    formerHosts: board.journal.formerHosts,
     entries: [candidate.entry],
   });
   if (gates.kind === "refuse" || !needsChecks(candidate, board)) return gates;

@@ -36,6 +36,10 @@ export interface OperationRecord {
   readonly oldConfigs?: readonly string[];
   /** The boot time of the first verified node that has rebooted by itself, in Unix seconds. */
   readonly firstRestartAt?: number;
+  /** The nodes that had no taint before their change, so pods could go there. An operation that takes over inherits this. */
+  readonly formerHosts?: readonly string[];
+  /** The tries that have ended without showing whose fault the problem was. An operation that takes over inherits this. */
+  readonly doubts?: readonly { readonly node: string; readonly at: number }[];
   /** The Jobs with `when: after` have yet to pass. An operation that takes over inherits this. */
   readonly owesAfterJobs?: boolean;
   /** The hook whose pod may still run. An operation that takes over inherits this. */
@@ -104,10 +108,8 @@ export interface NodeRecord {
   readonly verifiedBoot?: string;
   /** It has rebooted by itself since it was first verified. */
   readonly restarted?: boolean;
-  /** It had no taint before one of its changes, so pods could go there. */
-  readonly wasUntainted?: boolean;
-  /** A try has come off it without showing whose fault the problem was. */
-  readonly wasInDoubt?: boolean;
+  /** The keys of the probes that its test pod passed when it was last verified. */
+  readonly podKeys?: readonly string[];
 }
 
 /**
@@ -154,7 +156,12 @@ export interface Baseline {
   /** Undefined if the command allows the change to have no effect. */
   readonly effects?: EffectBaseline;
   /** The keys of the probes that it has passed, and when, in Unix milliseconds. */
-  readonly abilities?: { readonly keys: readonly string[]; readonly at: number };
+  readonly abilities?: {
+    readonly keys: readonly string[];
+    readonly at: number;
+    /** An earlier operation has rebooted the node since. */
+    readonly hasRebooted?: boolean;
+  };
   /** These components of the node have to lead before it is verified. */
   readonly mustLead?: readonly ElectedComponent[];
 }

@@ -26,7 +26,7 @@ export type FindLosses = (facts: NodeFacts) => Promise<readonly Loss[]>;
  */
 export function watchAbilities(
   node: Node,
-  before: Baseline | undefined,
+  before: Pick<Baseline, "abilities" | "servedApi"> | undefined,
   execution: Execution,
   isWanted = (_: Ability) => true,
 ): FindLosses {
@@ -40,7 +40,7 @@ export function watchAbilities(
   return withGrowingPauses(clock, async (facts) => {
     if (missing.length === 0) return [];
 
-    const hasRebooted = hasRebootedFor(journal.entry(node.name));
+    const hasRebooted = before?.abilities?.hasRebooted || hasRebootedFor(journal.entry(node.name));
     const lost = (await testOn({ node, facts, server, hasRebooted }, missing, execution)).filter(isLost);
     missing = lost;
 

@@ -5,8 +5,7 @@ import { hasOtherHost } from "../../health/pod-hosts.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
 import { hasOurCordon } from "../rules/board.ts";
-import { guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
-import { quickSeconds } from "../rules/whose-fault.ts";
+import { graceMs, guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
 import { baselineOf, hasRebootedFor } from "../state/operation-record.ts";
 import { type FindLosses, watchAbilities } from "./verify-abilities.ts";
 
@@ -28,7 +27,7 @@ export function watchNewPods(view: NodeView, execution: Execution): FindLosses {
 function watchBoot({ node }: NodeView, execution: Execution): FindLosses {
   const { journal, ports, cluster, clock, signal } = execution;
   const findLosses = watchAbilities(node, baselineOf(journal.entry(node.name)), execution, guardsCordon);
-  const graceMs = Math.min(quickSeconds, cluster.operations.rebootSeconds / 2) * 1000;
+  const startedAt = clock.now();
   let unsureSince: number | undefined;
 
   return async (facts) => {
@@ -41,7 +40,8 @@ function watchBoot({ node }: NodeView, execution: Execution): FindLosses {
     const isSure = losses.some((loss) => keepsCordon(loss, { waiting, hasWaited: true }));
     unsureSince = isSure ? undefined : (unsureSince ?? clock.now());
 
-    const hasWaited = clock.now() - (unsureSince ?? clock.now()) >= graceMs;
+    const since = unsureSince ?? clock.now();
+    const hasWaited = clock.now() - since >= graceMs(since - startedAt, cluster.operations);
     return losses.some((loss) => keepsCordon(loss, { waiting, hasWaited })) ? losses : [];
   };
 }

@@ -176,7 +176,7 @@ function introduce(name: string, symptom: Symptom | undefined) {
 export const abilityHint =
   "Fix or revert the change, then run `<command>`. If the loss is intended, run `<command> --allow no-effect`.";
 
-const elsewhereHint =
+export const elsewhereHint =
   "Run `continue` when that works again. To go on without it, run `<command> --allow no-effect`. If a commit has caused it, revert the commit and run `sync`.";
 
 /**

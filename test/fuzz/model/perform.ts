@@ -96,7 +96,7 @@ function findObstacle(current: string, { kind, node: name }: Action, model: Mode
     intent: own,
     settings,
     underWay,
-    journal: [],
+    formerHosts: undefined,
     entries: [],
   });
   if (verdict.kind === "go") return undefined;

@@ -9,9 +9,9 @@ const solo = ({ settings = "", ...options }: SceneOptions = {}) =>
   mergeScene({ ...options, settings: `${settings}    acceptDowntime: true\n    approvals: { change: none }\n` });
 const writesIn = ({ world }: MergeScene, kinds: RegExp) => world.log.filter((line) => kinds.test(line));
 
-function freezeKubelet({ world }: MergeScene, name: string): void {
+function freezeKubelet({ world }: MergeScene, name: string, seconds = 90): void {
   world.at(name).kubeletReady = false;
-  world.time.after(90_000, () => {
+  world.time.after(seconds * 1000, () => {
     world.at(name).kubeletReady = true;
     world.log.push("thawed");
   });
@@ -37,20 +37,26 @@ it.each(["w1", "m3"])("an update waits for the kubelet of %s, and then drains ev
   expect(writesIn(scene, /^evict/)).toHaveLength(4);
 });
 
-it("an update waits for its window although a kubelet hangs on a node that an earlier sync has changed", async () => {
-  const scene = await solo({ settings: `${sundays}    operations: { autoRevert: false }\n` });
-  const { world } = scene;
-  world.work.lacks = (_, skill) => skill === "app" && writesIn(scene, /^apply/).length > 0;
-  scene.push({ sysctl: 2 });
-  await scene.run();
-  expect(world.record?.pausedFor).toBe("waiting");
+it.each([
+  { seconds: 90, sysctl: 3 },
+  { seconds: 600, sysctl: 2 },
+])(
+  "an update waits for its window although a kubelet hangs for $seconds s after a paused sync",
+  async ({ seconds, sysctl }) => {
+    const scene = await solo({ settings: `${sundays}    operations: { autoRevert: false }\n` });
+    const { world } = scene;
+    world.work.lacks = (_, skill) => skill === "app" && writesIn(scene, /^apply/).length > 0;
+    scene.push({ sysctl: 2 });
+    await scene.run();
+    expect(world.record?.pausedFor).toBe("waiting");
 
-  world.work.lacks = () => false;
-  freezeKubelet(scene, "w1");
-  scene.push({ sysctl: 2, talos: "v1.13.9" });
-  await scene.run();
-  expect([writesIn(scene, /^(cordon|reboot)/), world.record?.pausedFor]).toEqual([[], "outside_window"]);
-});
+    world.work.lacks = () => false;
+    freezeKubelet(scene, "w1", seconds);
+    scene.push({ sysctl, talos: "v1.13.9" });
+    await scene.run();
+    expect([writesIn(scene, /^(cordon|reboot)/), world.record?.pausedFor]).toEqual([[], "outside_window"]);
+  },
+);
 
 it("a push corrects a change that has failed", async () => {
   const scene = await solo({ settings: "    operations: { autoRevert: false }\n" });
@@ -72,6 +78,20 @@ it("an update isn't a repair while Kubernetes is down", async () => {
   scene.push({ talos: "v1.13.9" });
   await scene.run().catch((error: unknown) => expect(error).toMatchObject({ code: "kubernetes_unreachable" }));
   expect(writesIn(scene, /^(apply|install|reboot)/)).toEqual([]);
+});
+
+it("a push waits for its window if Kubernetes is back within minutes", async () => {
+  const scene = await solo({ settings: sundays, nodes: [{ name: "m1", role: "controlplane" }] });
+  const { world } = scene;
+  const backAt = world.time.now() + 150_000;
+  world.defects = () => (world.time.now() < backAt ? [{ part: "kube-apiserver" }] : []);
+  world.follow(world.at("m1"));
+  world.time.after(150_000, () => world.follow(world.at("m1")));
+  await world.time.elapse(20_000);
+
+  scene.push({ talos: "v1.13.9", sysctl: 2 });
+  await scene.run();
+  expect([writesIn(scene, /^(apply|install|reboot)/), world.record?.pausedFor]).toEqual([[], "outside_window"]);
 });
 
 it("a revert gets in if the node fails after the sync has ended", async () => {

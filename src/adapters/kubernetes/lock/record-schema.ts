@@ -18,7 +18,7 @@ const baselineSchema = z.object({
   passedChecks: z.boolean(),
   servedApi: z.optional(z.boolean()),
   endpoints: z.optional(z.array(z.string())),
-  abilities: z.optional(z.object({ keys: z.array(z.string()), at: z.number() })),
+  abilities: z.optional(z.object({ keys: z.array(z.string()), at: z.number(), hasRebooted: z.optional(z.boolean()) })),
   mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
   effects: z.optional(
     z.object({ names: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),
@@ -68,6 +68,8 @@ export const recordSchema = z.looseObject({
   owesAfterJobs: z.optional(z.boolean()),
   hook: z.optional(z.object({ namespace: z.string(), name: z.string() })),
   givenUpBy: z.optional(z.string()),
+  formerHosts: z.optional(nodes),
+  doubts: z.optional(z.array(z.object({ node: z.string(), at: z.number() }))),
   undone: z.optional(nodes),
   rounds: z.optional(z.array(roundSchema)),
   nodes: z.array(
@@ -83,8 +85,7 @@ export const recordSchema = z.looseObject({
       changedEarlier: z.optional(z.boolean()),
       verifiedBoot: z.optional(z.string()),
       restarted: z.optional(z.boolean()),
-      wasUntainted: z.optional(z.boolean()),
-      wasInDoubt: z.optional(z.boolean()),
+      podKeys: z.optional(z.array(z.string())),
       verified: z.optional(z.boolean()),
       sent: z.optional(z.array(z.string())),
       fields: z.optional(z.array(z.string())),

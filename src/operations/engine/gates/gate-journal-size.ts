@@ -47,7 +47,8 @@ function fullestRecord({ prepared, intent, rounds = [] }: JournalPlan) {
     // One more node may be under way than are done, so only half of them have a baseline at once.
     return index % 2 === 0 ? entry : { ...entry, phase: { kind: "done" } };
   });
-  return { command: prepared.safe.command, digestParts: shortParts(prepared.digest.parts), rounds, nodes };
+  const formerHosts = nodes.map(({ name }) => name);
+  return { command: prepared.safe.command, digestParts: shortParts(prepared.digest.parts), rounds, nodes, formerHosts };
 }
 
 /** Fills a node's entry with values that compress no better than the real ones. */
@@ -89,6 +90,6 @@ function fullestEntry(
       },
     },
     verified: true,
-    wasUntainted: true,
+    podKeys: typicalHashes.slice(0, 2),
   };
 }

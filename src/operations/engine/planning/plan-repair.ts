@@ -8,7 +8,7 @@ import type { NodeIntent, OperationIntent } from "../../../health/intent.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import { canDrain, excuseDamage, findDamaged, gateLastMembers, gateSpread } from "../../../health/repair.ts";
 import { atLeast } from "../../../talos/images/talos-version.ts";
-import { openChangeOf } from "../../state/operation-record.ts";
+import { hasStarted, openChangeOf } from "../../state/operation-record.ts";
 import { changedNodes } from "./compare-digests.ts";
 import type { ExecutablePlan, PlanInputs } from "./executable-plan.ts";
 import type { OperationSpec } from "./operation-spec.ts";
@@ -44,6 +44,9 @@ function followsFailure(name: string, { unfinished, observation, bound }: Repair
   if (unfinished === "unknown") return isApiDown(observation) && !isPlainUpdate(bound.diffs.get(name));
 
   const entry = unfinished?.nodes.find((node) => node.name === name);
+  const wasUpdate = hasStarted(entry, "install", "upgrade", "kubelet", "static-pods");
+  if (isPlainUpdate(bound.diffs.get(name)) && !wasUpdate) return false;
+
   const hasFailedLater = unfinished?.state === "failed" && changedNodes(unfinished.nodes).has(name);
   return openChangeOf(entry)?.before !== undefined || hasFailedLater || needsNoWindow(bound.diffs.get(name));
 }

@@ -5,6 +5,7 @@ import { normaliseDocument } from "../../../diff/compare-configs.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import { canonicalText } from "../../../diff/compare-trees.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
+import { runsSystem } from "../../../diff/install-record.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
 import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
@@ -50,11 +51,7 @@ export function findUndone(
 
   const changed = changedNodes(found.nodes);
   const entries = new Map(found.nodes.map((entry) => [entry.name, entry]));
-  const configs = new Map(prepared.configs.map(({ name, desired }) => [name, desired?.config]));
-  const getsOldConfig = (name: string) => {
-    const config = configs.get(name);
-    return config !== undefined && found.oldConfigs?.includes(hashConfig(name, config)) === true;
-  };
+  const getsOldConfig = matchOldConfigs(prepared, found);
 
   const isUndo = (planned: NodeIntent) => {
     const { name } = planned.node;
@@ -67,6 +64,26 @@ export function findUndone(
     return isSuspect && (planned.target?.image ? getsOldTalos(planned, entries.get(name)) : getsOldConfig(name));
   };
   return intent.nodes.filter(isUndo).map(({ node }) => node.name);
+}
+
+/** Checks whether the plan gives a node back the Talos that its unverified change has replaced, or else the config. */
+export function takesBack(entry: NodeRecord, { intent, prepared }: ExecutablePlan, found: OperationRecord): boolean {
+  const planned = intent.nodes.find(({ node }) => node.name === entry.name);
+  const reading = prepared.observation.nodes.find(({ node }) => node.name === entry.name)?.reading;
+  if (planned === undefined || reading?.kind !== "read") return false;
+
+  const runsOldTalos = runsSystem(reading.facts, parseBootedSystem(baselineOf(entry)?.system));
+  if (runsOldTalos) return matchOldConfigs(prepared, found)(entry.name);
+  return prepared.command.name === "rollback" || getsOldTalos(planned, entry);
+}
+
+/** Returns a check for the nodes whose desired config is one that the unfinished operation has replaced. */
+function matchOldConfigs(prepared: ExecutablePlan["prepared"], found: OperationRecord): (name: string) => boolean {
+  const configs = new Map(prepared.configs.map(({ name, desired }) => [name, desired?.config]));
+  return (name) => {
+    const config = configs.get(name);
+    return config !== undefined && found.oldConfigs?.includes(hashConfig(name, config)) === true;
+  };
 }
 
 function getsOldTalos({ target }: NodeIntent, entry: NodeRecord | undefined): boolean {

@@ -3,8 +3,6 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { LiveNode } from "../../../diff/live-nodes.ts";
-import { apps, resources } from "../../../health/abilities/pods.ts";
-import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findMismatches } from "../../../health/effects/find-mismatches.ts";
 import { toBaseline } from "../../../health/effects/judge-mismatches.ts";
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
@@ -57,10 +55,6 @@ export async function readBaseline(
   const keepsExtensions =
     isCustomUpgrade(facts, task.intent) && !execution.intent.consents.allow?.includes("extensions");
   const leaders = isFirst ? await readCandidates(task, live, execution) : [];
-  // An app may have broken or filled the node by itself, and must not hold up the revert of a change that it has paused.
-  const owed = parseAbilities(earlier?.abilities?.keys ?? []).filter(
-    ({ probe }) => isAsBefore || ![apps, resources].includes(probe),
-  );
   const before: Baseline = {
     config: isAsBefore || isWorking ? config : undefined,
     system,
@@ -71,7 +65,7 @@ export async function readBaseline(
     passedChecks,
     // With this consent, a change may close the route to it.
     servedApi: servesApi && !execution.intent.consents.allow?.includes("control-plane"),
-    abilities: { ...abilities, keys: [...new Set([...owed.map(({ key }) => key), ...abilities.keys])] },
+    abilities,
     mustLead: leaders.length > 0 ? leaders : earlier?.mustLead,
     endpoints,
     effects,

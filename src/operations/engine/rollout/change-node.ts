@@ -1,5 +1,6 @@
 /** The frame around every change of a node: note its baseline, change it, return it to service, and verify it. */
 
+import { parseAbilities } from "../../../health/abilities/probe-node.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { admits } from "../../../health/pod-hosts.ts";
 import { UserError } from "../../../shared/errors.ts";
@@ -101,7 +102,7 @@ async function begin(action: NodeChange, execution: Execution) {
 
   const { before, config } = await readBaseline(task, view, action, execution);
   const known = findKubernetesNode(view, view.observation.kubernetes);
-  if (known && admits(known)) journal.note(name, { wasUntainted: true });
+  if (known && admits(known)) journal.noteHost(name);
   journal.note(name, {
     phase: { kind: "changing", change, before },
     fields: hashFields(task),
@@ -176,5 +177,7 @@ function noteEnd(
 
   const phase = result.verified && before ? ({ kind: "stable", before } as const) : ({ kind: state } as const);
   journal.note(name, before ? { phase, ...result } : { phase });
+  const byPod = parseAbilities(before?.abilities?.keys ?? []).filter(({ probe }) => probe.podChecks);
+  if (result.verified && byPod.length > 0) journal.note(name, { podKeys: byPod.map(({ key }) => key) });
   progress.node(name, state);
 }

@@ -145,7 +145,7 @@ async function judgeNow({ node, started }: NodeView, { observer, intent, cluster
     intent,
     settings: cluster.operations,
     underWay: [...underWay],
-    journal: journal.nodes(),
+    formerHosts: journal.current().formerHosts,
     entries,
   });
 }

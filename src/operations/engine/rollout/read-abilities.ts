@@ -15,40 +15,47 @@ import { factsOf, type NodeTask, type NodeView } from "../../execution/node-task
 import { sampleMs } from "../../execution/poll.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import { openTestPods } from "../../steps/run-test-pod.ts";
+import { awaitVerified } from "./await-verified.ts";
 
 /** A pod that has crashed this recently may crash again by itself. */
 const steadySeconds = 600;
-/** How long an admission webhook may take to restart. */
-const webhookMs = 20_000;
+/** How long an admission webhook or a DNS pod may take to restart. */
+const hiccupMs = 20_000;
 
 const downNote =
   "New pods weren't checked on every node, because the kubelet or Kubernetes was down before the change.";
 
 /**
- * Lists the probes that the node passes.
+ * Lists the probes that the node passes, and those that it still owes from an earlier change.
  *
  * @param servesApi the node's own API server answers the runner
+ * @throws UserError `waiting`
  */
 export async function readAbilities(task: NodeTask, view: NodeView, servesApi: boolean, execution: Execution) {
   const { node, reading, observation } = view;
   const at = execution.clock.now();
-  const entry = execution.journal.entry(node.name);
+  const owed = baselineOf(execution.journal.entry(node.name))?.abilities?.keys ?? [];
   const runTestPod = concernsPods(task) ? openTestPods(execution) : undefined;
   const canRunPods = canDrain(observation, node.name);
+  const isSecondTry = execution.journal.current().doubts?.some((doubt) => doubt.node === node.name);
   const subject = {
     node,
     facts: factsOf(node, reading),
     // If the change was taken off this node, its pods may have crashed because of it.
-    steadySince: entry?.wasInDoubt ? at : at - steadySeconds * 1000,
+    steadySince: isSecondTry ? at : at - steadySeconds * 1000,
     server: servesApi ? node : undefined,
     runTestPod: canRunPods ? runTestPod : undefined,
   };
 
-  const { keys, lacking } = await testUntilSure(subject, observation, execution);
-  noteUnchecked(lacking, execution);
-  // A node with an earlier baseline has to pass the test pod of that one.
-  if (runTestPod && !canRunPods && baselineOf(entry) === undefined) execution.progress.note(downNote);
-  return { keys, at };
+  const test = () => testUntilSure(subject, observation, execution);
+  const first = await test();
+  const hasWaited = await awaitVerified(first.lacking, execution);
+  const { keys, lacking } = hasWaited ? await test() : first;
+
+  const unchecked = lacking.filter(({ key }) => !owed.includes(key));
+  noteUnchecked(unchecked, execution);
+  if (runTestPod && !canRunPods && owed.length === 0) execution.progress.note(downNote);
+  return { keys: [...new Set([...owed, ...keys])], at };
 }
 
 /** Repeats the probes that the node doesn't pass, so that one lost answer leaves nothing unguarded. */
@@ -58,11 +65,12 @@ async function testUntilSure(subject: ProbeSubject, { kubernetes }: ClusterObser
   const keys: string[] = [];
   const isOpen = ({ key, probe }: Ability) =>
     !keys.includes(key) && (subject.server !== undefined || !probe.needsRoute);
-  const webhookBackAt = clock.now() + webhookMs;
+  const hiccupEndsAt = clock.now() + hiccupMs;
 
   const needsAnother = (one: TestedAbility, attempts: number) => {
-    // A policy refuses the pod for good, so only the canary waits for a webhook.
-    if (one.probe === podStart && one.isByApiServer && isCanary) return clock.now() < webhookBackAt;
+    // A policy stops the pod for good, so only the canary waits. Many clusters never resolve outside names.
+    const mayBeHiccup = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
+    if (mayBeHiccup && isCanary && clock.now() < hiccupEndsAt) return true;
     return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
   };
 

@@ -1,5 +1,6 @@
 /** Ends a try that couldn't be verified, and sees whose fault that was. */
 
+import { resources } from "../../../health/abilities/pods.ts";
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
@@ -15,13 +16,13 @@ import { notReverted } from "./revert-node.ts";
 
 /** How long the other nodes get to recover. With more time, more problems would end by chance. */
 const healSeconds = 60;
-/** The kubelet waits up to this long before it starts a crashed container again. */
+/** The kubelet waits up to this long before it starts a crashed container again, or says that a pressure is over. */
 const backOffSeconds = 300;
 
 /**
  * Takes the config off, and returns the error that ends the operation.
  *
- * The change did it if all is well without it, or if the problem has come with it a second time.
+ * The change did it if all is well without it, or if the problem has come with it a second time, on any node.
  * Otherwise the operation pauses, and the node starts again.
  */
 export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failure, execution: Execution) {
@@ -47,7 +48,8 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
 
   const untouched = { step: undefined, steps: undefined, fields: undefined, bootTime: undefined };
   const sent = entry?.changedEarlier ? journal.entry(name)?.sent : undefined;
-  journal.note(name, { ...untouched, sent, phase: { kind: "pending" }, wasInDoubt: true });
+  journal.note(name, { ...untouched, sent, phase: { kind: "pending" } });
+  journal.noteDoubt(name);
   const hint = "Run `continue` when the cluster is healthy. It tries the change again.";
   return new UserError(`${back}. Nothing shows that the change is the cause`, { code: waitingCode, hint, log });
 }
@@ -56,10 +58,14 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
 async function findProof(view: NodeView, task: NodeTask, entry: NodeRecord | undefined, execution: Execution) {
   const before = baselineOf(entry);
   const isHealed = await hasHealed(view, task, before, execution);
-  if (hasOtherRebooted(view.node, before?.abilities?.at ?? 0, await execution.observer.all())) return undefined;
+  const changedAt = before?.abilities?.at ?? 0;
+  if (hasOtherRebooted(view.node, changedAt, await execution.observer.all())) return undefined;
 
   if (isHealed) return "The problem is gone without it";
-  return entry?.wasInDoubt ? "The first try has ended in the same way" : undefined;
+
+  // Workers that change together can all meet one outage.
+  const isRepeat = execution.journal.current().doubts?.some(({ at }) => at <= changedAt);
+  return isRepeat ? "An earlier try has ended in the same way" : undefined;
 }
 
 async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | undefined, execution: Execution) {
@@ -68,7 +74,7 @@ async function hasHealed(view: NodeView, task: NodeTask, before: Baseline | unde
   const hasAllBack = async () => {
     const reading = await execution.ports.probes.nodes.observe(view.node, execution);
     const losses = reading.kind === "read" ? await findLosses(reading.facts) : undefined;
-    isBackingOff ||= losses?.some(({ pod }) => pod?.trouble === "crashes") === true;
+    isBackingOff ||= losses?.some(({ pod, probe }) => pod?.trouble === "crashes" || probe === resources) === true;
     return losses?.length === 0 ? true : undefined;
   };
 
