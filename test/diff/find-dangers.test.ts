@@ -9,6 +9,7 @@ import {
 } from "../../src/diff/dangers/find-dangers.ts";
 import { createProposalMarker } from "../../src/diff/limit-guesses.ts";
 import { compareRevisions } from "../../src/diff/offline/compare-revisions.ts";
+import { controlPlaneRole } from "../../src/talos/forms/kubernetes-forms.ts";
 import { generateConfig } from "../../src/talos/generate/generate-config.ts";
 import type { Role } from "../../src/talos/role.ts";
 import { buildMap, buildScalar } from "../../src/talos/tree/build-map.ts";
@@ -64,6 +65,11 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["hostname", root("machine.network.hostname", "m1"), kind("HostnameConfig", "auto: stable")],
   ["registers", kind("KubeNodeConfig", ""), kind("KubeNodeConfig", "registerWithFQDN: yes")],
   ["label or taint", root("machine.nodeLabels", "{a: b}"), kind("KubeNodeConfig", "labels: {a: b}")],
+  [
+    "label or taint",
+    root("cluster.allowSchedulingOnControlPlanes", "true"),
+    kind("KubeNodeConfig", `labels: {${controlPlaneRole}: ""}, taints: {${controlPlaneRole}: NoSchedule}`),
+  ],
   [
     "forgets",
     "{machine: {sysctls: {a: b}}, cluster: {network: {dnsDomain: cluster.local}}}",

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { runBadChange } from "./run-bad-change.ts";
 
 /** A new sync finds the try of a killed one: after it has ended, and while it keeps the only API server from serving. */
-const regressions = [1939, 2031];
+const regressions = [572, 1939, 2031];
 const seeds = [...Array.from({ length: 100 }, (_, index) => index + 1), ...regressions];
 
 it.each(seeds)("the bad change with seed %i harms one node, and its revert is accepted", async (seed) => {

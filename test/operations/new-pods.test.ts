@@ -323,10 +323,14 @@ describe("a node that an earlier operation has left cordoned", () => {
 
 describe("an operation that takes over an unverified upgrade", () => {
   it.each([{ kubernetes: "v1.34.2" }, { machine: "  certSANs: [a]\n" }])("doesn't clear it with %o", async (more) => {
-    const { world, operate, commit } = await lacking(upgrade, ["memory"]);
+    const { world, operate, commit, continue: resume } = await lacking(upgrade, ["memory"]);
     await operate("sync");
     commit({ talos: "v1.13.9", ...more });
-    expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["waiting", ["m2"]]);
+    const outcomes = [outcomeOf(await operate("sync")), outcomeOf(await resume()), outcomeOf(await operate("sync"))];
+    expect([...outcomes, changedIn(world)]).toEqual(["waiting", "waiting", "waiting", ["m2"]]);
+
+    world.work.lacks = () => false;
+    expect(outcomeOf(await resume())).toBe("succeeded");
   });
 
   it("keeps the cordon of a node on which no pod starts", async () => {
@@ -337,8 +341,8 @@ describe("an operation that takes over an unverified upgrade", () => {
     expect(writesIn(scene.world, /^(reboot|uncordon)/)).toEqual(["reboot m2"]);
   });
 
-  it("gives the probes the time for a reboot", async () => {
-    const scene = await lacking(upgrade, ["names"], (one, { time }) => time.now() / 1000 - one.bootTime < 520);
+  it.each(["cni", "names"] as const)("gives %s the time for a reboot", async (skill) => {
+    const scene = await lacking(upgrade, [skill], (one, { time }) => time.now() / 1000 - one.bootTime < 520);
     await killAtReboot(scene);
     expect(outcomeOf(await scene.operate("sync"))).toBe("succeeded");
   });

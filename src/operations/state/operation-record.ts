@@ -161,6 +161,8 @@ export interface Baseline {
     readonly at: number;
     /** An earlier operation has rebooted the node since. */
     readonly hasRebooted?: boolean;
+    /** The node had lost one of them to an earlier change already. */
+    readonly hasOlderLoss?: boolean;
   };
   /** These components of the node have to lead before it is verified. */
   readonly mustLead?: readonly ElectedComponent[];
@@ -229,7 +231,11 @@ export const resumeSeconds = 60;
  *
  * A node's time to boot counts from when it was taken down. Resuming doesn't start it again.
  */
-export function bootSecondsLeft(record: NodeRecord | undefined, limits: OperationSettings, now: number): number {
+export function bootSecondsLeft(
+  record: Pick<NodeRecord, "disruptedAt" | "steps"> | undefined,
+  limits: OperationSettings,
+  now: number,
+): number {
   if (record?.disruptedAt === undefined) return 0;
 
   const installSeconds = hasStarted(record, "upgrade") ? limits.installSeconds : 0;

@@ -18,7 +18,14 @@ const baselineSchema = z.object({
   passedChecks: z.boolean(),
   servedApi: z.optional(z.boolean()),
   endpoints: z.optional(z.array(z.string())),
-  abilities: z.optional(z.object({ keys: z.array(z.string()), at: z.number(), hasRebooted: z.optional(z.boolean()) })),
+  abilities: z.optional(
+    z.object({
+      keys: z.array(z.string()),
+      at: z.number(),
+      hasRebooted: z.optional(z.boolean()),
+      hasOlderLoss: z.optional(z.boolean()),
+    }),
+  ),
   mustLead: z.optional(z.array(z.enum(["kube-controller-manager", "kube-scheduler"]))),
   effects: z.optional(
     z.object({ names: z.array(z.string()), known: z.array(z.string()), brokeBoot: z.optional(z.boolean()) }),

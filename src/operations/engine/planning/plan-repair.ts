@@ -29,9 +29,23 @@ interface RepairInputs extends Pick<PlanInputs, "traits" | "observation" | "boun
 export function findRepairable({ previous }: OperationSpec, inputs: RepairInputs) {
   if (!inputs.traits.appliesConfig) return undefined;
 
-  const damaged = findDamaged(inputs.observation);
+  const damaged = [...new Set([...findDamaged(inputs.observation), ...findFailedUpgrades(inputs)])];
   if (previous !== undefined) return damaged.filter((name) => `repair/${name}` in previous.digestParts);
   return inputs.isUnattended ? damaged.filter((name) => followsFailure(name, inputs)) : damaged;
+}
+
+/**
+ * Names the unverified nodes whose Kubernetes goes back. A component that keeps crashing is ready between two crashes,
+ * so the node may look healthy. But it would fail each step of a downgrade before the one for that component.
+ */
+function findFailedUpgrades({ unfinished, bound }: RepairInputs): readonly string[] {
+  if (unfinished === "unknown" || unfinished === undefined) return [];
+
+  const goesBack = (diff: NodeDiff | undefined) =>
+    diff?.kind === "changed" &&
+    diff.kubernetes?.some(({ live, desired }) => live && desired && !atLeast(desired, live));
+  const unverified = unfinished.nodes.filter((entry) => openChangeOf(entry)?.before !== undefined);
+  return unverified.map(({ name }) => name).filter((name) => goesBack(bound.diffs.get(name)));
 }
 
 /**

@@ -144,7 +144,9 @@ async function returnToService(context: NodeContext, { owned }: Execution): Prom
   if (!isCordoned && started?.disruptedAt === undefined) return;
 
   if (staysAway !== true || reading.kind === "read") {
-    const seconds = Math.max(resumeSeconds, bootSecondsLeft(started, limits, context.clock.now()));
+    const { at, hasRebooted } = context.before?.abilities ?? {};
+    const boot = hasRebooted ? { disruptedAt: at, ...started } : started;
+    const seconds = Math.max(resumeSeconds, bootSecondsLeft(boot, limits, context.clock.now()));
     await context.step("wait", (detail) => waitUntilBack(context, { seconds, detail }));
   }
   if (isCordoned) await uncordonCurrentNode(context);

@@ -5,6 +5,7 @@ import { openSource, type ProbeSubject } from "../../../health/abilities/open-so
 import {
   type Ability,
   listAbilities,
+  parseAbilities,
   type TestedAbility,
   testAbilities,
 } from "../../../health/abilities/probe-node.ts";
@@ -47,19 +48,25 @@ export async function readAbilities(task: NodeTask, view: NodeView, servesApi: b
     runTestPod: canRunPods ? runTestPod : undefined,
   };
 
-  const test = () => testUntilSure(subject, observation, execution);
+  const test = () => testUntilSure(subject, owed, observation, execution);
   const first = await test();
-  const hasWaited = await awaitVerified(first.lacking, execution);
+  const isNew = ({ key }: Ability) => !owed.includes(key);
+  const hasWaited = await awaitVerified(first.lacking.filter(isNew), execution);
   const { keys, lacking } = hasWaited ? await test() : first;
 
-  const unchecked = lacking.filter(({ key }) => !owed.includes(key));
+  const unchecked = lacking.filter(isNew);
   noteUnchecked(unchecked, execution);
   if (runTestPod && !canRunPods && owed.length === 0) execution.progress.note(downNote);
-  return { keys: [...new Set([...owed, ...keys])], at };
+  return { keys: [...new Set([...owed, ...keys])], at, hasOlderLoss: unchecked.length < lacking.length };
 }
 
 /** Repeats the probes that the node doesn't pass, so that one lost answer leaves nothing unguarded. */
-async function testUntilSure(subject: ProbeSubject, { kubernetes }: ClusterObservation, execution: Execution) {
+async function testUntilSure(
+  subject: ProbeSubject,
+  owed: readonly string[],
+  { kubernetes }: ClusterObservation,
+  execution: Execution,
+) {
   const { journal, clock, signal } = execution;
   const isCanary = !journal.nodes().some(({ verified }) => verified);
   const keys: string[] = [];
@@ -76,7 +83,8 @@ async function testUntilSure(subject: ProbeSubject, { kubernetes }: ClusterObser
 
   for (let attempts = 1; ; attempts++) {
     const source = await openSource(subject, execution);
-    const tested = await testAbilities(source, listAbilities(source).filter(isOpen));
+    const all = parseAbilities([...new Set([...listAbilities(source).map(({ key }) => key), ...owed])]);
+    const tested = await testAbilities(source, all.filter(isOpen));
     keys.push(...tested.filter(({ state }) => state === "works").map(({ key }) => key));
 
     const lacking = tested.filter(({ state }) => state === "fails" || state === "unknown");

@@ -40,6 +40,16 @@ export async function revertDoubt(view: NodeView, task: NodeTask, failure: Failu
   }
 
   const back = `${message}. ${name} went back to its previous config`;
+  const before = baselineOf(entry);
+  if (before?.abilities?.hasOlderLoss) {
+    journal.note(name, { phase: { kind: "changing", before } });
+    return new UserError(`${back}. It has yet to pass with an earlier change`, {
+      code: waitingCode,
+      hint: failure.hint,
+      log,
+    });
+  }
+
   const proof = await findProof(view, task, entry, execution);
   if (proof !== undefined) {
     const hint = "Fix or revert the change, then run `<command>`.";
