@@ -8,8 +8,10 @@ const seeds = Array.from({ length: 30 }, (_, index) => index + 1);
 const pastFailures = [1674];
 // An unapproved commit arrives in the middle of an operation.
 const rareCases = [76, 147];
+// The window closes during a test pod.
+const closingWindow = 503;
 
-it.each(seeds)("the merge schedule with seed %i breaks no invariant", async (seed) => {
+it.each([...seeds, closingWindow])("the merge schedule with seed %i breaks no invariant", async (seed) => {
   expect((await runMergeSchedule(seed)).failure).toBeUndefined();
 });
 

@@ -47,11 +47,12 @@ export async function findPodTargets(nodeName: string, search: TargetSearch): Pr
   if (far.length > 0) return targets;
 
   const { nodes, pods } = await read({}, search);
-  const peers = pods.filter((pod) => isTarget(pod) && placeOf(pod.node) === "far");
+  const neighbors = nodes.filter(({ name, ready }) => ready && placeOf(name) === "far").map(({ name }) => name);
+  const peers = pods.filter((pod) => isTarget(pod) && neighbors.includes(pod.node ?? ""));
   return {
     ...targets,
     peers: peers.sort((one, other) => rank(one) - rank(other)).slice(0, maxTargets),
-    neighbor: nodes.find(({ name, ready }) => ready && placeOf(name) === "far")?.name,
+    neighbor: neighbors[0],
   };
 }
 

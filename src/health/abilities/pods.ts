@@ -117,11 +117,13 @@ export function isApp({ owner = "", mirror, deleting, phase }: KubernetesPod): b
   return !["DaemonSet", "Job"].includes(owner) && !mirror && !deleting && !["Succeeded", "Failed"].includes(phase);
 }
 
-function isLost(pod: KubernetesPod, { hasRebooted, steadySince, known }: AbilitySource): boolean {
+function isLost(pod: KubernetesPod, { hasRebooted, steadySince, known, suspects = [] }: AbilitySource): boolean {
   if (!hasRebooted) return !isSteady(pod, steadySince);
   if (pod.trouble === "crashes") return true;
   // Between two crashes, a container runs.
   if (pod.recoveredAt !== undefined && !isSteady(pod, steadySince)) return true;
-  // If its owner keeps the node cordoned, the pods that are tied to the node are meant to wait.
-  return pod.trouble === "no-node" && !known?.unschedulable;
+
+  // A pod may be tied to this node while its owner keeps it cordoned, or to another worker that is still being changed.
+  const mayAwaitNode = known?.unschedulable || suspects.some((name) => name !== known?.name);
+  return pod.trouble === "no-node" && !mayAwaitNode;
 }

@@ -1,10 +1,16 @@
-/** The decision to start a node rests on what the checks said then. A slow pull or snapshot makes that old news. */
+/** The decision to start a node rests on the checks and the window. A slow pull, snapshot or test pod makes it old news. */
 
 import { type Cluster, hasChecks } from "../../desired/cluster/cluster.ts";
+import { isWindowOpen } from "../../desired/cluster/windows.ts";
 
 const validMs = 10_000;
 
 /** Checks whether `decide` has to be asked again, before a node that was started this long ago is disturbed. */
 export function isStale(ageMs: number, cluster: Pick<Cluster, "checks" | "jobs">): boolean {
   return hasChecks(cluster) && ageMs > validMs;
+}
+
+/** Checks whether the maintenance window has closed since the decision. Both times are Unix milliseconds. */
+export function hasWindowClosed(decidedAt: number, now: number, { windows }: Pick<Cluster, "windows">): boolean {
+  return isWindowOpen(windows, decidedAt) && !isWindowOpen(windows, now);
 }

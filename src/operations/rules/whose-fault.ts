@@ -120,6 +120,8 @@ function findOtherCause({ key, probe, isByApiServer }: TestedAbility, { elsewher
   const isNewlyBroken = ({ state, since = changedAt }: TestedAbility) => state === "fails" && since >= changedAt;
   if (same.some(isNewlyBroken)) return "and other nodes have the same problem";
 
+  if (probe === podNetwork && same.length === 0) return "and the other nodes are down";
+
   const isAlone = (probe.needsOtherHost || isByApiServer) && !worksElsewhere;
   return isAlone ? "and no other node shows that the cause is on this node" : undefined;
 }

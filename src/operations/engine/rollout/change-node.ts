@@ -11,7 +11,7 @@ import { hashFields } from "../../rules/carriers.ts";
 import { obstacleOfSymptoms } from "../../rules/judge-failure.ts";
 import { meaningOf } from "../../rules/obstacles.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
-import { isStale } from "../../rules/stale-decision.ts";
+import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
 import {
   baselineOf,
   bootSecondsLeft,
@@ -84,6 +84,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
 function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster }: Execution): () => void {
   const startedAt = clock.now();
   return () => {
+    if (hasWindowClosed(startedAt, clock.now(), cluster)) throw new StaleDecision();
     if (prepared.has(name) || !isStale(clock.now() - startedAt, cluster)) return;
     prepared.add(name);
     throw new StaleDecision();

@@ -68,16 +68,16 @@ async function testUntilSure(
   execution: Execution,
 ) {
   const { journal, clock, signal } = execution;
-  const isCanary = !journal.nodes().some(({ verified }) => verified);
+  const isFirstBaseline = owed.length === 0 && !journal.nodes().some(({ verified }) => verified);
   const keys: string[] = [];
   const isOpen = ({ key, probe }: Ability) =>
     !keys.includes(key) && (subject.server !== undefined || !probe.needsRoute);
   const hiccupEndsAt = clock.now() + hiccupMs;
 
   const needsAnother = (one: TestedAbility, attempts: number) => {
-    // A policy stops the pod for good, so only the canary waits. Many clusters never resolve outside names.
+    // A policy stops the pod for good, so an operation waits only once. Many clusters never resolve outside names.
     const mayBeHiccup = one.state === "fails" && one.probe.podChecks && !one.probe.needsOtherHost;
-    if (mayBeHiccup && isCanary && clock.now() < hiccupEndsAt) return true;
+    if (mayBeHiccup && isFirstBaseline && clock.now() < hiccupEndsAt) return true;
     return attempts < (isUnanswered(one) && kubernetes.kind === "read" ? 4 : 2);
   };
 
