@@ -222,9 +222,13 @@ function valuesOn({ config, runs }: WorldNode, { cluster }: MergeScene): readonl
 }
 
 function findBehind(desired: string, scene: MergeScene) {
-  return scene.world.nodes.filter(
-    (node) => valuesOn(node, scene).join() !== valuesOf(desired).join() || !desired.includes(`:${node.runs.version}\n`),
-  );
+  return scene.world.nodes.filter((one) => {
+    // Without configs in Git, a worker keeps the images of the control plane, which it doesn't run.
+    const keepsImages = one.node.role === "worker" && !hasConfigs(scene.cluster);
+    const wanted = valuesOf(keepsImages ? desired.replace(/^cluster:.*/ms, "") : desired);
+    const live = valuesOn(one, scene).slice(0, keepsImages ? wanted.length : undefined);
+    return live.join() !== wanted.join() || !desired.includes(`:${one.runs.version}\n`);
+  });
 }
 
 const hasDrift = ({ world }: MergeScene) => Buffer.from(world.at("w1").config).includes("999");
