@@ -204,8 +204,19 @@ describe("sync with maintenance windows", () => {
     expect(statesOf(await scene.operate("sync"))).toEqual(["done", "not-started", "not-started", "not-started"]);
   });
 
-  it("pauses a Kubernetes upgrade", async () => {
+  it("doesn't start a node if the window closes during its test pod, and probes it anew in the next one", async () => {
     const scene = await operateScene({ ...syncing({}, { kubernetes: "v1.35.1" }), settings: until("09:41") });
+    expect((await scene.operate("sync"))?.progress).toMatchObject({ state: "paused", reason: closed });
+    expect(scene.world.testPods.requested.at(-1)?.nodeName).toBe("m2");
+    expect(configOf(scene, "m2")).not.toContain("v1.35.1");
+
+    scene.world.work.lacks = (_, skill) => skill === "agent";
+    await scene.world.time.elapse(17 * hourMs);
+    await expectInSync(scene, await scene.continue());
+  });
+
+  it("pauses a Kubernetes upgrade", async () => {
+    const scene = await operateScene({ ...syncing({}, { kubernetes: "v1.35.1" }), settings: until("09:42") });
     expect((await scene.operate("sync"))?.progress).toMatchObject({ state: "paused", reason: closed });
     expect(configOf(scene, "m2")).toMatch(/kubelet:v1.34.1.*apiserver:v1.35.1/s);
     await scene.world.time.elapse(17 * hourMs);

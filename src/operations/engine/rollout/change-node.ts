@@ -81,10 +81,16 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
 }
 
 /** Creates `NodeContext.endPreparation`. */
-function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster }: Execution): () => void {
+function watchPreparation({ node: name, prepared }: NodeChange, { clock, cluster, journal }: Execution): () => void {
   const startedAt = clock.now();
+  const { phase = { kind: "pending" } as const, fields, verifiedBoot } = journal.entry(name) ?? {};
   return () => {
-    if (hasWindowClosed(startedAt, clock.now(), cluster)) throw new StaleDecision();
+    if (hasWindowClosed(startedAt, clock.now(), cluster)) {
+      // By the next window, the baseline is too old to blame anything on the change.
+      journal.note(name, { phase, fields, verifiedBoot });
+      throw new StaleDecision();
+    }
+
     if (prepared.has(name) || !isStale(clock.now() - startedAt, cluster)) return;
     prepared.add(name);
     throw new StaleDecision();
