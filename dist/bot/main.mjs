@@ -39804,13 +39804,17 @@ init_nearest_name();
 var maxEdits = 2;
 function guessCommand(word3, commands) {
   const typed2 = word3.toLowerCase();
-  const isPlausible = (name3) => name3.startsWith(typed2) || editDistance(typed2, name3, maxEdits + 1) <= maxEdits || spellsSubcommand(typed2, name3);
+  const isPlausible = (name3) => name3.startsWith(typed2) || isTypoOf(typed2, name3) || spellsSubcommand(typed2, name3);
   const candidates = commands.flatMap(
     (command2) => [command2.name, ...command2.aliases ?? []].filter(isPlausible).map((name3) => ({ name: name3, reach: reachOf(command2) }))
   );
   const least = Math.min(reaches.cluster, ...candidates.map(({ reach }) => reach));
   const names3 = candidates.filter(({ reach }) => reach === least).map(({ name: name3 }) => name3);
   return nearestName(typed2, names3) ?? names3.find((name3) => spellsSubcommand(typed2, name3));
+}
+function isTypoOf(typed2, name3) {
+  const [firstWord = name3] = name3.split(" ");
+  return [name3, firstWord].some((meant) => editDistance(typed2, meant, maxEdits + 1) <= maxEdits);
 }
 function spellsSubcommand(typed2, name3) {
   const [, subcommand] = name3.split(" ");
